@@ -20,6 +20,7 @@
   <!-- Order is the build order; the arrows between modules are in ARCHITECTURE.md and held by ArchitectureTest. -->
   <modules>
     <module>client</module>
+    <module>raft-log/ratis-server</module>
     <module>raft-log</module>
     <module>metadata-sm</module>
     <module>partition-manager</module>
@@ -112,6 +113,11 @@
       <dependency>
         <groupId>io.flotilla</groupId>
         <artifactId>flotilla-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.flotilla</groupId>
+        <artifactId>flotilla-ratis-server</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

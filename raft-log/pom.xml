@@ -24,8 +24,8 @@
       <artifactId>flotilla-protocol</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.apache.ratis</groupId>
-      <artifactId>ratis-server</artifactId>
+      <groupId>io.flotilla</groupId>
+      <artifactId>flotilla-ratis-server</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.ratis</groupId>

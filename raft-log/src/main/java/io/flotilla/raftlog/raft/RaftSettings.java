@@ -183,7 +183,7 @@ public record RaftSettings(
      * What may be in flight.
      *
      * @param pendingMax      proposals of one group in flight; more fail as overloaded
-     * @param pendingBytesMax their bytes, counted in whole MiB
+     * @param pendingBytesMax their bytes
      * @param timeout         after this the outcome of a proposal, barrier or hand-over is called unknown
      */
     public record Proposals(int pendingMax, long pendingBytesMax, Duration timeout) {
@@ -237,7 +237,7 @@ public record RaftSettings(
      * @param peerBytesInFlightMax  the same over all groups, for each peer; groups take turns
      * @param silenceMax            a connection that brings nothing for this long is broken; asked for a sign of life
      *                              before
-     * @param threads               that send entries, as many that take them in
+     * @param threads               that read and write the connections
      * @param tls                   by what hosts prove to each other who they are, and encrypt what they say; empty for
      *                              neither
      * @param links                 told of each connection, for tests that break them; {@link LinkWatch#NONE} costs nothing

@@ -8,6 +8,7 @@ import io.flotilla.protocol.error.Refused;
 import io.flotilla.raftlog.raft.DamagedState;
 import io.flotilla.raftlog.raft.Leadership;
 import io.flotilla.raftlog.raft.StoppedMember;
+import io.flotilla.raftlog.raft.ratis.MemberThreads;
 import io.flotilla.raftlog.segment.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -134,16 +135,13 @@ class RepairTest {
         cluster.start(damaged);
         cluster.awaitEqual(RECORDS);
         Partition partition = cluster.broker(damaged).partition();
-        String member = cluster.broker(damaged).raft().self().value() + "@group-";
-        Thread applying = Thread.getAllStackTraces().keySet().stream()
-                .filter(thread ->
-                        thread.getName().startsWith(member) && thread.getName().endsWith("StateMachineUpdater"))
-                .findFirst()
-                .orElseThrow();
 
-        new Thread(applying.getThreadGroup(), () -> {
-                    throw new StackOverflowError("a bug of this test");
-                })
+        new Thread(
+                        MemberThreads.of(
+                                cluster.broker(damaged).raft(), partition.id().groupId()),
+                        () -> {
+                            throw new StackOverflowError("a bug of this test");
+                        })
                 .start();
         waiting().until(() -> partition.failure().isPresent());
 

@@ -14,19 +14,18 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
-import org.apache.ratis.protocol.Message;
-import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.HostedMachine;
+import org.apache.ratis.server.impl.Insides;
+import org.apache.ratis.server.impl.Place;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
-import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,12 +35,11 @@ import org.slf4j.LoggerFactory;
  * What Ratis drives for one group: hands committed entries to our {@link ReplicatedState} and tells the member what
  * happens.
  *
- * <p>Threading: Ratis applies on its updater thread, checkpoints come from ours; the lock keeps the state's calls apart
+ * <p>Threading: entries are applied on one thread, checkpoints come from another; the lock keeps the state's calls apart
  * as its contract promises. The observer's methods are called under locks of Ratis and only hand work off.
  */
-final class GroupStateMachine extends BaseStateMachine {
+final class GroupStateMachine extends BaseStateMachine implements HostedMachine {
     private static final Logger LOG = LoggerFactory.getLogger(GroupStateMachine.class);
-    private static final CompletableFuture<Message> NO_ANSWER = CompletableFuture.completedFuture(Message.EMPTY);
 
     /** Learns what happens to the group; must not block, nor call Ratis or the state. */
     interface Observer {
@@ -51,6 +49,12 @@ final class GroupStateMachine extends BaseStateMachine {
         void applied(LogPosition position, int bytes);
 
         void leadershipMayHaveChanged();
+
+        /** The member leads no more. */
+        void deposed();
+
+        /** Work of the member has ended by an error that Ratis does not expect. */
+        void threadEnded(Thread thread, Throwable failure);
 
         /** The log is about to lose the entries from this index on, which were not committed. */
         void truncating(long firstRemoved);
@@ -87,11 +91,8 @@ final class GroupStateMachine extends BaseStateMachine {
     /** Null for a state that has nothing but its log. */
     private final @Nullable CatchUpNotices catchUpNotices;
 
-    private final UpdaterRest updaterRest = new UpdaterRest(this::isAtRest);
-
-    private volatile RaftServer.@Nullable Division division;
+    private final OpenProposals proposals;
     private volatile boolean paused;
-    private volatile boolean stopping;
 
     /**
      * @param state    opened already
@@ -99,7 +100,13 @@ final class GroupStateMachine extends BaseStateMachine {
      * @param founders the peers of a group that is being made, empty for one that has files
      */
     GroupStateMachine(
-            GroupId group, ReplicatedState state, LogPosition opened, List<Peer> founders, Observer observer) {
+            GroupId group,
+            ReplicatedState state,
+            LogPosition opened,
+            List<Peer> founders,
+            OpenProposals proposals,
+            Observer observer) {
+        this.proposals = proposals;
         this.group = group;
         this.founders = List.copyOf(founders);
         this.state = state;
@@ -121,59 +128,13 @@ final class GroupStateMachine extends BaseStateMachine {
             FoundingPeers.keep(group, raftStorage, founders);
         }
         RaftServer.Division opening = server.getDivision(id);
-        division = opening;
+        Insides.shareThreads(opening);
         observer.opening(opening);
     }
 
     @Override
     public @Nullable SnapshotInfo getLatestSnapshot() {
         return checkpoint;
-    }
-
-    /**
-     * Asked by Ratis's updater when it has applied what is committed: see {@link UpdaterRest}. Checkpoints are taken by
-     * {@link #checkpoint} alone; none is told here, since Ratis would purge, and it forgets peers it has not heard of since
-     * its start.
-     */
-    @Override
-    public long takeSnapshot() {
-        updaterRest.rest();
-        return RaftLog.INVALID_LOG_INDEX;
-    }
-
-    private boolean isAtRest() {
-        RaftServer.Division open = division;
-        return open != null
-                && !paused
-                && !stopping
-                && open.getInfo().isAlive()
-                && lastIndex(open.getRaftLog()) <= open.getInfo().getLastAppliedIndex();
-    }
-
-    private static long lastIndex(RaftLog log) {
-        TermIndex last = log.getLastEntryTermIndex();
-        return last == null ? RaftLog.INVALID_LOG_INDEX : last.getIndex();
-    }
-
-    /** The log has grown up to this index, and is about to be synced. */
-    @Override
-    public CompletableFuture<Void> flush(long index) {
-        updaterRest.wake();
-        return super.flush(index);
-    }
-
-    /** The member is to stop: its updater rests no more. */
-    void stopping() {
-        stopping = true;
-        updaterRest.wake();
-    }
-
-    /** Called again and again: finds out that Ratis has begun to stop the member, which it tells nobody. */
-    void tick() {
-        RaftServer.Division open = division;
-        if (open != null && !open.getInfo().isAlive()) {
-            updaterRest.wake();
-        }
     }
 
     /** The newest durable position; also what the member restarts from. */
@@ -202,45 +163,43 @@ final class GroupStateMachine extends BaseStateMachine {
         observer.broken(failure);
     }
 
+    /** Applies an entry, or nothing once the state is broken: the member then runs through what is committed, and stops. */
     @Override
-    public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
-        // Proposals are checked before they come here: a rejection past this point leaks a permit of Ratis.
-        return TransactionContext.newBuilder()
-                .setStateMachine(this)
-                .setClientRequest(request)
-                .build();
-    }
-
-    /**
-     * Applies an entry, or nothing once the state is broken. Never throws: Ratis would then close the division on the
-     * applying thread, and if anybody else is just closing it, spin there for ever. With a broken state it runs
-     * through what is committed, finds its end and stops; the proposers get an error.
-     */
-    @Override
-    public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
-        LogEntryProto entry = Objects.requireNonNull(transaction.getLogEntry());
+    public void apply(LogEntryProto entry) {
         LogPosition position = new LogPosition(entry.getTerm(), entry.getIndex());
         ByteBuffer data = entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer();
         int bytes = data.remaining();
-        // Only the proposer's member has a request to answer.
-        boolean proposedHere = transaction.getClientRequest() != null;
-        ByteBuffer answer;
+        CompletableFuture<ByteBuffer> proposer = proposals.take(position);
+        ByteBuffer answer = applyToState(position, data);
+        if (answer != null) {
+            observer.applied(position, bytes);
+        }
+        if (proposer != null && answer != null) {
+            proposer.complete(answer);
+        } else if (proposer != null) {
+            proposer.completeExceptionally(RatisErrors.notApplied(group));
+        }
+    }
+
+    private @Nullable ByteBuffer applyToState(LogPosition position, ByteBuffer data) {
         synchronized (stateLock) {
             if (stateBroken) {
-                return proposedHere ? CompletableFuture.failedFuture(RatisErrors.notApplied(group)) : NO_ANSWER;
+                return null;
             }
             try {
-                answer = state.apply(position, data);
+                ByteBuffer answer = state.apply(position, data);
+                setLastAppliedTermIndex(new Place(position.term(), position.index()));
+                return answer;
             } catch (Throwable failure) {
                 breakDown(new IOException("entry " + position + " of group " + group + " was not applied", failure));
-                return proposedHere ? CompletableFuture.failedFuture(RatisErrors.notApplied(group)) : NO_ANSWER;
+                return null;
             }
-            updateLastAppliedTermIndex(position.term(), position.index());
         }
-        observer.applied(position, bytes);
-        return proposedHere
-                ? CompletableFuture.completedFuture(Message.valueOf(UnsafeByteOperations.unsafeWrap(answer)))
-                : NO_ANSWER;
+    }
+
+    @Override
+    public void turnFailed(Throwable failure) {
+        observer.threadEnded(Thread.currentThread(), failure);
     }
 
     @Override
@@ -289,6 +248,7 @@ final class GroupStateMachine extends BaseStateMachine {
 
     @Override
     public void notifyNotLeader(Collection<TransactionContext> pending) {
+        observer.deposed();
         observer.leadershipMayHaveChanged();
     }
 
@@ -323,7 +283,6 @@ final class GroupStateMachine extends BaseStateMachine {
     @Override
     public void pause() {
         paused = true;
-        updaterRest.wake();
     }
 
     @Override
@@ -332,8 +291,8 @@ final class GroupStateMachine extends BaseStateMachine {
     }
 
     /**
-     * Changes over to the fetched state, on the thread that applies. Never throws, for the reason that
-     * {@link #applyTransaction} has; with a broken state Ratis just runs on to its end behind the position.
+     * Changes over to the fetched state, on the thread that applies. Never throws: with a broken state the
+     * member runs on to its end behind the position.
      */
     @Override
     public void reinitialize() {

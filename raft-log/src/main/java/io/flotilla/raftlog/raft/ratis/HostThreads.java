@@ -1,6 +1,8 @@
 package io.flotilla.raftlog.raft.ratis;
 
+import io.flotilla.raftlog.background.FrugalPool;
 import io.flotilla.raftlog.raft.PeerId;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -12,26 +14,38 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The threads a host adds to those of Ratis, shared by all its groups: a timer, a few workers for what may block, and
- * one that tells states about leadership and failure. Of each kind of task a group has at most one queued, and each
- * proposal at most its timeout, which bounds the queues.
+ * All groups of a host share these threads: those on which members take their turns, a timer, a few workers for what
+ * takes long, and one that tells states about leadership and failure. Of each kind of task a group has at most one queued,
+ * and each request at most its timeout, which bounds the queues.
  */
 final class HostThreads implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HostThreads.class);
     private static final long IDLE_SECONDS = 10;
     private static final long CLOSE_SECONDS = 10;
 
+    /** So many members may wait for the disk or for a lock before the others wait with them. */
+    private static final int TURN_THREADS_MAX = 64;
+
+    private final FrugalPool turns;
     private final ScheduledThreadPoolExecutor timer;
     private final ThreadPoolExecutor work;
     private final ThreadPoolExecutor notices;
 
     HostThreads(PeerId self, int workThreads) {
+        turns = new FrugalPool(
+                Math.min(TURN_THREADS_MAX, Runtime.getRuntime().availableProcessors()),
+                TURN_THREADS_MAX,
+                named(self + "-raft-turns"));
         timer = new ScheduledThreadPoolExecutor(1, named(self + "-raft-timer"));
-        // Each proposal sets a timeout and nearly all cancel it.
+        // Each request sets a timeout and nearly all cancel it.
         timer.setRemoveOnCancelPolicy(true);
         timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         work = pool(workThreads, named(self + "-raft-work"));
         notices = pool(1, named(self + "-raft-notices"));
+    }
+
+    Executor turns() {
+        return turns;
     }
 
     ScheduledThreadPoolExecutor timer() {
@@ -51,6 +65,7 @@ final class HostThreads implements AutoCloseable {
     public void close() {
         timer.shutdownNow();
         stop(work, "work");
+        turns.close();
         stop(notices, "notices");
     }
 

@@ -1,7 +1,6 @@
 package io.flotilla.raftlog.raft.ratis;
 
 import io.flotilla.raftlog.raft.GroupId;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
@@ -19,15 +18,13 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.exceptions.AlreadyClosedException;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
 /**
  * Sends requests to a division of this process, without a hop or a copy.
  *
  * <p>Rests on a fact outside Ratis's documented API: a {@link RaftServer.Division} is a
- * {@link RaftClientAsynchronousProtocol}, whose method appends on the calling thread. The way round,
- * {@code RaftServer.submitClientRequestAsync}, changes threads and blocks the caller until the entry is appended.
+ * {@link RaftClientAsynchronousProtocol}, whose method works on the calling thread. The way round,
+ * {@code RaftServer.submitClientRequestAsync}, changes threads and blocks the caller meanwhile.
  *
  * <p>One client id per host and group ({@link EntryOwner}) and a growing call id: nothing is ever found in Ratis's retry
  * cache.
@@ -70,32 +67,16 @@ final class InProcessRequests {
         return timeout;
     }
 
-    /**
-     * Replicates an entry.
-     *
-     * @param groupClient see {@link #clientOf}
-     * @return the reply, which may itself carry an exception of Ratis
-     */
-    CompletableFuture<RaftClientReply> write(RaftServer.Division division, ClientId groupClient, ByteBuffer entry) {
-        return submit(
-                division, groupClient, UnsafeByteOperations.unsafeWrap(entry), RaftClientRequest.writeRequestType());
-    }
-
     /** Waits until the division has applied what was committed before the call. */
     CompletableFuture<RaftClientReply> read(RaftServer.Division division) {
-        return submit(division, client, ByteString.EMPTY, RaftClientRequest.readRequestType());
-    }
-
-    private CompletableFuture<RaftClientReply> submit(
-            RaftServer.Division division, ClientId sender, ByteString message, RaftClientRequest.Type type) {
         RaftGroupId group = division.getMemberId().getGroupId();
         RaftClientRequest request = RaftClientRequest.newBuilder()
-                .setClientId(sender)
+                .setClientId(client)
                 .setServerId(self)
                 .setGroupId(group)
                 .setCallId(nextCallId())
-                .setMessage(Message.valueOf(message))
-                .setType(type)
+                .setMessage(Message.EMPTY)
+                .setType(RaftClientRequest.readRequestType())
                 .build();
         try {
             return bounded(

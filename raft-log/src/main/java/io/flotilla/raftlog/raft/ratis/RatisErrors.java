@@ -22,10 +22,8 @@ import org.apache.ratis.protocol.exceptions.ReadException;
 import org.apache.ratis.protocol.exceptions.ReadIndexException;
 import org.apache.ratis.protocol.exceptions.ReconfigurationInProgressException;
 import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
-import org.apache.ratis.protocol.exceptions.ResourceUnavailableException;
 import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.apache.ratis.protocol.exceptions.SetConfigurationException;
-import org.apache.ratis.protocol.exceptions.StateMachineException;
 import org.apache.ratis.protocol.exceptions.TimeoutIOException;
 import org.apache.ratis.protocol.exceptions.TransferLeadershipException;
 
@@ -39,9 +37,6 @@ final class RatisErrors {
     static RuntimeException of(GroupId group, long term, Throwable thrown) {
         Throwable cause = unwrap(thrown);
         if (cause instanceof LogException ours) {
-            return ours;
-        }
-        if (cause instanceof StateMachineException && cause.getCause() instanceof LogException ours) {
             return ours;
         }
         if (cause instanceof NotLeaderException notLeader) {
@@ -60,9 +55,6 @@ final class RatisErrors {
         // A member that has just lost its leadership asks its successor up to where a read must see.
         if (cause instanceof ReadException || cause instanceof ReadIndexException || cause instanceof Unanswered) {
             return unconfirmed(group, cause);
-        }
-        if (cause instanceof ResourceUnavailableException) {
-            return refused(ErrorCode.OVERLOADED, group, "too many entries are in flight", cause);
         }
         if (cause instanceof ReconfigurationInProgressException) {
             return refused(ErrorCode.LEADER_NOT_READY, group, "another change of its peers is under way", cause);
@@ -97,6 +89,14 @@ final class RatisErrors {
                 "this member does not lead group " + group + " in term " + term + known,
                 epoch,
                 leader.map(PeerId::nodeId));
+    }
+
+    static Refused overloaded(GroupId group, int entries, long bytes) {
+        return new Refused(
+                ErrorCode.OVERLOADED,
+                "group " + group + ": too many entries are in flight (" + entries + " of " + bytes
+                        + " bytes); send again later",
+                Map.of("group", group.toString()));
     }
 
     static Refused timeout(GroupId group, long millis) {

@@ -79,6 +79,7 @@ public final class RatisHost implements RaftHost {
         this.requests = new InProcessRequests(
                 server.peerId(), threads, settings.proposals().timeout());
         this.firstElections = new FirstElections(settings.elections(), server::waitForFirstLeader);
+        LogFlushes.watch(self, observer);
         this.trust = new MemberTrust(folders, RatisProfile.appendBytesMax(settings));
     }
 
@@ -98,7 +99,15 @@ public final class RatisHost implements RaftHost {
             RaftSettings settings, PeerId self, ReplicatedStateFactory factory, RaftObserver observer)
             throws IOException {
         GroupFolders folders = new GroupFolders(settings.directory());
-        return open(settings, self, factory, folders, RatisServer.open(settings, self, observer), observer);
+        HostThreads threads = new HostThreads(self, settings.work().threads());
+        return new RatisHost(
+                settings,
+                self,
+                factory,
+                folders,
+                threads,
+                RatisServer.open(settings, self, threads, observer),
+                observer);
     }
 
     /** What {@link RaftObserver#refused} may be told. */
@@ -110,25 +119,15 @@ public final class RatisHost implements RaftHost {
     public static RatisHost open(RaftSettings settings, PeerId self, ReplicatedStateFactory factory, Wire.Factory wires)
             throws IOException {
         GroupFolders folders = new GroupFolders(settings.directory());
-        return open(settings, self, factory, folders, RatisServer.open(settings, self, wires), RaftObserver.NONE);
-    }
-
-    private static RatisHost open(
-            RaftSettings settings,
-            PeerId self,
-            ReplicatedStateFactory factory,
-            GroupFolders folders,
-            RatisServer server,
-            RaftObserver observer) {
-        LogFlushes.watch(self, observer);
+        HostThreads threads = new HostThreads(self, settings.work().threads());
         return new RatisHost(
                 settings,
                 self,
                 factory,
                 folders,
-                new HostThreads(self, settings.work().threads()),
-                server,
-                observer);
+                threads,
+                RatisServer.open(settings, self, threads, wires),
+                RaftObserver.NONE);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.flotilla.raftlog.raft.ratis;
 
 import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.protocol.error.NotLeader;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.raftlog.background.BackgroundTask;
 import io.flotilla.raftlog.raft.DamagedMember;
@@ -34,13 +35,17 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
-import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.protocol.exceptions.RaftException;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.Insides;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,15 +60,16 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
     private static final Logger LOG = LoggerFactory.getLogger(RatisMember.class);
 
     private static final long PAUSE_MILLIS = 10;
-    private static final int DRAIN_CHECKS_MAX = 500;
     private static final int CAUSES_MAX = 16;
 
     private final GroupId id;
+    private final PeerId self;
     private final ReplicatedState state;
     private final RaftSettings settings;
     private final InProcessRequests requests;
     private final ReadBarrier barrier;
-    private final ClientId client;
+    private final ByteString client;
+    private final OpenProposals proposals;
     private final HostThreads threads;
     private final Path folder;
     private final GroupStateMachine stateMachine;
@@ -78,6 +84,7 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
     private final BackgroundTask announcements;
     private final BackgroundTask checkpoints;
     private final BackgroundTask guarding;
+    private final BackgroundTask timeouts;
 
     /** Written by the thread of notices only. */
     private volatile Leadership announced = Leadership.UNKNOWN;
@@ -108,20 +115,24 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
             Path folder,
             RaftObserver observer) {
         this.id = id;
+        this.self = new PeerId(requests.self().toString());
         this.state = state;
         this.settings = settings;
         this.requests = requests;
         this.barrier = barrier;
-        this.client = requests.clientOf(id);
+        this.client = requests.clientOf(id).toByteString();
+        this.proposals = new OpenProposals(id, settings.proposals());
         this.threads = threads;
         this.folder = folder;
         this.observer = observer;
-        this.stateMachine = new GroupStateMachine(id, state, start.durable(), founders, this);
+        this.stateMachine = new GroupStateMachine(id, state, start.durable(), founders, proposals, this);
         this.guard = new GuardKeeper(id, folder, start.base());
         this.checkpointDue = new CheckpointDue(settings.checkpoints(), id.hashCode(), System.nanoTime());
         this.looks = new BackgroundTask("looking at the member of group " + id, () -> tick(System.nanoTime()));
         this.announcements = new BackgroundTask("telling who leads group " + id, this::announce);
         this.checkpoints = new BackgroundTask("a checkpoint of group " + id, this::checkpointIfGoingOn);
+        this.timeouts =
+                new BackgroundTask("ending late proposals to group " + id, () -> proposals.expire(System.nanoTime()));
         this.guarding = new BackgroundTask("guarding the member of group " + id, this::followGuard);
     }
 
@@ -192,7 +203,6 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
         }
         RaftPeerRole role = info.getCurrentRole();
         if (role == RaftPeerRole.LEADER) {
-            PeerId self = new PeerId(requests.self().toString());
             return new Leadership(Leadership.Role.LEADER, term, Optional.of(self), readyTerm == term);
         }
         if (role == RaftPeerRole.CANDIDATE) {
@@ -213,12 +223,39 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
     @Override
     public CompletableFuture<ByteBuffer> propose(ByteBuffer entry) {
         if (entry.remaining() > settings.log().entryBytesMax()) {
-            // Here and not in Ratis, where a rejection of an oversized entry leaks a permit.
             return CompletableFuture.failedFuture(tooLarge(entry.remaining()));
         }
-        return asLeader(
-                open -> requests.write(open, client, entry),
-                reply -> reply.getMessage().getContent().asReadOnlyByteBuffer());
+        RaftServer.Division open = division;
+        if (open == null || cause.get() != null) {
+            return CompletableFuture.failedFuture(notLeader());
+        }
+        StateMachineLogEntryProto proposal = StateMachineLogEntryProto.newBuilder()
+                .setLogData(UnsafeByteOperations.unsafeWrap(entry))
+                .setClientId(client)
+                .setCallId(requests.nextCallId())
+                .build();
+        CompletableFuture<ByteBuffer> answer = new CompletableFuture<>();
+        try {
+            Insides.propose(
+                    open, proposal, place -> proposals.add(place, entry.remaining(), System.nanoTime(), answer));
+        } catch (RaftException | Refused refused) {
+            answer.completeExceptionally(RatisErrors.of(id, leadership().term(), refused));
+        } catch (RuntimeException | Error failure) { // the proposal may hold a place that its entry does not have
+            threadEnded(Thread.currentThread(), failure);
+            proposals.fail(RatisErrors.notApplied(id));
+            answer.completeExceptionally(RatisErrors.notApplied(id));
+        }
+        return answer;
+    }
+
+    @Override
+    public void deposed() {
+        proposals.fail(notLeader());
+    }
+
+    private NotLeader notLeader() {
+        Leadership now = leadership();
+        return RatisErrors.notLeaderOf(id, now.term(), now.leader().filter(leader -> !leader.equals(self)));
     }
 
     @Override
@@ -369,7 +406,9 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
     }
 
     private void tick(long nowNanos) {
-        stateMachine.tick();
+        if (proposals.hasOverdue(nowNanos)) {
+            timeouts.queue(threads.work());
+        }
         Leadership now = leadership();
         if (now.leader().isPresent()) {
             seenLeader = true;
@@ -469,7 +508,7 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
         if (cause.compareAndSet(null, failure)) {
             LOG.error("member stops group={}", id, failure);
             // Elsewhere: closing waits for the very threads that report failures.
-            run(threads.work(), () -> stopWhenDrained(DRAIN_CHECKS_MAX));
+            run(threads.work(), () -> Objects.requireNonNull(division).close());
         }
     }
 
@@ -515,24 +554,6 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
     }
 
     /**
-     * Closes the division once it has run through what is committed. If the log failed too, Ratis's applying thread may
-     * meet that and close the division itself; should somebody else be closing it by then, it would spin for ever.
-     */
-    private void stopWhenDrained(int checksLeft) {
-        RaftServer.Division open = Objects.requireNonNull(division);
-        if (!open.getInfo().isAlive()) {
-            return;
-        }
-        boolean drained =
-                open.getInfo().getLastAppliedIndex() >= open.getRaftLog().getLastCommittedIndex();
-        if (drained || checksLeft == 0) {
-            open.close();
-            return;
-        }
-        runLater(threads.work(), () -> stopWhenDrained(checksLeft - 1));
-    }
-
-    /**
      * One that was taken out can come back with nothing to remember, any other from its files: had the disk failed, Ratis
      * would have told so before. Whoever was taken out may not have heard yet that the peers without it are committed; who
      * comes back asks the leader for that first. Or it was away all the while and goes by the peers of before: then it stands
@@ -561,6 +582,7 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
     public void closed(@Nullable IOException failure) {
         stopped = true;
         closeFailure = failure;
+        deposed();
         leadershipMayHaveChanged();
         if (stopping && cause.get() == null) {
             guard.ending(Objects.requireNonNull(division));
@@ -576,7 +598,6 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
     /** Announces that the host stops the member on purpose. */
     void stopping() {
         stopping = true;
-        stateMachine.stopping();
     }
 
     /**

@@ -11,11 +11,8 @@ import org.apache.ratis.server.RaftServerConfigKeys.LeaderElection;
 import org.apache.ratis.server.RaftServerConfigKeys.Log;
 import org.apache.ratis.server.RaftServerConfigKeys.Notification;
 import org.apache.ratis.server.RaftServerConfigKeys.Read;
-import org.apache.ratis.server.RaftServerConfigKeys.RetryCache;
 import org.apache.ratis.server.RaftServerConfigKeys.Rpc;
-import org.apache.ratis.server.RaftServerConfigKeys.Snapshot;
 import org.apache.ratis.server.RaftServerConfigKeys.ThreadPool;
-import org.apache.ratis.server.RaftServerConfigKeys.Write;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
@@ -68,7 +65,6 @@ final class RatisProfile {
         elections(properties, settings);
         log(properties, settings);
         snapshots(properties);
-        requests(properties, settings);
         threads(properties);
         settings.libraryProperties().forEach(properties::set);
         refuseUnsafe(properties);
@@ -145,19 +141,7 @@ final class RatisProfile {
     }
 
     private static void snapshots(RaftProperties properties) {
-        // Not for snapshots: asked for one behind every entry, the state machine lets an idle updater rest.
-        Snapshot.setAutoTriggerEnabled(properties, true);
-        Snapshot.setAutoTriggerThreshold(properties, 0);
-        Snapshot.setTriggerWhenStopEnabled(properties, false);
-        Snapshot.setTriggerWhenRemoveEnabled(properties, false);
         Log.Appender.setInstallSnapshotEnabled(properties, false);
-    }
-
-    private static void requests(RaftProperties properties, RaftSettings settings) {
-        Write.setElementLimit(properties, settings.proposals().pendingMax());
-        Write.setByteLimit(properties, SizeInBytes.valueOf(settings.proposals().pendingBytesMax()));
-        // Keeps every reply on every member this long, and we never ask for one again.
-        RetryCache.setExpiryTime(properties, time(Duration.ofSeconds(2)));
     }
 
     private static void threads(RaftProperties properties) {
@@ -166,8 +150,6 @@ final class RatisProfile {
         // and each stop sleeps for up to a second.
         ThreadPool.setProxyCached(properties, false);
         ThreadPool.setProxySize(properties, STOPPING_THREADS_MAX);
-        ThreadPool.setServerCached(properties, true);
-        ThreadPool.setServerSize(properties, 0);
         ThreadPool.setClientCached(properties, true);
         ThreadPool.setClientSize(properties, 0);
     }

@@ -25,6 +25,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.exceptions.GroupMismatchException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.impl.HostProperties;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.util.ExitUtils;
@@ -62,8 +63,9 @@ final class RatisServer {
     }
 
     /** With the transport that the settings name. */
-    static RatisServer open(RaftSettings settings, PeerId self, RaftObserver observer) throws IOException {
-        RaftProperties properties = RatisProfile.of(settings);
+    static RatisServer open(RaftSettings settings, PeerId self, HostThreads threads, RaftObserver observer)
+            throws IOException {
+        HostProperties properties = new HostProperties(RatisProfile.of(settings), threads.turns(), threads.timer());
         return switch (settings.transport().kind()) {
             case GRPC -> {
                 GrpcTransport.configure(properties, settings);
@@ -77,8 +79,9 @@ final class RatisServer {
     }
 
     /** With our own transport over another wire than TCP. */
-    static RatisServer open(RaftSettings settings, PeerId self, Wire.Factory wires) throws IOException {
-        RaftProperties properties = RatisProfile.of(settings);
+    static RatisServer open(RaftSettings settings, PeerId self, HostThreads threads, Wire.Factory wires)
+            throws IOException {
+        HostProperties properties = new HostProperties(RatisProfile.of(settings), threads.turns(), threads.timer());
         TransportType.configure(properties);
         return open(settings, self, properties, TransportType.parameters(ratisId(self), settings, wires));
     }
@@ -88,8 +91,8 @@ final class RatisServer {
     }
 
     private static RatisServer open(
-            RaftSettings settings, PeerId self, RaftProperties properties, Parameters parameters) throws IOException {
-        Map<RaftGroupId, StateMachine> starting = new ConcurrentHashMap<>();
+            RaftSettings settings, PeerId self, HostProperties properties, Parameters parameters) throws IOException {
+        Map<RaftGroupId, StateMachine> starting = properties.starting();
         LeaderProofs proofs = new LeaderProofs();
         proofs.putInto(parameters);
         // Ratis starts all groups it finds in its folder at once, and none of them if one fails. It looks when it is

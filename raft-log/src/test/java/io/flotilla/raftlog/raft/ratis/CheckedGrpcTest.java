@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.flotilla.raftlog.raft.PeerId;
 import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.raft.ratis.transport.DurableVotes;
 import io.flotilla.raftlog.raft.ratis.transport.LeaderProofs;
@@ -37,11 +38,13 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.HostProperties;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +55,9 @@ class CheckedGrpcTest {
     private static final String LEADER = "2-b";
     private static final RaftGroup GROUP =
             RaftGroup.valueOf(RaftGroupId.randomId(), List.of(peer(FOLLOWER), peer(LEADER), peer("3-c")));
+
+    @AutoClose
+    private final HostThreads threads = new HostThreads(new PeerId("2-follower"), 1);
 
     private final List<Path> synced = new CopyOnWriteArrayList<>();
     private final DurableVotes votes = new DurableVotes("sync", synced::add);
@@ -276,7 +282,7 @@ class CheckedGrpcTest {
                 .build();
     }
 
-    private static RaftServer follower(Path folder, StateMachine stateMachine) throws IOException {
+    private RaftServer follower(Path folder, StateMachine stateMachine) throws IOException {
         RaftSettings settings =
                 RaftSettings.in(folder).withElectionTimeout(Duration.ofMinutes(5), Duration.ofMinutes(10));
         RaftProperties properties = RatisProfile.of(settings.withElections(new RaftSettings.Elections(
@@ -287,7 +293,7 @@ class CheckedGrpcTest {
         RaftServer server = RaftServer.newBuilder()
                 .setServerId(peer(FOLLOWER).getId())
                 .setGroup(GROUP)
-                .setProperties(properties)
+                .setProperties(new HostProperties(properties, threads.turns(), threads.timer()))
                 .setParameters(parameters)
                 .setStateMachine(stateMachine)
                 .setOption(RaftStorage.StartupOption.FORMAT)

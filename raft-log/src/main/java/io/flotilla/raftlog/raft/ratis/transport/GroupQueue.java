@@ -1,6 +1,7 @@
 package io.flotilla.raftlog.raft.ratis.transport;
 
-import io.flotilla.raftlog.raft.ratis.transport.FairTurns.Seat;
+import io.flotilla.raftlog.background.FairTurns;
+import io.flotilla.raftlog.background.FairTurns.Seat;
 import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
 import org.jspecify.annotations.Nullable;

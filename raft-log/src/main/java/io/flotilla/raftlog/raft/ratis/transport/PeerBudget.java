@@ -1,6 +1,6 @@
 package io.flotilla.raftlog.raft.ratis.transport;
 
-import io.flotilla.raftlog.raft.ratis.transport.FairTurns.Seat;
+import io.flotilla.raftlog.background.FairTurns.Seat;
 import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.flotilla.raftlog.raft.ratis.transport;
 
-import io.flotilla.raftlog.raft.ratis.transport.FairTurns.Seat;
+import io.flotilla.raftlog.background.FairTurns.Seat;
 import io.flotilla.raftlog.raft.ratis.transport.InFlight.Sent;
 import java.io.IOException;
 import java.util.Comparator;

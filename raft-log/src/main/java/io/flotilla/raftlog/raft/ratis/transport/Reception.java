@@ -1,5 +1,6 @@
 package io.flotilla.raftlog.raft.ratis.transport;
 
+import io.flotilla.raftlog.background.FairTurns;
 import io.flotilla.raftlog.raft.ratis.transport.Refusals.Reason;
 import java.io.IOException;
 import java.util.Map;
@@ -45,9 +46,6 @@ import org.apache.ratis.util.ProtoUtils;
  * <p>Threading: safe for all threads.
  */
 final class Reception implements AutoCloseable {
-    /** Threads that may wait for different groups' locks and disks at a time. */
-    private static final int THREADS_PER_SETTING = 4;
-
     private static final int BLOCKING_THREADS_MAX = 16;
     private static final int BLOCKING_QUEUED_MAX = 8192;
     private static final long IDLE_SECONDS = 30;
@@ -74,14 +72,14 @@ final class Reception implements AutoCloseable {
             DurableVotes votes,
             LostLeaders lostLeaders,
             Refusals refusals,
-            int threads,
+            FairTurns turns,
             String name) {
         this.server = server;
         this.wire = wire;
         this.votes = votes;
         this.lostLeaders = lostLeaders;
         this.refusals = refusals;
-        this.turns = new FairTurns(threads * THREADS_PER_SETTING, name + "-raft-in");
+        this.turns = turns;
         this.blocking = new ThreadPoolExecutor(
                 BLOCKING_THREADS_MAX,
                 BLOCKING_THREADS_MAX,
@@ -122,9 +120,21 @@ final class Reception implements AutoCloseable {
         }
     }
 
-    private static CompletableFuture<AppendEntriesReplyProto> enter(
+    /**
+     * Lets one append of a group enter at a time. A follower checks and takes it under its lock, so that no vote comes in
+     * between; a member in another role waits for that role to end, which may need the lock.
+     */
+    private CompletableFuture<AppendEntriesReplyProto> enter(
             RaftServer.Division member, AppendEntriesRequestProto append) throws IOException {
-        return ((RaftServerAsynchronousProtocol) member).appendEntriesAsync(append);
+        RaftServerAsynchronousProtocol ratis = (RaftServerAsynchronousProtocol) member;
+        synchronized (queueOf(member.getMemberId().getGroupId().getUuid())) {
+            synchronized (member) {
+                if (member.getInfo().isFollower()) {
+                    return ratis.appendEntriesAsync(append);
+                }
+            }
+            return ratis.appendEntriesAsync(append);
+        }
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // what it would hold goes into the answers
@@ -335,6 +345,5 @@ final class Reception implements AutoCloseable {
     public void close() {
         Threads.stop(timer, CLOSE_SECONDS);
         Threads.stop(blocking, CLOSE_SECONDS);
-        turns.close();
     }
 }

@@ -1,5 +1,6 @@
 package io.flotilla.raftlog.raft.ratis.transport;
 
+import io.flotilla.raftlog.background.FairTurns;
 import io.flotilla.raftlog.raft.RaftSettings;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -31,6 +32,7 @@ import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.RaftServerRpc;
+import org.apache.ratis.server.impl.HostProperties;
 import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.thirdparty.com.google.protobuf.StringValue;
@@ -73,10 +75,10 @@ final class TransportRpc implements RaftServerRpc, RaftServerAsynchronousProtoco
         this.calls = new Calls(wire, ids, requestTimeoutMillis);
         String name = self.toString();
         this.votes = new DurableVotes(name + "-raft-sync");
-        this.turns = new FairTurns(settings.threads(), name + "-raft-out");
+        this.turns = HostProperties.of(server).turns();
         this.lostLeaders =
                 new LostLeaders(server, self, wire, calls, LostLeaderRules.Times.of(properties), this::mayBlock);
-        this.reception = new Reception(server, wire, votes, lostLeaders, options.refusals(), settings.threads(), name);
+        this.reception = new Reception(server, wire, votes, lostLeaders, options.refusals(), turns, name);
         this.beats = new Beats(appenders, this, beatMillis(), name + "-raft-beat");
     }
 
@@ -343,7 +345,6 @@ final class TransportRpc implements RaftServerRpc, RaftServerAsynchronousProtoco
         calls.close();
         lostLeaders.close();
         reception.close();
-        turns.close();
         votes.close();
     }
 }

@@ -3,20 +3,24 @@ package io.flotilla.raftlog.raft.ratis.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.flotilla.raftlog.raft.ratis.transport.FairTurns.Seat;
+import io.flotilla.raftlog.background.FairTurns;
+import io.flotilla.raftlog.background.FairTurns.Seat;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class PeerBudgetTest {
-    private final FairTurns turns = new FairTurns(1, "budget-test");
+    private final ExecutorService thread = Executors.newSingleThreadExecutor();
+    private final FairTurns turns = new FairTurns(thread);
     private final List<String> called = new CopyOnWriteArrayList<>();
 
     @AfterEach
     void close() {
-        turns.close();
+        thread.shutdownNow();
     }
 
     @Test

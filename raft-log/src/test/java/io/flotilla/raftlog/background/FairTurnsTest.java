@@ -1,16 +1,17 @@
-package io.flotilla.raftlog.raft.ratis.transport;
+package io.flotilla.raftlog.background;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
-import io.flotilla.raftlog.raft.ratis.transport.FairTurns.Seat;
+import io.flotilla.raftlog.background.FairTurns.Seat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -19,13 +20,15 @@ import org.junit.jupiter.api.Test;
 class FairTurnsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-    private final FairTurns turns = new FairTurns(1, "turns-test");
-    private final FairTurns many = new FairTurns(4, "turns-test-many");
+    private final ExecutorService oneThread = Executors.newSingleThreadExecutor();
+    private final ExecutorService fourThreads = Executors.newFixedThreadPool(4);
+    private final FairTurns turns = new FairTurns(oneThread);
+    private final FairTurns many = new FairTurns(fourThreads);
 
     @AfterEach
     void close() {
-        turns.close();
-        many.close();
+        oneThread.shutdownNow();
+        fourThreads.shutdownNow();
     }
 
     @Test
@@ -111,22 +114,20 @@ class FairTurnsTest {
     @Test
     void shouldGoOnAfterAMomentWithoutThreads() {
         AtomicBoolean noThreads = new AtomicBoolean(true);
-        ThreadFactory threads = Threads.named("turns-test-short");
         AtomicInteger turnsTaken = new AtomicInteger();
-        try (FairTurns few = new FairTurns(1, task -> {
+        FairTurns few = new FairTurns(task -> {
             if (noThreads.get()) {
                 throw new OutOfMemoryError("unable to create native thread");
             }
-            return threads.newThread(task);
-        })) {
-            Seat seat = few.seat(turnsTaken::incrementAndGet);
+            oneThread.execute(task);
+        });
+        Seat seat = few.seat(turnsTaken::incrementAndGet);
 
-            assertThatCode(seat::ask).doesNotThrowAnyException();
-            noThreads.set(false);
-            seat.ask();
+        assertThatCode(seat::ask).doesNotThrowAnyException();
+        noThreads.set(false);
+        seat.ask();
 
-            await().atMost(PATIENCE).until(() -> turnsTaken.get() == 1);
-        }
+        await().atMost(PATIENCE).until(() -> turnsTaken.get() == 1);
     }
 
     @Test

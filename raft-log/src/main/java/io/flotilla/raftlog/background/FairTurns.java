@@ -1,10 +1,7 @@
-package io.flotilla.raftlog.raft.ratis.transport;
+package io.flotilla.raftlog.background;
 
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,41 +12,26 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The line is as long as there are seats at most.
  */
-final class FairTurns implements AutoCloseable {
+public final class FairTurns {
     private static final Logger LOG = LoggerFactory.getLogger(FairTurns.class);
-    private static final long IDLE_SECONDS = 60;
-    private static final long CLOSE_SECONDS = 5;
-
     private static final int IDLE = 0;
     private static final int IN_LINE = 1;
     private static final int PLAYING = 2;
     private static final int PLAYING_AND_ASKED = 3;
 
-    private final ThreadPoolExecutor threads;
+    private final Executor threads;
 
-    FairTurns(int count, String name) {
-        this(count, Threads.named(name));
-    }
-
-    FairTurns(int count, ThreadFactory factory) {
-        threads = new ThreadPoolExecutor(
-                count, count, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), factory);
-        threads.allowCoreThreadTimeOut(true);
+    public FairTurns(Executor threads) {
+        this.threads = threads;
     }
 
     /** @param turn what a turn consists of; short, and what it throws is logged */
-    Seat seat(Runnable turn) {
+    public Seat seat(Runnable turn) {
         return new Seat(turn);
     }
 
-    /** Nobody gets a turn afterwards; waits a moment for those that have one. */
-    @Override
-    public void close() {
-        Threads.stop(threads, CLOSE_SECONDS);
-    }
-
     /** The place in line of one who takes turns. */
-    final class Seat {
+    public final class Seat {
         private final Runnable turn;
         private final AtomicInteger state = new AtomicInteger(IDLE);
 
@@ -58,7 +40,7 @@ final class FairTurns implements AutoCloseable {
         }
 
         /** A turn begins after this call, whatever is going on. */
-        void ask() {
+        public void ask() {
             while (true) {
                 int now = state.get();
                 if (now == IN_LINE || now == PLAYING_AND_ASKED) {
@@ -75,7 +57,7 @@ final class FairTurns implements AutoCloseable {
         }
 
         /** Does something else in a turn of its own, on this thread, unless that would mean to wait. */
-        boolean tryNow(Runnable other) {
+        public boolean tryNow(Runnable other) {
             if (!state.compareAndSet(IDLE, PLAYING)) {
                 return false;
             }

@@ -1,0 +1,157 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.flotilla</groupId>
+    <artifactId>flotilla-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>flotilla-ratis-server</artifactId>
+  <name>Flotilla :: Raft log :: Ratis server</name>
+  <!--
+    This module has no sources. It holds the classes of ratis-server, which here use a few classes of flotilla-raft-log in the
+    place of their own (ADR 0021). CHANGES.txt says so to whoever gets the jar. A change of this file needs "mvn clean".
+  -->
+
+  <dependencies>
+    <dependency>
+      <groupId>org.apache.ratis</groupId>
+      <artifactId>ratis-client</artifactId>
+      <version>${ratis.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.ratis</groupId>
+      <artifactId>ratis-metrics-api</artifactId>
+      <version>${ratis.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.ratis</groupId>
+      <artifactId>ratis-server-api</artifactId>
+      <version>${ratis.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.ratis</groupId>
+      <artifactId>ratis-server</artifactId>
+      <!-- Whoever depends on this module needs the copied classes only. -->
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+  </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- The copy is made once, in process-resources, so that a compile of raft-log and IDEs find it. -->
+      <id>relocate</id>
+      <activation>
+        <file>
+          <missing>${basedir}/target/classes/org/apache/ratis/server/impl/RaftServerImpl.class</missing>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- The shade plugin needs a jar to begin with. -->
+                <id>seed</id>
+                <phase>process-resources</phase>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <forceCreation>true</forceCreation>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-shade-plugin</artifactId>
+            <version>3.6.2</version>
+            <executions>
+              <execution>
+                <phase>process-resources</phase>
+                <goals>
+                  <goal>shade</goal>
+                </goals>
+                <configuration>
+                  <createDependencyReducedPom>false</createDependencyReducedPom>
+                  <artifactSet>
+                    <includes>
+                      <include>org.apache.ratis:ratis-server</include>
+                    </includes>
+                  </artifactSet>
+                  <filters>
+                    <filter>
+                      <artifact>org.apache.ratis:ratis-server</artifact>
+                      <excludes>
+                        <exclude>org/apache/ratis/server/impl/StateMachineUpdater*</exclude>
+                        <exclude>org/apache/ratis/server/impl/FollowerState*</exclude>
+                        <exclude>org/apache/ratis/server/impl/LeaderStateImpl$EventProcessor*</exclude>
+                        <exclude>org/apache/ratis/server/raftlog/memory/*</exclude>
+                        <exclude>META-INF/MANIFEST.MF</exclude>
+                      </excludes>
+                    </filter>
+                  </filters>
+                  <relocations>
+                    <relocation>
+                      <pattern>org.apache.ratis.util.PureJavaCrc32C</pattern>
+                      <shadedPattern>java.util.zip.CRC32C</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>org.apache.ratis.server.impl.StateMachineUpdater</pattern>
+                      <shadedPattern>org.apache.ratis.server.impl.Applier</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>org.apache.ratis.server.impl.FollowerState</pattern>
+                      <shadedPattern>org.apache.ratis.server.impl.ElectionTimer</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>org/apache/ratis/server/impl/LeaderStateImpl\$EventProcessor</pattern>
+                      <shadedPattern>org/apache/ratis/server/impl/LeaderEvents</shadedPattern>
+                      <rawString>true</rawString>
+                    </relocation>
+                    <relocation>
+                      <pattern>org.apache.ratis.server.raftlog.memory.MemoryRaftLog</pattern>
+                      <shadedPattern>io.flotilla.raftlog.raft.ratis.GroupLog</shadedPattern>
+                    </relocation>
+                  </relocations>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <version>3.1.0</version>
+            <executions>
+              <execution>
+                <phase>process-resources</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <unzip src="${project.build.directory}/${project.build.finalName}.jar"
+                           dest="${project.build.outputDirectory}"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
+</project>

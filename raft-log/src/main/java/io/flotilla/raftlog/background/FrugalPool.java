@@ -1,0 +1,168 @@
+package io.flotilla.raftlog.background;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This pool runs short tasks in their order, on as few threads as keep up with them. Waking a thread costs more than most
+ * steps of an entry do, so a task waits for a thread that is at work already.
+ *
+ * <p>A task may block all the same. While tasks wait, a watcher looks at the line every {@value #LOOK_MILLIS} ms and calls one
+ * more thread if it has not moved far enough.
+ *
+ * <p>Its users bound the line: each has a fixed number of tasks in it at most.
+ *
+ * <p>Threading: safe for all threads.
+ */
+public final class FrugalPool implements Executor, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(FrugalPool.class);
+    private static final long LOOK_MILLIS = 2;
+    private static final long IDLE_SECONDS = 30;
+    private static final long CLOSE_SECONDS = 5;
+
+    /** So many tasks may wait for each thread at work before a free processor is asked to help. */
+    private static final int WAITING_PER_THREAD = 4;
+
+    private final int processors;
+    private final int threadsMax;
+    private final ThreadPoolExecutor threads;
+
+    @GuardedBy("this")
+    private final Queue<Runnable> line = new ArrayDeque<>();
+
+    @GuardedBy("this")
+    private long taken;
+
+    @GuardedBy("this")
+    private int working;
+
+    @GuardedBy("this")
+    private boolean watched;
+
+    /**
+     * @param processors so many threads work at once, at most, while none of them blocks
+     * @param threadsMax the same if they do
+     */
+    public FrugalPool(int processors, int threadsMax, ThreadFactory factory) {
+        this.processors = processors;
+        this.threadsMax = threadsMax;
+        // The count of those that work bounds these.
+        this.threads = new ThreadPoolExecutor(
+                0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), factory);
+    }
+
+    /** Puts a task in line. If the system has no thread for it, it stays there until the next one comes. */
+    @Override
+    public void execute(Runnable task) {
+        if (threads.isShutdown()) {
+            throw new RejectedExecutionException("the pool is closed");
+        }
+        boolean needsWorker;
+        boolean needsWatcher;
+        synchronized (this) {
+            line.add(task);
+            needsWorker = working == 0 || (working < processors / 2 && line.size() > working * WAITING_PER_THREAD);
+            needsWatcher = !watched && (!needsWorker || line.size() > 1);
+            working += needsWorker ? 1 : 0;
+            watched |= needsWatcher;
+        }
+        if (needsWorker) {
+            callWorker();
+        }
+        if (needsWatcher && !call(this::watch)) {
+            synchronized (this) {
+                watched = false;
+            }
+        }
+    }
+
+    private void callWorker() {
+        if (!call(this::work)) {
+            synchronized (this) {
+                working--;
+            }
+        }
+    }
+
+    private boolean call(Runnable role) {
+        try {
+            threads.execute(role);
+            return true;
+        } catch (RejectedExecutionException closed) {
+            return false;
+        } catch (Error noThread) {
+            LOG.error("tasks wait, since there is no thread for them: {}", noThread.toString());
+            return false;
+        }
+    }
+
+    private void work() {
+        for (Runnable task = next(); task != null; task = next()) {
+            try {
+                task.run();
+            } catch (RuntimeException | Error failure) {
+                LOG.error("a task failed", failure);
+            }
+            Thread.interrupted(); // an interrupt was meant for that task, not for the next
+        }
+    }
+
+    private synchronized @Nullable Runnable next() {
+        Runnable task = line.poll();
+        if (task == null) {
+            working--;
+        } else {
+            taken++;
+        }
+        return task;
+    }
+
+    private void watch() {
+        while (!threads.isShutdown()) {
+            long takenBefore;
+            int waitingBefore;
+            synchronized (this) {
+                takenBefore = taken;
+                waitingBefore = line.size();
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOOK_MILLIS));
+            synchronized (this) {
+                long moved = taken - takenBefore;
+                if (moved == 0 && line.isEmpty()) {
+                    watched = false;
+                    return;
+                }
+                if (moved >= waitingBefore || working >= (moved == 0 ? threadsMax : processors)) {
+                    continue;
+                }
+                working++;
+            }
+            callWorker();
+        }
+    }
+
+    /** Takes no more tasks, and waits a moment for those that it has. */
+    @Override
+    public void close() {
+        threads.shutdown();
+        try {
+            if (!threads.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
+                LOG.warn("shared threads are still busy after {} s", CLOSE_SECONDS);
+                threads.shutdownNow();
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

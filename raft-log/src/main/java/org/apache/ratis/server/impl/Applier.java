@@ -1,0 +1,135 @@
+package org.apache.ratis.server.impl;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.flotilla.raftlog.background.FairTurns.Seat;
+import java.io.IOException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongConsumer;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.statemachine.StateMachine;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * An applier hands one member's committed entries to its state machine, in turns on the shared threads. It takes no snapshots:
+ * the member takes its checkpoints itself.
+ *
+ * <p>Threading: safe for all threads; whoever applies holds its lock.
+ */
+final class Applier {
+    private static final Logger LOG = LoggerFactory.getLogger(Applier.class);
+
+    /** A member that is far behind lets the others have their turns after so many entries. */
+    private static final int ENTRIES_PER_TURN_MAX = 16;
+
+    private final StateMachine machine;
+    private final RaftServerImpl member;
+    private final RaftLog log;
+    private final LongConsumer readers;
+    private final Seat seat;
+    private final AtomicBoolean stateFetched = new AtomicBoolean();
+
+    @GuardedBy("this")
+    private long applied;
+
+    @GuardedBy("this")
+    private boolean ended;
+
+    /** @param readers learn of each index that is applied */
+    Applier(
+            StateMachine machine,
+            RaftServerImpl member,
+            ServerState state,
+            long applied,
+            RaftProperties properties,
+            LongConsumer readers) {
+        this.machine = machine;
+        this.member = member;
+        this.log = state.getLog();
+        this.applied = applied;
+        this.readers = readers;
+        this.seat = ((HostProperties) properties).seat(member, this::turn);
+    }
+
+    synchronized void start() {
+        readers.accept(applied);
+        seat.ask();
+    }
+
+    /** More is committed. */
+    void notifyUpdater() {
+        seat.ask();
+    }
+
+    /** The state machine is to change over to a state that it has fetched. */
+    void reloadStateMachine() {
+        stateFetched.set(true);
+        seat.ask();
+    }
+
+    long getStateMachineLastAppliedIndex() {
+        return machine.getLastAppliedTermIndex().getIndex();
+    }
+
+    /** A member that is removed stops as any other does. */
+    void setRemoving() {}
+
+    private void turn() {
+        if (!applyCommitted(ENTRIES_PER_TURN_MAX)) {
+            member.close(); // outside the lock, which somebody who closes it already may need
+        }
+    }
+
+    /** Returns false if the member cannot go on. */
+    private synchronized boolean applyCommitted(long entriesMax) {
+        if (ended) {
+            return true;
+        }
+        try {
+            long committed = log.getLastCommittedIndex();
+            long count = 0;
+            while (count < entriesMax && applyNext(committed)) {
+                count++;
+            }
+            readers.accept(applied);
+            if (count == entriesMax) {
+                seat.ask();
+            }
+            return true;
+        } catch (IOException | RuntimeException | Error failure) {
+            ended = true;
+            LOG.error("{} caught a Throwable behind entry {}", member.getMemberId(), applied, failure);
+            return false;
+        }
+    }
+
+    @GuardedBy("this")
+    private boolean applyNext(long committed) throws IOException {
+        if (stateFetched.getAndSet(false)) {
+            machine.reinitialize();
+            applied = machine.getLatestSnapshot().getIndex();
+        }
+        // A committed entry is missing only if a fetched state has just taken its place, which brings another turn.
+        LogEntryProto entry = applied < committed ? log.get(applied + 1) : null;
+        if (entry == null) {
+            return false;
+        }
+        if (entry.hasStateMachineLogEntry() && machine instanceof HostedMachine hosted) {
+            hosted.apply(entry);
+            member.getTransactionManager().remove(new Place(entry.getTerm(), entry.getIndex()));
+        } else {
+            var unused = member.applyLogToStateMachine(entry);
+        }
+        applied++;
+        return true;
+    }
+
+    /** Applies what is committed, on the calling thread, and closes the state machine. */
+    synchronized void stopAndJoin() throws IOException {
+        applyCommitted(Long.MAX_VALUE);
+        ended = true;
+        machine.close();
+    }
+}

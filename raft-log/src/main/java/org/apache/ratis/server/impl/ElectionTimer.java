@@ -1,0 +1,137 @@
+package org.apache.ratis.server.impl;
+
+import io.flotilla.raftlog.background.FairTurns.Seat;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.util.Timestamp;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This timer has a follower stand for election when it has not heard from a leader for its timeout.
+ *
+ * <p>It looks in a turn on the shared threads, and so behind the heartbeats that have arrived and wait there. A look that comes
+ * late blames no leader: this process was not listening.
+ *
+ * <p>Threading: safe for all threads; the timeout and its end are confined to a turn.
+ */
+final class ElectionTimer implements ElectionGate.Candidate {
+    /** Ratis tells by these what it has heard. */
+    enum UpdateType {
+        APPEND_START(1),
+        APPEND_COMPLETE(-1),
+        INSTALL_SNAPSHOT_START(1),
+        INSTALL_SNAPSHOT_COMPLETE(-1),
+        INSTALL_SNAPSHOT_NOTIFICATION(0),
+        REQUEST_VOTE(0);
+
+        private final int begun;
+
+        UpdateType(int begun) {
+            this.begun = begun;
+        }
+    }
+
+    /** A host that is always late must still elect leaders, so only so many looks in a row are excused. */
+    private static final int LATE_LOOKS_MAX = 3;
+
+    private final RaftServerImpl member;
+    private final HostProperties host;
+    private final boolean lostItsMajority;
+    private final Seat seat;
+    private final AtomicInteger requestsInWork = new AtomicInteger();
+    private volatile Timestamp heard = Timestamp.currentTime();
+    private final Timestamp began = heard;
+    private volatile boolean stopped;
+    private volatile boolean admitted;
+    private long timeoutMillis;
+    private Timestamp due = began;
+    private int lateLooks;
+
+    /** @param reason why the member follows */
+    ElectionTimer(RaftServerImpl member, Object reason) {
+        this.member = member;
+        this.host = HostProperties.of(member.getRaftServer());
+        this.lostItsMajority = reason == LeaderState.StepDownReason.LOST_MAJORITY_HEARTBEATS;
+        this.seat = host.seat(member, this::look);
+    }
+
+    void start() {
+        timeoutMillis = member.getRandomElectionTimeout().toLong(TimeUnit.MILLISECONDS);
+        due = Timestamp.currentTime().addTimeMs(timeoutMillis);
+        host.later(seat::ask, timeoutMillis);
+    }
+
+    CompletableFuture<@Nullable Void> stopRunning() {
+        stopped = true;
+        return CompletableFuture.completedFuture(null);
+    }
+
+    void updateLastRpcTime(UpdateType type) {
+        heard = Timestamp.currentTime();
+        requestsInWork.addAndGet(type.begun);
+    }
+
+    Timestamp getLastRpcTime() {
+        return heard;
+    }
+
+    int getOutstandingOp() {
+        return requestsInWork.get();
+    }
+
+    boolean isCurrentLeaderValid() {
+        return heard.elapsedTimeMs() < member.properties().minRpcTimeoutMs();
+    }
+
+    private void look() {
+        if (admitted) {
+            stand();
+        } else if (!isExcused() && mayStand()) {
+            host.elections().enter(this);
+            return;
+        }
+        if (!stopped && member.getInfo().isAlive()) {
+            start();
+        }
+    }
+
+    private boolean isExcused() {
+        boolean late = due.elapsedTime().compareTo(member.getSleepDeviationThreshold()) > 0;
+        lateLooks = late && lateLooks < LATE_LOOKS_MAX ? lateLooks + 1 : 0;
+        return lateLooks > 0;
+    }
+
+    private boolean mayStand() {
+        return !stopped
+                && heard.elapsedTimeMs() >= timeoutMillis
+                && requestsInWork.get() == 0
+                && member.isRunning()
+                && member.getInfo().isFollower()
+                && !(lostItsMajority && began.elapsedTime().compareTo(member.getLeaderStepDownWaitTime()) < 0);
+    }
+
+    private void stand() {
+        try {
+            synchronized (member) {
+                if (mayStand()) {
+                    member.changeToCandidate(false);
+                }
+            }
+        } finally {
+            admitted = false;
+        }
+    }
+
+    @Override
+    public void admit() {
+        admitted = true;
+        seat.ask();
+    }
+
+    @Override
+    public boolean isStanding() {
+        return admitted || member.getInfo().isCandidate();
+    }
+}

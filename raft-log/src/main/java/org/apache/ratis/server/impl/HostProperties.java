@@ -1,0 +1,83 @@
+package org.apache.ratis.server.impl;
+
+import io.flotilla.raftlog.background.FairTurns;
+import io.flotilla.raftlog.background.FairTurns.Seat;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.statemachine.StateMachine;
+
+/** These properties also carry what the members of a server share: they are all that Ratis hands to each of its parts. */
+public final class HostProperties extends RaftProperties {
+    private final Executor threads;
+    private final FairTurns turns;
+    private final ScheduledExecutorService timer;
+    private final ElectionGate elections;
+    private final Map<RaftGroupId, StateMachine> starting = new ConcurrentHashMap<>();
+
+    /**
+     * @param threads run the members' work, which may block
+     * @param timer   only hands work to those
+     */
+    public HostProperties(RaftProperties settings, Executor threads, ScheduledExecutorService timer) {
+        super(settings);
+        this.threads = threads;
+        this.turns = new FairTurns(threads);
+        this.timer = timer;
+        this.elections = new ElectionGate(
+                RaftServerConfigKeys.Rpc.timeoutMin(settings).toLong(TimeUnit.NANOSECONDS),
+                System::nanoTime,
+                this::later);
+    }
+
+    public static HostProperties of(RaftServer server) {
+        return (HostProperties) server.getProperties();
+    }
+
+    public FairTurns turns() {
+        return turns;
+    }
+
+    /** Returns the state machines of the members that are being started; whoever starts one puts it in. */
+    public Map<RaftGroupId, StateMachine> starting() {
+        return starting;
+    }
+
+    Executor threads() {
+        return threads;
+    }
+
+    ElectionGate elections() {
+        return elections;
+    }
+
+    /** Runs a task that does not block after so many milliseconds, unless the host is closed by then. */
+    void later(Runnable task, long millis) {
+        try {
+            var unused = timer.schedule(task, millis, TimeUnit.MILLISECONDS);
+        } catch (RejectedExecutionException closed) {
+            assert timer.isShutdown();
+        }
+    }
+
+    /** Gives a part of a member a seat. What its turn throws stops the member, which would else go on without that part. */
+    Seat seat(RaftServerImpl member, Runnable turn) {
+        return turns.seat(() -> {
+            try {
+                turn.run();
+            } catch (RuntimeException | Error failure) {
+                if (!(member.getStateMachine() instanceof HostedMachine machine)) {
+                    throw failure;
+                }
+                machine.turnFailed(failure);
+            }
+        });
+    }
+}

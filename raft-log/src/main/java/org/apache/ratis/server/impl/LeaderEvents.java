@@ -1,0 +1,87 @@
+package org.apache.ratis.server.impl;
+
+import io.flotilla.raftlog.background.FairTurns.Seat;
+import java.lang.reflect.Field;
+import java.util.Queue;
+import java.util.concurrent.ArrayBlockingQueue;
+import org.apache.ratis.util.Timestamp;
+
+/**
+ * This class has a leader deal with its events, in turns on the shared threads: entries that a majority has, new voters that
+ * have caught up, reasons to step down. When nothing has happened for an election timeout, the leader checks that it is still
+ * followed.
+ *
+ * <p>Threading: safe for all threads; events run under the member's lock.
+ */
+final class LeaderEvents {
+    private static final Field EVENT_QUEUE = Insides.field(LeaderStateImpl.class, "eventQueue");
+    private static final Field QUEUE = Insides.field(EVENT_QUEUE.getType(), "queue");
+    private static final Field CHECK_STAGING = Insides.field(LeaderStateImpl.class, "checkStagingEvent");
+
+    /** Ratis queues one event of each of its kinds at most. */
+    private static final int KINDS = 3;
+
+    private final LeaderStateImpl leader;
+    private final RaftServerImpl member;
+    private final HostProperties host;
+    private final Seat seat;
+    private final Seat watch;
+    private final Queue<LeaderStateImpl.StateUpdateEvent> events = new Events();
+    private volatile Timestamp lastEvent = Timestamp.currentTime();
+
+    /** Ratis calls this under the member's lock, and starts the leadership before it lets go of that. */
+    LeaderEvents(LeaderStateImpl leader, String name, RaftServerImpl member) {
+        this.leader = leader;
+        this.member = member;
+        this.host = HostProperties.of(member.getRaftServer());
+        this.seat = host.seat(member, this::turn);
+        this.watch = host.seat(member, this::look);
+        Insides.write(QUEUE, Insides.read(EVENT_QUEUE, leader), events);
+    }
+
+    /** This queue takes the place of the one on which a thread would wait. */
+    private final class Events extends ArrayBlockingQueue<LeaderStateImpl.StateUpdateEvent> {
+        Events() {
+            super(KINDS);
+        }
+
+        @Override
+        public void put(LeaderStateImpl.StateUpdateEvent event) {
+            add(event);
+            seat.ask();
+        }
+    }
+
+    void start() {
+        host.later(watch::ask, member.getMaxTimeoutMs());
+    }
+
+    private void turn() {
+        synchronized (member) {
+            for (int i = 0; i < KINDS && !events.isEmpty() && leader.isRunning(); i++) {
+                events.remove().execute();
+            }
+        }
+        lastEvent = Timestamp.currentTime();
+    }
+
+    private void look() {
+        long leftMillis = member.getMaxTimeoutMs() - lastEvent.elapsedTimeMs();
+        if (leftMillis <= 0) {
+            checkFollowers();
+        }
+        if (leader.isRunning()) {
+            host.later(watch::ask, leftMillis > 0 ? leftMillis : member.getMaxTimeoutMs());
+        }
+    }
+
+    private void checkFollowers() {
+        synchronized (member) {
+            if (leader.isRunning() && leader.inStagingState()) {
+                ((LeaderStateImpl.StateUpdateEvent) Insides.read(CHECK_STAGING, leader)).execute();
+            } else if (leader.isRunning()) {
+                leader.checkLeadership();
+            }
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package org.apache.ratis.server.impl;
+
+import java.util.List;
+import java.util.concurrent.AbstractExecutorService;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+
+/** A member takes these threads for a pool of its own. When it closes them, they go on for the other members. */
+final class LentThreads extends AbstractExecutorService {
+    private final Executor threads;
+    private volatile boolean closed;
+
+    LentThreads(Executor threads) {
+        this.threads = threads;
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        if (closed) {
+            throw new RejectedExecutionException("the member has stopped");
+        }
+        threads.execute(task);
+    }
+
+    @Override
+    public void shutdown() {
+        closed = true;
+    }
+
+    @Override
+    public List<Runnable> shutdownNow() {
+        shutdown();
+        return List.of();
+    }
+
+    @Override
+    public boolean isShutdown() {
+        return closed;
+    }
+
+    @Override
+    public boolean isTerminated() {
+        return closed;
+    }
+
+    /** Waits for nothing: a task that is still in line finds the member's log closed. */
+    @Override
+    public boolean awaitTermination(long timeout, TimeUnit unit) {
+        return closed;
+    }
+}

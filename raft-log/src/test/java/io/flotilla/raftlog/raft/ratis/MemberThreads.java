@@ -1,0 +1,24 @@
+package io.flotilla.raftlog.raft.ratis;
+
+import io.flotilla.raftlog.raft.GroupId;
+import io.flotilla.raftlog.raft.RaftHost;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+
+/** Tests find the thread group of a member here, in which its elections run. */
+public final class MemberThreads {
+    private MemberThreads() {}
+
+    public static ThreadGroup of(RaftHost host, GroupId group) {
+        RatisMember member = (RatisMember) host.group(group).orElseThrow();
+        try {
+            return member.stateMachine()
+                    .getServer()
+                    .join()
+                    .getDivision(RatisPeers.group(group))
+                    .getThreadGroup();
+        } catch (IOException removed) {
+            throw new UncheckedIOException(removed);
+        }
+    }
+}
