@@ -1,5 +1,6 @@
 package io.flotilla.broker;
 
+import io.flotilla.raftlog.raft.LogSharing;
 import io.flotilla.broker.config.BrokerConfig;
 import io.flotilla.broker.config.RaftTls;
 import io.flotilla.broker.disk.DiskGuard;
@@ -252,8 +253,16 @@ final class ClusterMember implements AutoCloseable {
                 .withLog(new RaftSettings.Log(
                         RaftSettings.Log.DEFAULT.entryBytesMax(),
                         config.capacity().raftSegmentBytes(),
-                        config.catchUp().raftLogKeptBytesMax()));
-    }
+                        config.catchUp().raftLogKeptBytesMax(), new LogSharing(config.capacity().sharedLogBytes(), this::sharesLog)));
+}
+
+/**
+     * Tells whether a group writes to the shared log. The metadata never does, so that it waits behind no records. Partitions do
+     * once the first release refuses the folder, which would overlook their entries after a crash.
+     */
+private boolean sharesLog(GroupId group) {
+return folder.identity().formatVersion() > 1 && !group.equals(MetadataReplica.groupIdOf(membership.clusterId()));
+}
 
     private void start(RaftHost host) throws IOException {
         try {

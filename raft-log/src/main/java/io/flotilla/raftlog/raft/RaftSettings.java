@@ -160,8 +160,9 @@ public record RaftSettings(
      * @param segmentBytes  size at which a file of the log is closed; the open file's entries are all on the heap
      * @param keptForPeersBytesMax bytes of closed files that a group keeps for peers that lag or are away; a peer that
      *                      lacks more catches up by files. 0 keeps none
+     * @param sharing       which members write one log together
      */
-    public record Log(int entryBytesMax, int segmentBytes, long keptForPeersBytesMax) {
+    public record Log(int entryBytesMax, int segmentBytes, long keptForPeersBytesMax, LogSharing sharing) {
         public static final Log DEFAULT = new Log(MIB + 64 * KIB, 8 * MIB, 64L * MIB);
 
         public Log {
@@ -174,8 +175,17 @@ public record RaftSettings(
             require(keptForPeersBytesMax >= 0, "keptForPeersBytesMax", keptForPeersBytesMax, "0 or more");
         }
 
+        /** Has each member write files of its own. */
+        public Log(int entryBytesMax, int segmentBytes, long keptForPeersBytesMax) {
+            this(entryBytesMax, segmentBytes, keptForPeersBytesMax, LogSharing.NONE);
+        }
+
         public Log withKeptForPeersBytesMax(long value) {
-            return new Log(entryBytesMax, segmentBytes, value);
+            return new Log(entryBytesMax, segmentBytes, value, sharing);
+        }
+
+        public Log withSharing(LogSharing value) {
+            return new Log(entryBytesMax, segmentBytes, keptForPeersBytesMax, value);
         }
     }
 

@@ -101,12 +101,21 @@ public final class DiskFile implements Closeable {
      *     still be read
      */
     public void force() throws IOException {
+        sync(true);
+    }
+
+    /** Does what {@link #force} does, but for the file's times: that saves a write where only old bytes were replaced. */
+    public void forceContent() throws IOException {
+        sync(false);
+    }
+
+    private void sync(boolean withTimes) throws IOException {
         IOException before = failedSync;
         if (before != null) {
             throw new IOException(path + " is not synced again: " + before.getMessage(), before);
         }
         try {
-            channel.force(true);
+            channel.force(withTimes);
         } catch (IOException failure) {
             failedSync = failure;
             throw new IOException(

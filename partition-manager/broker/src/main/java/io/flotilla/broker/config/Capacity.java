@@ -9,8 +9,9 @@ import java.lang.management.ManagementFactory;
  *
  * @param replicasMax      1 or more
  * @param raftSegmentBytes size of a file of a Raft log, whose entries are on the heap while it is open
+ * @param sharedLogBytes   size of the Raft log that partitions share; 0 if each has its own
  */
-public record Capacity(int replicasMax, int raftSegmentBytes) {
+public record Capacity(int replicasMax, int raftSegmentBytes, long sharedLogBytes) {
     private static final int MIB = 1 << 20;
 
     /** Part of the heap that open files of Raft logs may fill. */
@@ -24,7 +25,12 @@ public record Capacity(int replicasMax, int raftSegmentBytes) {
 
     private static final long WRITE_BUFFER_BYTES = MIB + 72 * (1 << 10);
 
-    /** Files open without any replica, and those of each: log, segments, locks. */
+    /** A replica in the shared log has no entries on the heap and no write buffer, but for that of its segments. */
+private static final long SHARING_HEAP_BYTES = 256 << 10;
+
+private static final long SHARING_DIRECT_BYTES = 64 << 10;
+
+/** Files open without any replica, and those of each: log, segments, locks. */
     private static final long FILES_BASE = 512;
 
     private static final long FILES_PER_REPLICA = 8;
@@ -53,19 +59,19 @@ public record Capacity(int replicasMax, int raftSegmentBytes) {
     /**
      * @param configured replicas the operator allows; 0 leaves it to the machine
      */
-    static Capacity of(Machine machine, int configured) {
+    static Capacity of(Machine machine, int configured, long sharedLogBytes) {
         if (configured == 0) {
             // Few replicas are the rule, and small files cost a busy one a third of its throughput.
-            return new Capacity(replicasOn(machine), RAFT_SEGMENT_BYTES_MAX);
+            return new Capacity(replicasOn(machine, sharedLogBytes > 0), RAFT_SEGMENT_BYTES_MAX, sharedLogBytes);
         }
         int replicas = configured;
         long share = machine.heapBytes() / HEAP_DIVISOR / replicas;
-        return new Capacity(replicas, (int) Math.max(RAFT_SEGMENT_BYTES_MIN, Math.min(RAFT_SEGMENT_BYTES_MAX, share)));
+        return new Capacity(replicas, (int) Math.max(RAFT_SEGMENT_BYTES_MIN, Math.min(RAFT_SEGMENT_BYTES_MAX, share)), sharedLogBytes);
     }
 
-    private static int replicasOn(Machine machine) {
-        long byHeap = machine.heapBytes() / HEAP_DIVISOR / RAFT_SEGMENT_BYTES_MIN;
-        long byDirectMemory = (machine.directBytes() - CONNECTION_BYTES) / WRITE_BUFFER_BYTES;
+    private static int replicasOn(Machine machine, boolean sharing) {
+        long byHeap = machine.heapBytes() / HEAP_DIVISOR / (sharing ? SHARING_HEAP_BYTES : RAFT_SEGMENT_BYTES_MIN);
+        long byDirectMemory = (machine.directBytes() - CONNECTION_BYTES) / (sharing ? SHARING_DIRECT_BYTES : WRITE_BUFFER_BYTES);
         long byFiles = (machine.files() - FILES_BASE) / FILES_PER_REPLICA;
         return (int) Math.max(1, Math.min(Integer.MAX_VALUE, Math.min(byHeap, Math.min(byDirectMemory, byFiles))));
     }

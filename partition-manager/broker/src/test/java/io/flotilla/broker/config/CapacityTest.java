@@ -1,5 +1,6 @@
 package io.flotilla.broker.config;
 
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.broker.config.Capacity.Machine;
@@ -22,9 +23,14 @@ class CapacityTest {
     })
     void shouldFollowFromTheScarcestResource(
             long heapMib, long directMib, long files, int configured, int replicas, int segmentMib) {
-        Capacity capacity = Capacity.of(new Machine(heapMib * MIB, directMib * MIB, files), configured);
+        Capacity capacity = Capacity.of(new Machine(heapMib * MIB, directMib * MIB, files), configured, 0);
 
         assertThat(capacity.replicasMax()).isEqualTo(replicas);
         assertThat(capacity.raftSegmentBytes() / MIB).isEqualTo(segmentMib);
     }
+
+@Test
+void shouldHaveRoomForMoreReplicasThatShareALog() {
+assertThat(Capacity.of(new Machine(1024 * MIB, 512 * MIB, 65536), 0, 512 * MIB).replicasMax()).isEqualTo(2048);
+}
 }

@@ -1,6 +1,7 @@
 package io.flotilla.raftlog.raft.ratis;
 
 import io.flotilla.raftlog.raft.GroupId;
+import io.flotilla.raftlog.raft.ratis.files.LogFile;
 import io.flotilla.raftlog.segment.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,6 +31,8 @@ import org.slf4j.LoggerFactory;
  * &lt;directory&gt;/&lt;group id&gt;/current/raft-meta.conf       newest committed configuration, or the founders'
  * &lt;directory&gt;/&lt;group id&gt;/current/log_&lt;first&gt;-&lt;last&gt;   closed file of the log
  * &lt;directory&gt;/&lt;group id&gt;/current/log_inprogress_&lt;first&gt;
+ * &lt;directory&gt;/&lt;group id&gt;/current/shared-&lt;life&gt;        while the log goes on in the shared one
+ * &lt;directory&gt;/shared                                  the log that members share: see {@link HostLog}
  * &lt;directory&gt;/quarantine/&lt;group id&gt;                   not opened, kept for a person to look at
  * &lt;directory&gt;/&lt;group id&gt;.founding                     of a group being founded out of another: see {@link Inheritance}
  * &lt;directory&gt;/&lt;group id&gt;.gone                         being deleted

@@ -5,12 +5,14 @@ import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.ReplicatedState;
+import io.flotilla.raftlog.raft.ratis.wal.MemberLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
@@ -18,6 +20,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.impl.HostedMachine;
 import org.apache.ratis.server.impl.Insides;
 import org.apache.ratis.server.impl.Place;
@@ -42,7 +45,7 @@ final class GroupStateMachine extends BaseStateMachine implements HostedMachine 
     private static final Logger LOG = LoggerFactory.getLogger(GroupStateMachine.class);
 
     /** Learns what happens to the group; must not block, nor call Ratis or the state. */
-    interface Observer {
+    interface Observer extends MemberLog.Owner {
         /** The member's division exists; called before any other method. */
         void opening(RaftServer.Division division);
 
@@ -66,6 +69,7 @@ final class GroupStateMachine extends BaseStateMachine implements HostedMachine 
         void broken(Throwable cause);
 
         /** The member's log or vote could not be made durable, so it is broken. May be called several times. */
+        @Override
         void logFailed(IOException failure);
 
         /** The state is closed; nothing follows. */
@@ -92,6 +96,7 @@ final class GroupStateMachine extends BaseStateMachine implements HostedMachine 
     private final @Nullable CatchUpNotices catchUpNotices;
 
     private final OpenProposals proposals;
+    private final HostLog hostLog;
     private volatile boolean paused;
 
     /**
@@ -105,7 +110,9 @@ final class GroupStateMachine extends BaseStateMachine implements HostedMachine 
             LogPosition opened,
             List<Peer> founders,
             OpenProposals proposals,
+            HostLog hostLog,
             Observer observer) {
+        this.hostLog = hostLog;
         this.proposals = proposals;
         this.group = group;
         this.founders = List.copyOf(founders);
@@ -130,6 +137,13 @@ final class GroupStateMachine extends BaseStateMachine implements HostedMachine 
         RaftServer.Division opening = server.getDivision(id);
         Insides.shareThreads(opening);
         observer.opening(opening);
+        // Ratis starts one member at a time, and makes its log next: GroupLog stands for the one in memory.
+        RaftServerConfigKeys.Log.setUseMemory(server.getProperties(), hostLog.isFor(group));
+    }
+
+    /** Opens the member's part of the shared log. */
+    MemberLog openLog(long stateIndex, Consumer<LogEntryProto> reader) throws IOException {
+        return hostLog.open(group, stateIndex, reader, observer);
     }
 
     @Override

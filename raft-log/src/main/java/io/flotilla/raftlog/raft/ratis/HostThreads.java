@@ -76,7 +76,7 @@ final class HostThreads implements AutoCloseable {
         return pool;
     }
 
-    private static ThreadFactory named(String prefix) {
+    static ThreadFactory named(String prefix) {
         AtomicInteger count = new AtomicInteger();
         return task -> {
             Thread thread = new Thread(task, prefix + "-" + count.incrementAndGet());
@@ -86,7 +86,7 @@ final class HostThreads implements AutoCloseable {
         };
     }
 
-    private static void stop(ExecutorService executor, String name) {
+    static void stop(ExecutorService executor, String name) {
         executor.shutdown();
         try {
             if (!executor.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {

@@ -1,6 +1,7 @@
 package io.flotilla.raftlog.raft.ratis;
 
 import io.flotilla.raftlog.raft.GroupId;
+import io.flotilla.raftlog.raft.ratis.files.EntryOwner;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;

@@ -2,6 +2,7 @@ package io.flotilla.raftlog.raft.ratis;
 
 import io.flotilla.raftlog.raft.DamagedMember;
 import io.flotilla.raftlog.raft.GroupId;
+import io.flotilla.raftlog.raft.ratis.files.LogFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

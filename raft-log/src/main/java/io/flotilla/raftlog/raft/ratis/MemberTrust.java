@@ -6,6 +6,8 @@ import io.flotilla.raftlog.raft.DamagedState;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.raft.ReplicatedState;
+import io.flotilla.raftlog.raft.ratis.files.LogFile;
+import io.flotilla.raftlog.raft.ratis.wal.SharedLog;
 import io.flotilla.raftlog.segment.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -98,6 +100,7 @@ final class MemberTrust {
             throws IOException {
         Path folder = folders.of(group);
         Path current = GroupFolders.current(folder);
+        SharedLog.requireSettled(group, current);
         PeersGuard peers = PeersGuard.read(group, folder, guard);
         LogContent log =
                 LogContent.read(group, current, entryBytesMax, Set.copyOf(List.of(durable.index(), peers.index())));

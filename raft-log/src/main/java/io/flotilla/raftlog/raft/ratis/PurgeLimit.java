@@ -1,6 +1,7 @@
 package io.flotilla.raftlog.raft.ratis;
 
 import io.flotilla.raftlog.raft.PeerId;
+import io.flotilla.raftlog.raft.ratis.files.LogFile;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -52,6 +52,7 @@ public final class RatisHost implements RaftHost {
     private final RatisServer server;
     private final InProcessRequests requests;
     private final MemberTrust trust;
+    private final HostLog log;
     private final FirstElections firstElections;
     private final RaftObserver observer;
     private final List<ReentrantLock> changing =
@@ -79,6 +80,7 @@ public final class RatisHost implements RaftHost {
         this.requests = new InProcessRequests(
                 server.peerId(), threads, settings.proposals().timeout());
         this.firstElections = new FirstElections(settings.elections(), server::waitForFirstLeader);
+        this.log = new HostLog(settings, self, folders, observer);
         LogFlushes.watch(self, observer);
         this.trust = new MemberTrust(folders, RatisProfile.appendBytesMax(settings));
     }
@@ -153,6 +155,7 @@ public final class RatisHost implements RaftHost {
         server.start();
         listening = true;
         folders.finishDeletions();
+        log.recover();
         List<GroupId> found = folders.groups();
         firstElections.opening(found.size());
         List<CompletableFuture<Void>> openings = new ArrayList<>();
@@ -237,6 +240,7 @@ public final class RatisHost implements RaftHost {
                 return open(id, state, peers, trust::ofFounder);
             } catch (IOException | RuntimeException failure) {
                 // It never ran, so nothing is forgotten, and the next attempt may find the disk in a better state.
+                log.abandon(id);
                 folders.delete(id);
                 throw failure;
             } finally {
@@ -273,12 +277,13 @@ public final class RatisHost implements RaftHost {
             throws IOException {
         RatisMember member;
         try {
+            log.settle(id);
             Removal.withdraw(folders.of(id));
             MemberTrust.Start start = opening.open(id, state);
             ReadBarrier barrier = new ReadBarrier(
                     id, server.proofs(), threads, settings.proposals().timeout());
             member = new RatisMember(
-                    id, state, start, founders, settings, requests, barrier, threads, folders.of(id), observer);
+                    id, state, start, founders, settings, requests, barrier, threads, log, folders.of(id), observer);
             server.add(id, founders, member.stateMachine(), !founders.isEmpty(), requests);
         } catch (IOException | RuntimeException failure) {
             state.close();
@@ -300,8 +305,7 @@ public final class RatisHost implements RaftHost {
 
     @Override
     public long logStart(GroupId id) throws IOException {
-        List<LogFile> files = LogFile.in(GroupFolders.current(folders.of(id)));
-        return files.isEmpty() ? 0 : files.get(0).first();
+        return log.startOf(id);
     }
 
     @Override
@@ -327,6 +331,7 @@ public final class RatisHost implements RaftHost {
         try {
             stopMember(id, true);
             refused.remove(id);
+            log.abandon(id);
             folders.delete(id);
         } finally {
             changing.unlock();
@@ -389,6 +394,7 @@ public final class RatisHost implements RaftHost {
                 throw new IOException("group " + id + " is open and has nothing to come back from");
             }
             stopMember(id, false);
+            log.setAside(id);
             Rejoining.begin(folders, id);
             refused.remove(id);
             try {
@@ -427,6 +433,7 @@ public final class RatisHost implements RaftHost {
                 throw new IOException(
                         "group " + heir + " cannot go on from group " + lost + " while one of them is open");
             }
+            log.settle(lost);
             new Inheritance(folders, RatisProfile.appendBytesMax(settings))
                     .found(lost, heir, peer(), () -> knownState(heir), termMin);
             refused.remove(lost);
@@ -442,6 +449,7 @@ public final class RatisHost implements RaftHost {
         try {
             stopMember(id, false);
             refused.remove(id);
+            log.setAside(id);
             folders.setAside(id);
         } finally {
             changing.unlock();
@@ -468,7 +476,7 @@ public final class RatisHost implements RaftHost {
         }
         members.values().forEach(RatisMember::stopping);
         IOException failed = null;
-        try {
+        try (log) {
             server.close(settings.work().closeTimeout());
         } catch (IOException failure) {
             failed = failure;

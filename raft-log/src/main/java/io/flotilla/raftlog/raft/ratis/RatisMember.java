@@ -16,6 +16,7 @@ import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.raft.ReplicatedGroup;
 import io.flotilla.raftlog.raft.ReplicatedState;
 import io.flotilla.raftlog.raft.StoppedMember;
+import io.flotilla.raftlog.raft.ratis.files.LogFile;
 import io.flotilla.raftlog.segment.SpaceErrors;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -71,6 +72,7 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
     private final ByteString client;
     private final OpenProposals proposals;
     private final HostThreads threads;
+    private final HostLog hostLog;
     private final Path folder;
     private final GroupStateMachine stateMachine;
     private final CheckpointDue checkpointDue;
@@ -112,6 +114,7 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
             InProcessRequests requests,
             ReadBarrier barrier,
             HostThreads threads,
+            HostLog hostLog,
             Path folder,
             RaftObserver observer) {
         this.id = id;
@@ -123,9 +126,10 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
         this.client = requests.clientOf(id).toByteString();
         this.proposals = new OpenProposals(id, settings.proposals());
         this.threads = threads;
+        this.hostLog = hostLog;
         this.folder = folder;
         this.observer = observer;
-        this.stateMachine = new GroupStateMachine(id, state, start.durable(), founders, proposals, this);
+        this.stateMachine = new GroupStateMachine(id, state, start.durable(), founders, proposals, hostLog, this);
         this.guard = new GuardKeeper(id, folder, start.base());
         this.checkpointDue = new CheckpointDue(settings.checkpoints(), id.hashCode(), System.nanoTime());
         this.looks = new BackgroundTask("looking at the member of group " + id, () -> tick(System.nanoTime()));
@@ -390,7 +394,7 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
                         Math::min));
         // A state that has nothing but the log needs it for every peer, however long that one is away.
         long keptBytesMax = state.catchUp().isPresent() ? settings.log().keptForPeersBytesMax() : Long.MAX_VALUE;
-        List<LogFile> files = LogFile.in(GroupFolders.current(folder));
+        List<LogFile> files = hostLog.partsOf(id);
         PurgeLimit.of(checkpoint.index(), peers, committed, files, keptBytesMax)
                 .ifPresent(limit -> open.getRaftLog().purge(limit));
     }
@@ -468,6 +472,16 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
         if (checkpointDue.applied(bytes)) {
             queueCheckpoint();
         }
+    }
+
+    @Override
+    public void synced() {
+        Insides.synced(Objects.requireNonNull(division));
+    }
+
+    @Override
+    public void wantsCheckpoint() {
+        queueCheckpoint();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.flotilla.raftlog.raft.ratis;
 import io.flotilla.raftlog.raft.DamagedMember;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.LogPosition;
+import io.flotilla.raftlog.raft.ratis.files.LogFile;
 import io.flotilla.raftlog.segment.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;

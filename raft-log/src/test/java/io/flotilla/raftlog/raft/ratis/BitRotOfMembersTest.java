@@ -8,6 +8,8 @@ import static org.awaitility.Awaitility.await;
 import io.flotilla.raftlog.raft.DamagedMember;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.RaftSettings;
+import io.flotilla.raftlog.raft.ratis.files.LogFile;
+import io.flotilla.raftlog.raft.ratis.files.LogFileReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

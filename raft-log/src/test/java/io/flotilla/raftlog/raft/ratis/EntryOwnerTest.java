@@ -3,6 +3,7 @@ package io.flotilla.raftlog.raft.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.raftlog.raft.GroupId;
+import io.flotilla.raftlog.raft.ratis.files.EntryOwner;
 import java.io.IOException;
 import java.util.UUID;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.LogPosition;
+import io.flotilla.raftlog.raft.ratis.files.LogFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.flotilla.raftlog.raft.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.raftlog.raft.PeerId;
+import io.flotilla.raftlog.raft.ratis.files.LogFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

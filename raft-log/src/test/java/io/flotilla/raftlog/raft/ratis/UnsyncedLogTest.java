@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.LogPosition;
+import io.flotilla.raftlog.raft.ratis.files.LogFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.flotilla.raftlog.raft.ratis;
+package io.flotilla.raftlog.raft.ratis.files;
 
 import io.flotilla.raftlog.raft.GroupId;
 import java.io.IOException;
@@ -11,15 +11,15 @@ import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
  * Reads a file of Ratis's log as far as it holds whole entries, as Ratis itself does: {@code RaftLog1}, then for each
  * entry its length as a varint, its bytes, and a CRC-32C of both. Behind the last entry there may be anything.
  */
-final class LogFileReader {
-    private static final byte[] HEADER = {'R', 'a', 'f', 't', 'L', 'o', 'g', '1'};
+public final class LogFileReader {
+    static final byte[] HEADER = {'R', 'a', 'f', 't', 'L', 'o', 'g', '1'};
     private static final int LENGTH_BYTES_MAX = 5;
-    private static final int CRC_BYTES = 4;
+    static final int CRC_BYTES = 4;
     private static final int TERM_TAG = 1 << 3;
     private static final int INDEX_TAG = 2 << 3;
 
     /** Sees each entry with a good checksum. */
-    interface Visitor {
+    public interface Visitor {
         /**
          * @param bytes   the entry is {@code length} of them, from {@code offset} on
          * @param foreign whether it was proposed to another group
@@ -30,12 +30,12 @@ final class LogFileReader {
 
     private LogFileReader() {}
 
-    static void read(GroupId group, Path file, int entryBytesMax, Visitor visitor) throws IOException {
+    public static void read(GroupId group, Path file, int entryBytesMax, Visitor visitor) throws IOException {
         read(group, Files.readAllBytes(file), entryBytesMax, visitor);
     }
 
     /** Returns the place in the file at which it stopped. */
-    static int read(GroupId group, byte[] bytes, int entryBytesMax, Visitor visitor) throws IOException {
+    public static int read(GroupId group, byte[] bytes, int entryBytesMax, Visitor visitor) throws IOException {
         if (!hasHeader(bytes)) {
             return 0;
         }
@@ -52,7 +52,7 @@ final class LogFileReader {
     }
 
     /** The first place from one on at which an entry with a good checksum begins; -1 if there is none. */
-    static int nextEntry(byte[] bytes, int from, int entryBytesMax) {
+    public static int nextEntry(byte[] bytes, int from, int entryBytesMax) {
         for (int at = from; at < bytes.length; at++) {
             int lengthBytes = bytes[at] == 0 ? 0 : lengthBytes(bytes, at);
             boolean mayBegin =

@@ -1,4 +1,4 @@
-package io.flotilla.raftlog.raft.ratis;
+package io.flotilla.raftlog.raft.ratis.files;
 
 import io.flotilla.raftlog.raft.GroupId;
 import java.io.IOException;
@@ -14,7 +14,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
  * from the group, as a UUID of version 8, and whose second half is its proposer's. Entries with other ids, and those of
  * Ratis itself, belong to nobody.
  */
-final class EntryOwner {
+public final class EntryOwner {
     private static final int STATE_MACHINE_ENTRY = 3;
     private static final int CLIENT_ID = 14;
     private static final int TAG_TYPE_BITS = 3;
@@ -36,7 +36,7 @@ final class EntryOwner {
      *
      * @param proposer tells this process from all others, and from its own earlier lives
      */
-    static ClientId clientId(UUID group, long proposer) {
+    public static ClientId clientId(UUID group, long proposer) {
         return ClientId.valueOf(new UUID(mark(group), proposer));
     }
 
@@ -56,7 +56,7 @@ final class EntryOwner {
      *
      * @param entry the bytes of one entry, positioned behind its index
      */
-    static boolean isForeign(GroupId group, CodedInputStream entry) throws IOException {
+    public static boolean isForeign(GroupId group, CodedInputStream entry) throws IOException {
         if (!find(entry, STATE_MACHINE_ENTRY)) {
             return false;
         }

@@ -1,4 +1,4 @@
-package io.flotilla.raftlog.raft.ratis;
+package io.flotilla.raftlog.raft.ratis.files;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,17 +19,25 @@ import java.util.stream.Stream;
  * @param last  index of its last entry, -1 while the file is open
  * @param bytes its size
  */
-record LogFile(Path path, long first, long last, long bytes) {
+public record LogFile(Path path, long first, long last, long bytes) {
     private static final Pattern CLOSED = Pattern.compile("log_(\\d+)-(\\d+)");
     private static final Pattern OPEN = Pattern.compile("log_inprogress_(\\d+)");
     private static final long NOT_CLOSED = -1;
 
-    boolean isOpen() {
+    public boolean isOpen() {
         return last == NOT_CLOSED;
     }
 
+    static Path openName(Path folder, long first) {
+        return folder.resolve("log_inprogress_" + first);
+    }
+
+    static Path closedName(Path folder, long first, long last) {
+        return folder.resolve("log_" + first + "-" + last);
+    }
+
     /** The log's files in their order. */
-    static List<LogFile> in(Path folder) throws IOException {
+    public static List<LogFile> in(Path folder) throws IOException {
         List<Path> entries;
         try (Stream<Path> listed = Files.list(folder)) {
             entries = listed.toList();

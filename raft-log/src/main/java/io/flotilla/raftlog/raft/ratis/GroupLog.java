@@ -1,0 +1,172 @@
+package io.flotilla.raftlog.raft.ratis;
+
+import static java.util.Objects.requireNonNull;
+
+import io.flotilla.raftlog.raft.ratis.transport.TransportType;
+import io.flotilla.raftlog.raft.ratis.wal.MemberLog;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.HostProperties;
+import org.apache.ratis.server.impl.Insides;
+import org.apache.ratis.server.metrics.RaftLogMetrics;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.LogEntryHeader;
+import org.apache.ratis.server.raftlog.RaftLog.EntryWithData;
+import org.apache.ratis.server.raftlog.RaftLogBase;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
+import org.apache.ratis.statemachine.TransactionContext;
+import org.apache.ratis.util.AutoCloseableLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Ratis sees a member's part of the shared log through this class. It makes one where it would make its log in memory: the
+ * module {@code ratis-server} has exchanged the two. The host settles the log after Ratis has closed it.
+ *
+ * <p>Threading: safe for all threads; Ratis appends on one at a time.
+ */
+public final class GroupLog extends RaftLogBase {
+    private final GroupStateMachine machine;
+    private final RaftServer.Division member;
+    private volatile @Nullable MemberLog entries;
+
+    public GroupLog(RaftGroupMemberId id, LongSupplier stateIndex, RaftProperties properties) throws IOException {
+        super(id, stateIndex, properties);
+        this.machine = (GroupStateMachine)
+                requireNonNull(((HostProperties) properties).starting().get(id.getGroupId()));
+        this.member = machine.getServer().join().getDivision(id.getGroupId());
+        if (member.getRaftServer().getRpcType() instanceof TransportType) { // which lets one append enter at a time
+            Insides.appendAtOnce(member);
+        }
+    }
+
+    @Override
+    protected void openImpl(long stateIndex, Consumer<LogEntryProto> reader) throws IOException {
+        entries = machine.openLog(stateIndex, reader);
+    }
+
+    private MemberLog entries() {
+        checkLogState();
+        return requireNonNull(entries);
+    }
+
+    @Override
+    public long getStartIndex() {
+        return requireNonNull(entries).firstIndex();
+    }
+
+    @Override
+    public long getFlushIndex() {
+        return requireNonNull(entries).durableIndex();
+    }
+
+    @Override
+    public @Nullable TermIndex getTermIndex(long index) {
+        return entries().placeOf(index);
+    }
+
+    @Override
+    public @Nullable TermIndex getLastEntryTermIndex() {
+        return entries().last();
+    }
+
+    @Override
+    public LogEntryHeader[] getEntries(long from, long to) {
+        return entries().headers(from, to);
+    }
+
+    @Override
+    public @Nullable LogEntryProto get(long index) throws RaftLogIOException {
+        try {
+            return entries().read(index);
+        } catch (IOException failure) {
+            throw new RaftLogIOException("entry " + index + " of " + getName() + " cannot be read", failure);
+        }
+    }
+
+    @Override
+    public EntryWithData getEntryWithData(long index) throws RaftLogIOException {
+        LogEntryProto entry = get(index);
+        if (entry == null) {
+            throw new RaftLogIOException(getName() + " has no entry " + index);
+        }
+        return newEntryWithData(entry, null);
+    }
+
+    @Override
+    protected CompletableFuture<Long> appendEntryImpl(LogEntryProto entry, @Nullable TransactionContext unused) {
+        MemberLog log = entries();
+        validateLogEntry(entry);
+        log.release(machine.getLastAppliedTermIndex().getIndex());
+        return log.append(entry);
+    }
+
+    /** Takes a leader's entries: one that is here already stays, and one of another term ends what was here. */
+    @Override
+    protected List<CompletableFuture<Long>> appendImpl(List<LogEntryProto> received) {
+        List<CompletableFuture<Long>> durable = new ArrayList<>(received.size());
+        for (LogEntryProto entry : received) {
+            TermIndex here = getTermIndex(entry.getIndex());
+            if (here != null && here.getTerm() == entry.getTerm()) {
+                continue;
+            }
+            if (here != null) {
+                durable.add(truncateImpl(entry.getIndex()));
+            }
+            durable.add(appendEntryImpl(entry, null));
+        }
+        return durable;
+    }
+
+    @Override
+    protected CompletableFuture<Long> truncateImpl(long firstRemoved) {
+        try (AutoCloseableLock noCommit = writeLock()) {
+            Insides.truncating(member, firstRemoved);
+            var unused = machine.truncate(firstRemoved);
+            entries().truncate(firstRemoved);
+        }
+        return CompletableFuture.completedFuture(firstRemoved);
+    }
+
+    @Override
+    protected CompletableFuture<Long> purgeImpl(long index) {
+        updateSnapshotIndexFromStateMachine();
+        try {
+            entries().purge(index);
+            return CompletableFuture.completedFuture(index);
+        } catch (IOException failure) {
+            machine.notifyLogFailed(failure, null);
+            return CompletableFuture.failedFuture(failure);
+        }
+    }
+
+    @Override
+    public CompletableFuture<Long> onSnapshotInstalled(long index) {
+        updateSnapshotIndex(index);
+        entries().skipTo(index);
+        return CompletableFuture.completedFuture(index);
+    }
+
+    @Override
+    public void persistMetadata(RaftStorageMetadata vote) throws IOException {
+        member.getRaftStorage().getMetadataFile().persist(vote);
+    }
+
+    @Override
+    public RaftStorageMetadata loadMetadata() throws IOException {
+        return member.getRaftStorage().getMetadataFile().getMetadata();
+    }
+
+    @Override
+    public RaftLogMetrics getRaftLogMetrics() {
+        return committed -> {};
+    }
+}

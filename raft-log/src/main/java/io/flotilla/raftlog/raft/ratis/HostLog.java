@@ -1,0 +1,163 @@
+package io.flotilla.raftlog.raft.ratis;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.flotilla.raftlog.raft.GroupId;
+import io.flotilla.raftlog.raft.PeerId;
+import io.flotilla.raftlog.raft.RaftObserver;
+import io.flotilla.raftlog.raft.RaftSettings;
+import io.flotilla.raftlog.raft.ratis.files.LogFile;
+import io.flotilla.raftlog.raft.ratis.files.OwnFiles;
+import io.flotilla.raftlog.raft.ratis.wal.MemberLog;
+import io.flotilla.raftlog.raft.ratis.wal.SharedLog;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This class keeps a host's shared log and its members' folders in step. The shared log and its two threads are there from the
+ * first member on that uses it.
+ *
+ * <p>Threading: safe for all threads; calls for one group are the caller's to order.
+ */
+final class HostLog implements Closeable {
+    private static final Logger LOG = LoggerFactory.getLogger(HostLog.class);
+
+    /** The shared log takes one such part of a small disk at most. */
+    private static final int DISK_PARTS = 16;
+
+    private final RaftSettings settings;
+    private final GroupFolders folders;
+    private final Path folder;
+    private final RaftObserver observer;
+    private final ThreadPoolExecutor writer;
+    private final ThreadPoolExecutor recycler;
+
+    @GuardedBy("this")
+    private Optional<SharedLog> shared = Optional.empty();
+
+    HostLog(RaftSettings settings, PeerId self, GroupFolders folders, RaftObserver observer) {
+        this.settings = settings;
+        this.folders = folders;
+        this.folder = folders.directory().resolve("shared");
+        this.observer = observer;
+        this.writer = thread(self + "-raft-log");
+        this.recycler = thread(self + "-raft-recycler");
+    }
+
+    private static ThreadPoolExecutor thread(String name) {
+        return new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), HostThreads.named(name));
+    }
+
+    /** Completes the members' files after a crash, whether or not they are to share a log from now on. */
+    void recover() throws IOException {
+        try {
+            SharedLog.recover(
+                    folder, folders.groups().stream().map(this::filesOf).toList());
+        } catch (IOException failure) {
+            throw new IOException(
+                    "the shared Raft log in " + folder
+                            + " cannot be replayed; keep it, look after its disk and start again: "
+                            + failure.getMessage(),
+                    failure);
+        }
+    }
+
+    private OwnFiles filesOf(GroupId group) {
+        return new OwnFiles(
+                group,
+                GroupFolders.current(folders.of(group)),
+                settings.log().segmentBytes(),
+                RatisProfile.appendBytesMax(settings));
+    }
+
+    /** Tells whether a member that opens now is to use the shared log. */
+    boolean isFor(GroupId group) {
+        return settings.log().sharing().includes(group);
+    }
+
+    /** Does what {@link SharedLog#open} does. */
+    MemberLog open(GroupId group, long stateIndex, Consumer<LogEntryProto> reader, MemberLog.Owner owner)
+            throws IOException {
+        return begun().open(group, filesOf(group), stateIndex, reader, owner);
+    }
+
+    private synchronized SharedLog begun() {
+        if (shared.isEmpty()) {
+            writer.prestartCoreThread();
+            recycler.prestartCoreThread();
+            long bytes = Math.min(
+                    settings.log().sharing().bytes(),
+                    folders.directory().toFile().getTotalSpace() / DISK_PARTS);
+            shared = Optional.of(new SharedLog(
+                    folder,
+                    bytes,
+                    RatisProfile.appendBytesMax(settings),
+                    new SharedLog.Threads(writer, recycler),
+                    observer::logFlushed));
+        }
+        return shared.orElseThrow();
+    }
+
+    private synchronized Optional<SharedLog> shared() {
+        return shared;
+    }
+
+    /** Describes a member's log by the files that hold it, the oldest first. */
+    List<LogFile> partsOf(GroupId group) throws IOException {
+        Optional<MemberLog> log = shared().flatMap(all -> all.of(group));
+        return log.isPresent() ? log.get().parts() : LogFile.in(GroupFolders.current(folders.of(group)));
+    }
+
+    /** Returns the index at which a member's log begins, 0 if it is empty. */
+    long startOf(GroupId group) throws IOException {
+        Optional<MemberLog> log = shared().flatMap(all -> all.of(group));
+        return log.isPresent()
+                ? Math.max(0, log.get().firstIndex())
+                : partsOf(group).stream().mapToLong(LogFile::first).min().orElse(0);
+    }
+
+    /** Puts the whole log of a member that has stopped into its folder. */
+    void settle(GroupId group) throws IOException {
+        Optional<SharedLog> log = shared();
+        if (log.isPresent()) {
+            log.get().settle(group);
+        }
+    }
+
+    /** Lets go of a member whose folder is put aside next, with its entries in it if the disk allows. */
+    void setAside(GroupId group) {
+        try {
+            settle(group);
+        } catch (IOException failure) {
+            LOG.warn("the Raft files that are put aside lack their last entries group={}", group, failure);
+            abandon(group);
+        }
+    }
+
+    /** Lets go of a member whose folder is deleted next. */
+    void abandon(GroupId group) {
+        shared().ifPresent(log -> log.abandon(group));
+    }
+
+    @Override
+    public void close() throws IOException {
+        HostThreads.stop(writer, "log");
+        HostThreads.stop(recycler, "recycler");
+        Optional<SharedLog> log = shared();
+        if (log.isPresent() && !(writer.isTerminated() && recycler.isTerminated())) {
+            throw new IOException("the disk of " + folder + " does not answer; the next start replays what is there");
+        }
+        if (log.isPresent()) {
+            log.get().close();
+        }
+    }
+}

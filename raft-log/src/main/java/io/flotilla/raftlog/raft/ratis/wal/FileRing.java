@@ -1,0 +1,115 @@
+package io.flotilla.raftlog.raft.ratis.wal;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.flotilla.raftlog.segment.DurableFiles;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.SecureRandom;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The ring holds the files of the shared log, a fixed number at most. One that was freed is used again under a new name: its
+ * blocks are there already, which makes a sync cheaper.
+ *
+ * <p>Threading: one thread adds files, another one frees them.
+ */
+final class FileRing implements Closeable {
+    private final Path folder;
+    private final int filesMax;
+    private final SecureRandom salts = new SecureRandom();
+    private long nextNumber;
+
+    @GuardedBy("this")
+    private final Deque<SharedFile> inUse = new ArrayDeque<>();
+
+    @GuardedBy("this")
+    private final Deque<Path> spare = new ArrayDeque<>();
+
+    @GuardedBy("this")
+    private @Nullable IOException obstacle;
+
+    FileRing(Path folder, int filesMax) {
+        this.folder = folder;
+        this.filesMax = filesMax;
+    }
+
+    int filesMax() {
+        return filesMax;
+    }
+
+    /** Returns the files that may hold entries, the oldest first. */
+    synchronized List<SharedFile> inUse() {
+        return List.copyOf(inUse);
+    }
+
+    /**
+     * Begins the next file, and waits for one to be freed if all are in use.
+     *
+     * @throws IOException also if the oldest file cannot be freed
+     */
+    SharedFile add() throws IOException, InterruptedException {
+        Path used = awaitRoom();
+        Path path = folder.resolve(SharedFile.name(nextNumber++, salts.nextInt()));
+        if (used != null) {
+            Files.move(used, path, StandardCopyOption.ATOMIC_MOVE);
+        }
+        SharedFile file = SharedFile.open(path);
+        synchronized (this) {
+            inUse.add(file);
+        }
+        DurableFiles.syncFolder(folder);
+        return file;
+    }
+
+    private synchronized @Nullable Path awaitRoom() throws IOException, InterruptedException {
+        while (inUse.size() >= filesMax) {
+            if (obstacle != null) {
+                throw new IOException(
+                        "the shared Raft log in " + folder
+                                + " is full, and its oldest file cannot be freed; look after its disk: "
+                                + obstacle.getMessage(),
+                        obstacle);
+            }
+            wait();
+        }
+        return spare.poll();
+    }
+
+    /** Frees the oldest file, of which nobody needs anything. No crash brings it back once the next one is freed. */
+    void free(SharedFile oldest) throws IOException {
+        Path freed = folder.resolve("spare_" + oldest.number());
+        oldest.close();
+        if (Files.exists(oldest.path())) { // else an earlier attempt has come that far
+            Files.move(oldest.path(), freed, StandardCopyOption.ATOMIC_MOVE);
+        }
+        DurableFiles.syncFolder(folder);
+        boolean usable = Files.exists(freed);
+        synchronized (this) {
+            inUse.remove(oldest);
+            if (usable) {
+                spare.add(freed);
+            }
+            obstacle = null;
+            notifyAll();
+        }
+    }
+
+    /** The oldest file could not be freed, so nobody is to wait for that. */
+    synchronized void stuck(IOException reason) {
+        obstacle = reason;
+        notifyAll();
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (SharedFile file : inUse()) {
+            file.close();
+        }
+    }
+}

@@ -1,0 +1,140 @@
+package io.flotilla.raftlog.raft.ratis.wal;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.function.ObjIntConsumer;
+import java.util.zip.CRC32C;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
+
+/**
+ * This is the format of the shared log, version 1; integers are big-endian. A file is a series of writes, each synced before the
+ * next. A write fills whole blocks of {@value #BLOCK_BYTES} bytes, so that none touches a block which is durable already.
+ *
+ * <table>
+ * <caption>A write, and each of its records</caption>
+ * <tr><th>Bytes</th><th>Field</th></tr>
+ * <tr><td>4</td><td>checksum of the next three fields</td></tr>
+ * <tr><td>4, 4</td><td>magic "FLSL", version</td></tr>
+ * <tr><td>4</td><td>bytes of its records</td></tr>
+ * <tr><td colspan="2">each record:</td></tr>
+ * <tr><td>4</td><td>checksum of the rest of the record</td></tr>
+ * <tr><td>4</td><td>bytes of the entry</td></tr>
+ * <tr><td>8</td><td>life: the number in the {@link SharingMark} of the entry's member</td></tr>
+ * <tr><td>8, 8</td><td>term and index of the entry</td></tr>
+ * <tr><td>8</td><td>term of the entry before it, 0 if the log had none</td></tr>
+ * <tr><td>8</td><td>index at which the member's log began</td></tr>
+ * <tr><td>n</td><td>the entry, as Ratis encodes it</td></tr>
+ * </table>
+ *
+ * <p>A checksum is the CRC-32C plus the position in the file plus the random salt in the file's name. So neither what an earlier
+ * use of the file has left, nor a copy of such bytes within a user's record, passes for a write.
+ */
+final class Records {
+    static final int BLOCK_BYTES = 4096;
+    static final int WRITE_HEADER_BYTES = 16;
+    static final int HEADER_BYTES = 48;
+
+    private static final int MAGIC = 0x464C534C;
+    private static final int VERSION = 1;
+    private static final int CHECKSUM_BYTES = 4;
+    private static final byte[] ZEROS = new byte[BLOCK_BYTES];
+
+    /** A record says this of its entry. */
+    record Header(int bytes, long life, long term, long index, long previousTerm, long logStart) {}
+
+    private Records() {}
+
+    /** Returns the bytes of the whole blocks that so many bytes need. */
+    static int padded(int bytes) {
+        return (bytes + BLOCK_BYTES - 1) / BLOCK_BYTES * BLOCK_BYTES;
+    }
+
+    static void begin(ByteBuffer write) {
+        write.clear().position(WRITE_HEADER_BYTES);
+    }
+
+    /** @param seed the file's salt plus the write's position */
+    static void add(ByteBuffer write, int seed, Header header, LogEntryProto entry) throws IOException {
+        int at = write.position();
+        write.putInt(0)
+                .putInt(header.bytes())
+                .putLong(header.life())
+                .putLong(header.term())
+                .putLong(header.index());
+        write.putLong(header.previousTerm()).putLong(header.logStart());
+        CodedOutputStream out = CodedOutputStream.newInstance(write);
+        entry.writeTo(out);
+        out.flush();
+        write.putInt(at, checksum(write, seed, at, HEADER_BYTES + header.bytes()));
+    }
+
+    /** Completes a write, which then stands from the buffer's position to its limit. */
+    static void end(ByteBuffer write, int seed) {
+        int bytes = write.position();
+        write.put(ZEROS, 0, padded(bytes) - bytes).flip();
+        write.putInt(0)
+                .putInt(MAGIC)
+                .putInt(VERSION)
+                .putInt(bytes - WRITE_HEADER_BYTES)
+                .rewind();
+        write.putInt(0, checksum(write, seed, 0, WRITE_HEADER_BYTES));
+    }
+
+    /**
+     * Shows the records of a file with their positions. A write counts up to its first record that is not whole, since a crash
+     * may have torn it; writes behind a damaged one count too.
+     *
+     * @throws IOException if a write is of a later version
+     */
+    static void scan(ByteBuffer file, int salt, ObjIntConsumer<Header> visitor) throws IOException {
+        int at = 0;
+        while (at + WRITE_HEADER_BYTES <= file.limit()) {
+            ByteBuffer write = file.slice(at + CHECKSUM_BYTES, WRITE_HEADER_BYTES - CHECKSUM_BYTES);
+            if (write.getInt() != MAGIC || !isWhole(file, salt, at, WRITE_HEADER_BYTES)) {
+                at += BLOCK_BYTES;
+                continue;
+            }
+            int version = write.getInt();
+            if (version != VERSION) {
+                throw new IOException("the shared Raft log has version " + version + ", this broker reads " + VERSION
+                        + "; run a newer broker");
+            }
+            int from = at + WRITE_HEADER_BYTES;
+            int to = (int) Math.min(file.limit(), from + Integer.toUnsignedLong(write.getInt()));
+            scanWrite(file, salt, from, to, visitor);
+            at = padded(to);
+        }
+    }
+
+    private static void scanWrite(ByteBuffer file, int salt, int from, int to, ObjIntConsumer<Header> visitor) {
+        for (int at = from; at + HEADER_BYTES <= to; ) {
+            ByteBuffer fields = file.slice(at + CHECKSUM_BYTES, HEADER_BYTES - CHECKSUM_BYTES);
+            int bytes = fields.getInt();
+            if (bytes < 0 || bytes > to - at - HEADER_BYTES || !isWhole(file, salt, at, HEADER_BYTES + bytes)) {
+                return;
+            }
+            visitor.accept(
+                    new Header(
+                            bytes,
+                            fields.getLong(),
+                            fields.getLong(),
+                            fields.getLong(),
+                            fields.getLong(),
+                            fields.getLong()),
+                    at);
+            at += HEADER_BYTES + bytes;
+        }
+    }
+
+    /** @param seed the file's salt plus the position in the file at which the buffer begins */
+    static boolean isWhole(ByteBuffer buffer, int seed, int at, int bytes) {
+        return buffer.getInt(at) == checksum(buffer, seed, at, bytes);
+    }
+
+    private static int checksum(ByteBuffer buffer, int seed, int at, int bytes) {
+        CRC32C crc = new CRC32C();
+        crc.update(buffer.slice(at + CHECKSUM_BYTES, bytes - CHECKSUM_BYTES));
+        return (int) crc.getValue() + seed + at;
+    }
+}

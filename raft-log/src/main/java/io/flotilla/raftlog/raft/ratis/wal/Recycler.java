@@ -1,0 +1,56 @@
+package io.flotilla.raftlog.raft.ratis.wal;
+
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * The recycler keeps files of the ring free for the writer. Three times a lap it has members take checkpoints that have written
+ * much: one lets them purge up to the one before, so little is left in a file when its turn comes.
+ *
+ * <p>Threading: confined to one thread.
+ */
+final class Recycler {
+    private static final int FREE_FILES = 2;
+    private static final int CHECKPOINTS_PER_LAP = 3;
+
+    private final FileRing ring;
+    private final Collection<MemberLog> logs;
+    private long announcedAt;
+
+    /** @param logs a view of all that may have entries in the ring */
+    Recycler(FileRing ring, Collection<MemberLog> logs) {
+        this.ring = ring;
+        this.logs = logs;
+    }
+
+    /** Does what is due now that the writer has begun a file, or has tried to. */
+    void run() throws IOException {
+        try {
+            List<SharedFile> files = ring.inUse();
+            if (!files.isEmpty()) {
+                announce(files.get(files.size() - 1).number());
+            }
+            for (int i = 0; i < files.size() - (ring.filesMax() - FREE_FILES); i++) {
+                free(files.get(i));
+            }
+        } catch (IOException | RuntimeException | Error failure) {
+            ring.stuck(new IOException(failure));
+            throw failure;
+        }
+    }
+
+    private void announce(long newest) {
+        if (newest - announcedAt >= ring.filesMax() / CHECKPOINTS_PER_LAP) {
+            announcedAt = newest;
+            logs.forEach(log -> log.announceFreeing(newest));
+        }
+    }
+
+    private void free(SharedFile oldest) throws IOException {
+        for (MemberLog log : logs) {
+            log.vacate(oldest.number(), oldest.number() + ring.filesMax() / 2);
+        }
+        ring.free(oldest);
+    }
+}

@@ -1,0 +1,149 @@
+package io.flotilla.raftlog.raft.ratis.wal;
+
+import io.flotilla.raftlog.raft.ratis.files.LogFile;
+import io.flotilla.raftlog.raft.ratis.files.OwnFiles;
+import io.flotilla.raftlog.segment.DurableFiles;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A replay completes the own files of one member from what a crash has left of the shared log. Each record names the term before
+ * its own, so a record that the disk has lost shows even where it had replaced another one. That the last ones are lost does not
+ * show here; the member's guard finds it.
+ */
+final class Replay {
+    private static final Logger LOG = LoggerFactory.getLogger(Replay.class);
+
+    private record Found(Records.Header header, SharedFile file, int position) {
+        ByteBuffer entry() throws IOException {
+            return file.read(position, header.bytes());
+        }
+    }
+
+    private final SharingMark mark;
+    private final OwnFiles own;
+    private final NavigableMap<Long, Found> found = new TreeMap<>();
+    private long logStart;
+    private OwnFiles.@Nullable Spot kept;
+    private long keptTerm;
+
+    private Replay(SharingMark mark, OwnFiles own) {
+        this.mark = mark;
+        this.own = own;
+    }
+
+    /** Completes the files of all members that have a mark, and then deletes the shared log. A crash on the way does no harm. */
+    static void run(Path folder, List<OwnFiles> members) throws IOException {
+        Map<Long, Replay> byLife = new HashMap<>();
+        for (OwnFiles own : members) {
+            SharingMark.in(own.folder()).ifPresent(mark -> byLife.put(mark.life(), new Replay(mark, own)));
+        }
+        if (!Files.isDirectory(folder)) {
+            for (Replay replay : byLife.values()) {
+                replay.mark.lose();
+            }
+            return;
+        }
+        List<SharedFile> files = new ArrayList<>();
+        try {
+            openAll(folder, files);
+            for (SharedFile file : files) {
+                file.scan((header, position) -> {
+                    Replay replay = byLife.get(header.life());
+                    if (replay != null) {
+                        replay.take(new Found(header, file, position));
+                    }
+                });
+            }
+            for (Replay replay : byLife.values()) {
+                replay.finish();
+            }
+        } finally {
+            for (SharedFile file : files) {
+                file.close();
+            }
+        }
+        DurableFiles.deleteFolder(folder);
+        LOG.info("replayed the shared Raft log files={} members={}", files.size(), byLife.size());
+    }
+
+    private static void openAll(Path folder, List<SharedFile> opened) throws IOException {
+        try (Stream<Path> paths = Files.list(folder)) {
+            for (Path path : paths.sorted().toList()) {
+                if (SharedFile.isOne(path)) {
+                    opened.add(SharedFile.open(path));
+                } else {
+                    Files.delete(path); // a spare one, whose room may be needed now
+                }
+            }
+        }
+    }
+
+    private void take(Found record) {
+        logStart = record.header().logStart();
+        found.tailMap(record.header().index(), true).clear();
+        found.headMap(logStart, false).clear();
+        found.put(record.header().index(), record);
+    }
+
+    private void finish() throws IOException {
+        List<LogFile> files = LogFile.in(own.folder());
+        if (!files.isEmpty()) {
+            found.headMap(files.get(0).first(), false).clear(); // these were purged
+        }
+        if (found.isEmpty()) {
+            mark.remove();
+            return;
+        }
+        findKept(found.firstKey());
+        List<Found> chain = chain();
+        if (!chain.isEmpty()) {
+            own.deleteBefore(logStart);
+            own.replaceBehind(kept, found.firstKey(), chain.size(), number -> chain.get(number)
+                    .entry());
+        }
+        if (chain.size() == found.size()) {
+            mark.remove();
+        } else {
+            mark.lose();
+        }
+    }
+
+    /** Finds the last entry of the own files that belongs to the log and is not in the shared one. */
+    private void findKept(long firstShared) throws IOException {
+        own.scan((entry, spot) -> {
+            if (entry.getIndex() >= logStart && entry.getIndex() < firstShared) {
+                kept = spot;
+                keptTerm = entry.getTerm();
+            }
+        });
+    }
+
+    /** Returns the records as far as each follows the entry before it. */
+    private List<Found> chain() {
+        Records.Header first = found.firstEntry().getValue().header();
+        long index = kept == null ? first.index() - 1 : kept.index();
+        long term = kept == null ? first.previousTerm() : keptTerm;
+        List<Found> chain = new ArrayList<>();
+        for (Found record : found.values()) {
+            if (record.header().index() != ++index || record.header().previousTerm() != term) {
+                break;
+            }
+            chain.add(record);
+            term = record.header().term();
+        }
+        return chain;
+    }
+}

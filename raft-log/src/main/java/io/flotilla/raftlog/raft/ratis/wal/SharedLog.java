@@ -1,0 +1,127 @@
+package io.flotilla.raftlog.raft.ratis.wal;
+
+import io.flotilla.raftlog.background.BackgroundTask;
+import io.flotilla.raftlog.raft.DamagedMember;
+import io.flotilla.raftlog.raft.GroupId;
+import io.flotilla.raftlog.raft.ratis.files.OwnFiles;
+import io.flotilla.raftlog.segment.DurableFiles;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+
+/**
+ * This is the write-ahead log that the members of a host share.
+ *
+ * <p>Threading: safe for all threads; calls for one group are the caller's to order.
+ */
+public final class SharedLog implements Closeable {
+    private static final int FILES_MIN = 16;
+    private static final int FILE_BYTES_MAX = 32 << 20;
+
+    private final Path folder;
+    private final FileRing ring;
+    private final LogWriter writer;
+    private final SecureRandom lives = new SecureRandom();
+    private final Map<GroupId, MemberLog> logs = new ConcurrentHashMap<>();
+
+    /**
+     * The log works on these.
+     *
+     * @param writer   must not refuse a task while the log is open
+     * @param recycler runs one task at a time
+     */
+    public record Threads(Executor writer, Executor recycler) {}
+
+    /**
+     * Makes an empty log, in a folder that {@link #recover} has seen. The caller closes it.
+     *
+     * @param bytes     that its files have together, at most; but there is always room for 32 of the largest entries
+     * @param syncNanos learns how long each write took with its sync
+     */
+    public SharedLog(Path folder, long bytes, int entryBytesMax, Threads threads, LongConsumer syncNanos) {
+        int writeBytesMax = Records.padded(Records.WRITE_HEADER_BYTES + 2 * (Records.HEADER_BYTES + entryBytesMax));
+        int fileBytes = Math.max(writeBytesMax, Records.padded((int) Math.min(FILE_BYTES_MAX, bytes / FILES_MIN)));
+        this.folder = folder;
+        this.ring = new FileRing(folder, Math.toIntExact(Math.max(FILES_MIN, bytes / fileBytes)));
+        BackgroundTask recycling = new BackgroundTask(
+                "freeing files of the shared Raft log in " + folder, new Recycler(ring, logs.values())::run);
+        this.writer = new LogWriter(
+                ring, fileBytes, writeBytesMax, threads.writer(), () -> recycling.queue(threads.recycler()), syncNanos);
+    }
+
+    /** Puts what a crash has left in a folder into the own files of its members, none of which is open. */
+    public static void recover(Path folder, List<OwnFiles> members) throws IOException {
+        Replay.run(folder, members);
+    }
+
+    /** @throws DamagedMember if entries of a closed member were in the shared log and did not come into its own files */
+    public static void requireSettled(GroupId group, Path ownFolder) throws IOException {
+        if (SharingMark.isLostIn(ownFolder) || SharingMark.in(ownFolder).isPresent()) {
+            throw new DamagedMember(
+                    "entries of group " + group + " were lost from the shared Raft log, and this member may have"
+                            + " acknowledged them. It stays closed, since it could vote for a history without them");
+        }
+    }
+
+    /**
+     * Opens the log of a member whose own files are sound. {@link #settle} or {@link #abandon} follows, also after a failure.
+     *
+     * @param stateIndex up to which the member's state holds all entries, -1 for none
+     * @param reader     sees every entry that is there
+     */
+    public MemberLog open(
+            GroupId group, OwnFiles files, long stateIndex, Consumer<LogEntryProto> reader, MemberLog.Owner owner)
+            throws IOException {
+        synchronized (this) {
+            DurableFiles.createFolder(folder);
+        }
+        SharingMark mark = new SharingMark(files.folder(), lives.nextLong());
+        MemberLog log = new MemberLog(mark, files, writer, owner);
+        log.load(stateIndex, reader);
+        if (logs.putIfAbsent(group, log) != null) {
+            throw new IllegalStateException("the log of group " + group + " is open already");
+        }
+        mark.put();
+        return log;
+    }
+
+    /** Returns the log of a member that has not been settled. */
+    public Optional<MemberLog> of(GroupId group) {
+        return Optional.ofNullable(logs.get(group));
+    }
+
+    /** Closes a member's log, if it has one here, and completes its own files. After a failure nothing is lost: call it again. */
+    public void settle(GroupId group) throws IOException {
+        MemberLog log = logs.get(group);
+        if (log != null) {
+            log.settle();
+            logs.remove(group);
+        }
+    }
+
+    /** Gives up the entries of a member whose folder is about to go. */
+    public void abandon(GroupId group) {
+        of(group).ifPresent(MemberLog::abandon);
+        logs.remove(group);
+    }
+
+    /** Settles all members and deletes the files. After a failure they stay for {@link #recover}. The threads must have ended. */
+    @Override
+    public void close() throws IOException {
+        try (ring) {
+            for (GroupId group : logs.keySet()) {
+                settle(group);
+            }
+        }
+        DurableFiles.deleteFolder(folder);
+    }
+}

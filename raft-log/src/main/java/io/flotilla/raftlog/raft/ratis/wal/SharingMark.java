@@ -1,0 +1,63 @@
+package io.flotilla.raftlog.raft.ratis.wal;
+
+import io.flotilla.raftlog.segment.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * This empty file, {@code shared-<life>} beside a member's own files, says that its log goes on in the shared one. Each opening
+ * draws another life, so records of an earlier one, or of a deleted group with the same id, belong to nobody.
+ *
+ * <p>The mark becomes {@code shared-lost} when entries are found missing.
+ */
+record SharingMark(Path folder, long life) {
+    private static final Pattern NAME = Pattern.compile("shared-([0-9a-f]{16})");
+    private static final String LOST = "shared-lost";
+
+    /** Returns the mark in a folder, which need not exist. */
+    static Optional<SharingMark> in(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return Optional.empty();
+        }
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.map(file -> NAME.matcher(file.getFileName().toString()))
+                    .filter(Matcher::matches)
+                    .map(name -> new SharingMark(folder, HexFormat.fromHexDigitsToLong(name.group(1))))
+                    .findAny();
+        }
+    }
+
+    static boolean isLostIn(Path folder) {
+        return Files.exists(folder.resolve(LOST));
+    }
+
+    void put() throws IOException {
+        Files.createFile(path());
+        DurableFiles.syncFolder(folder);
+    }
+
+    void remove() throws IOException {
+        if (Files.isDirectory(folder)) {
+            Files.deleteIfExists(path());
+            DurableFiles.syncFolder(folder);
+        }
+    }
+
+    void lose() throws IOException {
+        if (Files.exists(path())) {
+            Files.move(path(), folder.resolve(LOST), StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.syncFolder(folder);
+        }
+    }
+
+    private Path path() {
+        return folder.resolve("shared-" + HexFormat.of().toHexDigits(life));
+    }
+}

@@ -1,0 +1,34 @@
+package io.flotilla.raftlog.raft.ratis.wal;
+
+import io.flotilla.raftlog.raft.ratis.files.OwnFiles;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto.LogEntryBodyCase;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A slot tells where one entry of a member's log is: on the heap until it is durable and applied, in the shared log, and in the
+ * end perhaps in the member's own files.
+ *
+ * <p>Threading: its member's lock guards its places on the disk; any thread may take a durable entry off the heap.
+ */
+final class Slot {
+    final long term;
+    final long index;
+    final LogEntryBodyCase kind;
+    final int bytes;
+
+    volatile @Nullable LogEntryProto onHeap;
+
+    @Nullable
+    SharedFile shared;
+
+    int sharedPosition;
+    OwnFiles.@Nullable Spot own;
+
+    Slot(LogEntryProto entry) {
+        this.term = entry.getTerm();
+        this.index = entry.getIndex();
+        this.kind = entry.getLogEntryBodyCase();
+        this.bytes = entry.getSerializedSize();
+    }
+}
