@@ -1,6 +1,5 @@
 package io.flotilla.broker;
 
-import io.flotilla.raftlog.raft.LogSharing;
 import io.flotilla.broker.config.BrokerConfig;
 import io.flotilla.broker.config.RaftTls;
 import io.flotilla.broker.disk.DiskGuard;
@@ -40,6 +39,7 @@ import io.flotilla.raftlog.clock.ClusterClock;
 import io.flotilla.raftlog.partition.PartitionHost;
 import io.flotilla.raftlog.partition.StorageSettings;
 import io.flotilla.raftlog.raft.GroupId;
+import io.flotilla.raftlog.raft.LogSharing;
 import io.flotilla.raftlog.raft.PeerChanges;
 import io.flotilla.raftlog.raft.PeerId;
 import io.flotilla.raftlog.raft.RaftHost;
@@ -253,16 +253,18 @@ final class ClusterMember implements AutoCloseable {
                 .withLog(new RaftSettings.Log(
                         RaftSettings.Log.DEFAULT.entryBytesMax(),
                         config.capacity().raftSegmentBytes(),
-                        config.catchUp().raftLogKeptBytesMax(), new LogSharing(config.capacity().sharedLogBytes(), this::sharesLog)));
-}
+                        config.catchUp().raftLogKeptBytesMax(),
+                        new LogSharing(config.capacity().sharedLogBytes(), this::sharesLog)));
+    }
 
-/**
+    /**
      * Tells whether a group writes to the shared log. The metadata never does, so that it waits behind no records. Partitions do
      * once the first release refuses the folder, which would overlook their entries after a crash.
      */
-private boolean sharesLog(GroupId group) {
-return folder.identity().formatVersion() > 1 && !group.equals(MetadataReplica.groupIdOf(membership.clusterId()));
-}
+    private boolean sharesLog(GroupId group) {
+        return folder.identity().formatVersion() > 1
+                && !group.equals(MetadataReplica.groupIdOf(membership.clusterId()));
+    }
 
     private void start(RaftHost host) throws IOException {
         try {

@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides which batches go together into a partition's next entry. While few entries are in flight each batch goes at
- * once; when there are as many as may be, those that arrive are gathered. Order is kept.
+ * Decides which batches go together into a partition's next entry. A batch goes at once if no entry is in flight.
+ * Those that arrive meanwhile are gathered, since an entry costs much more than a byte; they go before the answer only if they fill
+ * half an entry. Order is kept.
  *
  * <p>Threading: none; the owner's lock.
  */
@@ -19,6 +20,7 @@ final class EntryQueue<T> {
     private final ArrayDeque<Waiting<T>> waiting = new ArrayDeque<>();
     private int inFlight;
     private long pendingBytes;
+    private long waitingBytes;
 
     /**
      * @param entryBytesMax   bytes of batches, each with its overhead, that fit into an entry
@@ -55,13 +57,15 @@ final class EntryQueue<T> {
             return false;
         }
         pendingBytes += bytes;
+        waitingBytes += bytes;
         waiting.add(new Waiting<>(batch, bytes));
         return true;
     }
 
     /** The next entry, which is in flight from now on; empty if nothing waits or enough is in flight. */
     Optional<Gathered<T>> next() {
-        if (waiting.isEmpty() || inFlight == inFlightMax) {
+        boolean worthAnother = waitingBytes >= entryBytesMax / 2 || waiting.size() >= entryBatchesMax;
+        if (waiting.isEmpty() || inFlight == inFlightMax || (inFlight > 0 && !worthAnother)) {
             return Optional.empty();
         }
         List<T> batches = new ArrayList<>();
@@ -74,6 +78,7 @@ final class EntryQueue<T> {
             waiting.remove();
         }
         inFlight++;
+        waitingBytes -= bytes;
         return Optional.of(new Gathered<>(batches, bytes));
     }
 
@@ -90,6 +95,7 @@ final class EntryQueue<T> {
             drained.add(given.batch());
             pendingBytes -= given.bytes();
         }
+        waitingBytes = 0;
         return drained;
     }
 

@@ -4,6 +4,7 @@ import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.catchup.CatchUpSettings;
 import io.flotilla.raftlog.catchup.ReplicaFetcher;
 import io.flotilla.raftlog.catchup.ReplicaSource;
+import io.flotilla.raftlog.index.GatheringIndex;
 import io.flotilla.raftlog.index.LogIndex;
 import io.flotilla.raftlog.partition.rules.AppendTimes;
 import io.flotilla.raftlog.partition.rules.BatchFacts;
@@ -100,7 +101,7 @@ final class PartitionState implements ReplicatedState {
             Owner owner) {
         this.partition = partition;
         this.folder = folder;
-        this.index = index;
+        this.index = new GatheringIndex(index);
         this.segmentFiles = segmentFiles;
         this.settings = settings;
         this.flusher = flusher;

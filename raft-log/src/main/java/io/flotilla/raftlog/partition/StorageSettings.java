@@ -7,8 +7,8 @@ import java.time.Duration;
  *
  * @param entryBytesMax         largest Raft entry a partition proposes, in bytes; 64 KiB to 16 MiB, at most the Raft
  *     host's own limit
- * @param entriesInFlightMax    entries proposed and not yet answered, per partition; 1 to 64. While that many are on
- *     their way, batches that arrive are gathered into the next one
+ * @param entriesInFlightMax    entries proposed and not yet answered, per partition; 1 to 64. Only large entries go while
+ *     another is on its way
  * @param pendingBytesMax       bytes of batches accepted and not yet answered, per partition; at least entryBytesMax.
  *     Past it an append is refused with OVERLOADED
  * @param checkpointBytes       bytes applied after which a partition's checkpoint is renewed; 64 KiB or more

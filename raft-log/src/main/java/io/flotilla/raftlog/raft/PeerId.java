@@ -1,18 +1,27 @@
 package io.flotilla.raftlog.raft;
 
-import java.util.regex.Pattern;
-
 /**
  * Names a voter: {@code <node id>-<directory id>}. A broker whose disk was wiped has another directory id and so is
  * another peer, which can never vote with amnesia.
  */
 public record PeerId(String value) {
-    private static final Pattern FORM = Pattern.compile("\\d+-[0-9a-zA-Z_]+");
-
     public PeerId {
-        if (!FORM.matcher(value).matches()) {
+        if (!hasForm(value)) {
             throw new IllegalArgumentException("peer id '" + value + "' is not of the form <node id>-<directory id>");
         }
+    }
+
+    /** Checks by hand, since every look at a replica's leader makes an id, for which a pattern is too slow. */
+    private static boolean hasForm(String value) {
+        int dash = value.indexOf('-');
+        for (int i = 0; i < value.length(); i++) {
+            char c = value.charAt(i);
+            boolean isLetter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_';
+            if (i != dash && !(c >= '0' && c <= '9') && !(i > dash && isLetter)) {
+                return false;
+            }
+        }
+        return dash > 0 && dash < value.length() - 1;
     }
 
     public static PeerId of(int nodeId, String directoryId) {

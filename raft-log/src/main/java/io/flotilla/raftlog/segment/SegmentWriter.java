@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Appends batches behind a log's end. Where segments begin and which batches are indexed follows from the content
@@ -20,20 +21,14 @@ final class SegmentWriter {
     /** Bytes of log between two index points, at least. */
     static final int INDEX_INTERVAL_BYTES = 16 << 10;
 
-    /**
-     * Buffer through which all bytes pass on their way to the file, so that the entry they came in is left as it is,
-     * small batches share one write, and the JDK keeps no buffer of an entry's size for each thread.
-     */
-    private static final int STAGING_BYTES = 64 << 10;
-
     private final Path folder;
     private final int segmentBytesMax;
     private final LogIndex index;
     private final SegmentFiles files;
-    private final ByteBuffer staging = ByteBuffer.allocateDirect(STAGING_BYTES);
     private final ByteBuffer placedHeader = ByteBuffer.allocate(StoredBatch.AFTER_LEADER_EPOCH);
     private final List<IndexPoint> unwrittenPoints = new ArrayList<>();
     private final List<Segment> begun = new ArrayList<>();
+    private @Nullable ByteBuffer staging;
     private Segment active;
     private long endOffset;
     private int activeBytes;
@@ -107,18 +102,25 @@ final class SegmentWriter {
         int from = bytes.position();
         int end = bytes.limit();
         while (from < end) {
-            if (!staging.hasRemaining()) {
-                writeStaged();
+            if (staging == null) {
+                staging = StagingBuffers.borrow();
             }
             int count = Math.min(end - from, staging.remaining());
             staging.put(bytes.slice(from, count));
             from += count;
+            if (!staging.hasRemaining()) {
+                writeStaged();
+            }
         }
     }
 
     private void writeStaged() throws IOException {
-        active.append(staging.flip());
-        staging.clear();
+        ByteBuffer staged = staging;
+        if (staged != null) {
+            staging = null;
+            active.append(staged.flip());
+            StagingBuffers.giveBack(staged);
+        }
     }
 
     /** Hands everything to the files and the index, so that a view with {@link #end} may be published. */

@@ -32,11 +32,20 @@ class EntryQueueTest {
     }
 
     @Test
-    void shouldGatherWhileEnoughIsInFlight() {
+    void shouldSendLargeEntriesSideBySide() {
         for (String batch : List.of("a", "b")) {
-            assertThat(queue.offer(batch, 10)).isTrue();
+            assertThat(queue.offer(batch, 50)).isTrue();
             assertThat(take().batches()).containsExactly(batch);
         }
+
+        assertThat(queue.offer("c", 50)).isTrue();
+        assertThat(queue.next()).isEmpty();
+    }
+
+    @Test
+    void shouldGatherWhileAnEntryIsInFlight() {
+        assertThat(queue.offer("a", 10)).isTrue();
+        assertThat(take().batches()).containsExactly("a");
         for (String batch : List.of("c", "d", "e")) {
             assertThat(queue.offer(batch, 10)).isTrue();
             assertThat(queue.next()).isEmpty();

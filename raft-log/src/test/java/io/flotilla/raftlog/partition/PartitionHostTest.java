@@ -174,7 +174,7 @@ class PartitionHostTest {
         assertThat(results)
                 .extracting(result -> result.join().baseOffset())
                 .containsExactly(0L, 1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L, 9L);
-        assertThat(group().entries()).isEqualTo(StorageSettings.DEFAULT.entriesInFlightMax() + 1);
+        assertThat(group().entries()).isEqualTo(2);
     }
 
     @Test
@@ -207,9 +207,9 @@ class PartitionHostTest {
 
         group().loseLeadership();
 
-        assertThat(results.subList(0, 4))
+        assertThat(results.subList(0, 1))
                 .allSatisfy(inFlight -> assertThat(inFlight).isNotDone());
-        assertThat(results.subList(4, 6))
+        assertThat(results.subList(1, 6))
                 .allSatisfy(waiting -> assertThat(codeOf(waiting)).isEqualTo(ErrorCode.NOT_LEADER));
     }
 

@@ -178,7 +178,10 @@ public record BrokerConfig(
                         Duration.ofMillis(settings.number(BrokerKeys.SCRUB_INTERVAL)),
                         settings.number(BrokerKeys.SCRUB_RATE)),
                 Duration.ofMillis(settings.integer(BrokerKeys.SHUTDOWN_TIMEOUT)),
-                Capacity.of(Capacity.Machine.current(), settings.integer(BrokerKeys.REPLICAS_MAX), settings.number(BrokerKeys.RAFT_LOG_SHARED_BYTES)),
+                Capacity.of(
+                        Capacity.Machine.current(),
+                        settings.integer(BrokerKeys.REPLICAS_MAX),
+                        settings.number(BrokerKeys.RAFT_LOG_SHARED_BYTES)),
                 new Disk(
                         settings.integer(BrokerKeys.DISK_RESERVE),
                         Duration.ofMillis(settings.integer(BrokerKeys.DISK_CHECK_INTERVAL))),

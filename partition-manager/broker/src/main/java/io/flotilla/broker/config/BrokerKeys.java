@@ -212,10 +212,14 @@ public final class BrokerKeys {
             Integer.toString(64 << 20),
             "Bytes of Raft log that a partition keeps for replicas that lag or are down; one that lacks more fetches"
                     + " files of another replica.");
-    static final ConfigKey RAFT_LOG_SHARED_BYTES = integer("raft.log.shared.bytes", 0, 16L << 30, "0",
-"Size of a Raft log that all partitions of this broker share, with one sync for all that waits; 512MiB suits"
-+ " most. With 0, and at feature level 1, each partition writes and syncs its own.");
-static final ConfigKey REPLICA_FETCHES = integer(
+    static final ConfigKey RAFT_LOG_SHARED_BYTES = integer(
+            "raft.log.shared.bytes",
+            0,
+            16L << 30,
+            "0",
+            "Size of a Raft log that all partitions of this broker share, with one sync for all that waits; 512MiB suits"
+                    + " most. With 0, and at feature level 1, each partition writes and syncs its own.");
+    static final ConfigKey REPLICA_FETCHES = integer(
             "replica.fetches.max", 1, 64, "2", "Replicas of this broker that fetch files of others at one time.");
     static final ConfigKey REPLICA_FETCH_RATE = integer(
             "replica.fetch.bytes.per.second",
@@ -372,7 +376,9 @@ static final ConfigKey REPLICA_FETCHES = integer(
             RAFT_TLS_CERTIFICATE,
             RAFT_TLS_KEY,
             RAFT_TLS_CA,
-            RAFT_LOG_KEPT_BYTES, RAFT_LOG_SHARED_BYTES, REPLICA_FETCHES,
+            RAFT_LOG_KEPT_BYTES,
+            RAFT_LOG_SHARED_BYTES,
+            REPLICA_FETCHES,
             REPLICA_FETCH_RATE,
             SHUTDOWN_TIMEOUT,
             REPLICAS_MAX,

@@ -25,12 +25,10 @@ public record Capacity(int replicasMax, int raftSegmentBytes, long sharedLogByte
 
     private static final long WRITE_BUFFER_BYTES = MIB + 72 * (1 << 10);
 
-    /** A replica in the shared log has no entries on the heap and no write buffer, but for that of its segments. */
-private static final long SHARING_HEAP_BYTES = 256 << 10;
+    /** A replica in the shared log has no entries on the heap and no write buffer. */
+    private static final long SHARING_HEAP_BYTES = 256 << 10;
 
-private static final long SHARING_DIRECT_BYTES = 64 << 10;
-
-/** Files open without any replica, and those of each: log, segments, locks. */
+    /** Files open without any replica, and those of each: log, segments, locks. */
     private static final long FILES_BASE = 512;
 
     private static final long FILES_PER_REPLICA = 8;
@@ -66,12 +64,16 @@ private static final long SHARING_DIRECT_BYTES = 64 << 10;
         }
         int replicas = configured;
         long share = machine.heapBytes() / HEAP_DIVISOR / replicas;
-        return new Capacity(replicas, (int) Math.max(RAFT_SEGMENT_BYTES_MIN, Math.min(RAFT_SEGMENT_BYTES_MAX, share)), sharedLogBytes);
+        return new Capacity(
+                replicas,
+                (int) Math.max(RAFT_SEGMENT_BYTES_MIN, Math.min(RAFT_SEGMENT_BYTES_MAX, share)),
+                sharedLogBytes);
     }
 
     private static int replicasOn(Machine machine, boolean sharing) {
         long byHeap = machine.heapBytes() / HEAP_DIVISOR / (sharing ? SHARING_HEAP_BYTES : RAFT_SEGMENT_BYTES_MIN);
-        long byDirectMemory = (machine.directBytes() - CONNECTION_BYTES) / (sharing ? SHARING_DIRECT_BYTES : WRITE_BUFFER_BYTES);
+        long byDirectMemory =
+                sharing ? Long.MAX_VALUE : (machine.directBytes() - CONNECTION_BYTES) / WRITE_BUFFER_BYTES;
         long byFiles = (machine.files() - FILES_BASE) / FILES_PER_REPLICA;
         return (int) Math.max(1, Math.min(Integer.MAX_VALUE, Math.min(byHeap, Math.min(byDirectMemory, byFiles))));
     }

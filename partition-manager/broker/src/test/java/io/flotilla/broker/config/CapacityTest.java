@@ -1,9 +1,9 @@
 package io.flotilla.broker.config;
 
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.broker.config.Capacity.Machine;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -29,8 +29,10 @@ class CapacityTest {
         assertThat(capacity.raftSegmentBytes() / MIB).isEqualTo(segmentMib);
     }
 
-@Test
-void shouldHaveRoomForMoreReplicasThatShareALog() {
-assertThat(Capacity.of(new Machine(1024 * MIB, 512 * MIB, 65536), 0, 512 * MIB).replicasMax()).isEqualTo(2048);
-}
+    @Test
+    void shouldHaveRoomForMoreReplicasThatShareALog() {
+        assertThat(Capacity.of(new Machine(1024 * MIB, 512 * MIB, 65536), 0, 512 * MIB)
+                        .replicasMax())
+                .isEqualTo(2048);
+    }
 }

@@ -1,9 +1,9 @@
 package io.flotilla.raftlog.partition.rules;
 
 import io.flotilla.protocol.error.ErrorCode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * What a partition remembers of one producer: its newest epoch and its last batches, oldest first. Immutable.
@@ -62,10 +62,9 @@ public record ProducerHistory(long producerId, short epoch, List<AppendedBatch> 
         if (batchEpoch != epoch) {
             return new ProducerHistory(producerId, batchEpoch, List.of(appended), atMillis);
         }
-        long forgotten = Math.max(0, batches.size() + 1 - BATCHES_MAX);
-        List<AppendedBatch> kept = Stream.concat(batches.stream(), Stream.of(appended))
-                .skip(forgotten)
-                .toList();
+        int forgotten = Math.max(0, batches.size() + 1 - BATCHES_MAX);
+        List<AppendedBatch> kept = new ArrayList<>(batches.subList(forgotten, batches.size()));
+        kept.add(appended);
         return new ProducerHistory(producerId, epoch, kept, atMillis);
     }
 }

@@ -212,6 +212,11 @@ final class GroupStateMachine extends BaseStateMachine implements HostedMachine 
     }
 
     @Override
+    public boolean yieldsFirstTerm() {
+        return !founders.isEmpty() && !founders.get(0).id().value().equals(getId().toString());
+    }
+
+    @Override
     public void turnFailed(Throwable failure) {
         observer.threadEnded(Thread.currentThread(), failure);
     }

@@ -59,6 +59,12 @@ final class ElectionTimer implements ElectionGate.Candidate {
 
     void start() {
         timeoutMillis = member.getRandomElectionTimeout().toLong(TimeUnit.MILLISECONDS);
+        if (member.getInfo().getCurrentTerm() == 0
+                && member.getStateMachine() instanceof HostedMachine machine
+                && machine.yieldsFirstTerm()) {
+            // Else most leaderships of a new topic would have to be handed over while its first records come.
+            timeoutMillis += member.getMaxTimeoutMs();
+        }
         due = Timestamp.currentTime().addTimeMs(timeoutMillis);
         host.later(seat::ask, timeoutMillis);
     }

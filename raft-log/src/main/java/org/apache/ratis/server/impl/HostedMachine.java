@@ -9,4 +9,7 @@ public interface HostedMachine {
 
     /** A part of the member has failed on a shared thread, so the member is to be stopped. */
     void turnFailed(Throwable failure);
+
+    /** Tells whether the group is being made, and another founder is meant to lead it. */
+    boolean yieldsFirstTerm();
 }

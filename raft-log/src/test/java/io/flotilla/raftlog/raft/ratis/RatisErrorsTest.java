@@ -22,7 +22,6 @@ import org.apache.ratis.protocol.exceptions.LeaderNotReadyException;
 import org.apache.ratis.protocol.exceptions.LeaderSteppingDownException;
 import org.apache.ratis.protocol.exceptions.NotLeaderException;
 import org.apache.ratis.protocol.exceptions.ReadIndexException;
-import org.apache.ratis.protocol.exceptions.ResourceUnavailableException;
 import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.apache.ratis.protocol.exceptions.StateMachineException;
 import org.apache.ratis.protocol.exceptions.TimeoutIOException;
@@ -61,7 +60,7 @@ class RatisErrorsTest {
         assertThat(code(new TransferLeadershipException("no"))).isEqualTo(ErrorCode.LEADER_NOT_READY);
         assertThat(code(new ReadIndexException("no"))).isEqualTo(ErrorCode.LEADER_NOT_READY);
         assertThat(code(new Unanswered("lost"))).isEqualTo(ErrorCode.LEADER_NOT_READY);
-        assertThat(code(new ResourceUnavailableException("full"))).isEqualTo(ErrorCode.OVERLOADED);
+        assertThat(code(RatisErrors.overloaded(GROUP, 8, 100))).isEqualTo(ErrorCode.OVERLOADED);
     }
 
     @Test

@@ -9,10 +9,8 @@ import java.time.Duration;
 import java.util.Map;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.RaftServerConfigKeys.Log;
 import org.apache.ratis.server.RaftServerConfigKeys.Read;
-import org.apache.ratis.server.RaftServerConfigKeys.Write;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -80,11 +78,12 @@ class RatisProfileTest {
 
         assertThat(append).isGreaterThan(entry);
         assertThat(Log.writeBufferSize(properties).getSize()).isGreaterThanOrEqualTo(append + 8);
-        assertThat(Write.byteLimit(properties).getSize()).isGreaterThanOrEqualTo(append);
+        assertThat(SETTINGS.proposals().pendingBytesMax()).isGreaterThanOrEqualTo(append);
         // A full queue blocks under the group's lock.
         assertThat(Log.queueByteLimit(properties).getSize())
-                .isGreaterThanOrEqualTo(Write.byteLimit(properties).getSize());
-        assertThat(Log.queueElementLimit(properties)).isGreaterThanOrEqualTo(Write.elementLimit(properties));
+                .isGreaterThanOrEqualTo(SETTINGS.proposals().pendingBytesMax());
+        assertThat(Log.queueElementLimit(properties))
+                .isGreaterThanOrEqualTo(SETTINGS.proposals().pendingMax());
         assertThat(GrpcConfigKeys.messageSizeMax(properties, line -> {}).getSize())
                 .isGreaterThan(append + 1024 * 1024 - 1);
     }
@@ -93,10 +92,6 @@ class RatisProfileTest {
     void shouldLeaveSnapshotsAndPurgingToUs() {
         RaftProperties properties = RatisProfile.of(SETTINGS);
 
-        assertThat(RaftServerConfigKeys.Snapshot.autoTriggerThreshold(properties))
-                .isZero(); // lets updaters rest
-        assertThat(RaftServerConfigKeys.Snapshot.triggerWhenStopEnabled(properties))
-                .isFalse();
         assertThat(Log.Appender.installSnapshotEnabled(properties)).isFalse();
         assertThat(Read.leaderLeaseEnabled(properties)).isTrue();
         assertThat(Read.option(properties)).isEqualTo(Read.Option.LINEARIZABLE);

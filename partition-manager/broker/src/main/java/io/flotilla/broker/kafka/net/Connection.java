@@ -203,14 +203,18 @@ final class Connection extends ChannelInboundHandlerAdapter {
         turn.frame().release();
         answer.left().run();
         boolean room;
+        boolean more;
         synchronized (this) {
             line.left(turn);
             room = line.size() < requestsMax;
+            more = line.hasWaiting();
         }
         if (room) {
             gate.hold(false);
         }
-        starter.wake();
+        if (more) {
+            starter.wake();
+        }
     }
 
     /**

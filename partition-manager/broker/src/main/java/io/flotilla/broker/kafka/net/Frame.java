@@ -14,6 +14,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class Frame {
     private static final int FIRST_BYTES = 16 << 10;
 
+    /** A frame makes room for so many times what has come, so that one of a usual size is not copied as it grows. */
+    private static final int AHEAD_TIMES = 16;
+
+    /** Beyond so much room, it only doubles. */
+    private static final int AHEAD_BYTES_MAX = 1 << 20;
+
     private final int size;
     private final boolean waits;
     private final ByteBudget budget;
@@ -43,7 +49,9 @@ final class Frame {
     boolean take(ByteBuf part, Runnable available) {
         int end = received() + Math.min(part.readableBytes(), size - received());
         if (end > bytes.capacity()) {
-            int capacity = Math.max(end, (int) Math.min(size, Math.max(FIRST_BYTES, 2L * bytes.capacity())));
+            int capacity = (int) Math.min(
+                    size,
+                    Math.max(FIRST_BYTES, end + Math.max(end, Math.min(AHEAD_BYTES_MAX, (long) AHEAD_TIMES * end))));
             if (!charge(capacity - charged.get(), available)) {
                 return false;
             }

@@ -84,6 +84,11 @@ final class RequestLine<F, A> {
         begun.remove(turn);
     }
 
+    /** Tells whether a request has not begun yet. */
+    boolean hasWaiting() {
+        return !waiting.isEmpty();
+    }
+
     /** Requests that were not answered, or whose answers have not left. */
     int size() {
         return waiting.size() + begun.size();

@@ -63,6 +63,7 @@ final class PipelinedAppender extends LogAppenderBase {
     private final InFlight inFlight;
     private final HeartbeatsOut heartbeats = new HeartbeatsOut();
     private final SnapshotNotices notices;
+    private final AppendRequests requests;
     private final Queue<Event> events = new ConcurrentLinkedQueue<>();
     private volatile boolean heartbeatAsked;
     private boolean votesAreDurable;
@@ -78,6 +79,7 @@ final class PipelinedAppender extends LogAppenderBase {
         this.seat = context.turns().seat(this::turn);
         this.budget = context.budgetOf(follower.getId());
         this.inFlight = new InFlight(context.requestsInFlightMax(), context.bytesInFlightMax(), budget);
+        this.requests = new AppendRequests(this);
         this.notices = new SnapshotNotices(this);
     }
 
@@ -286,8 +288,7 @@ final class PipelinedAppender extends LogAppenderBase {
             return;
         }
         long call = context.calls().next();
-        AppendEntriesRequestProto request =
-                getLeaderState().newAppendEntriesRequestProto(follower, entries, previous, call);
+        AppendEntriesRequestProto request = requests.of(entries, previous, call);
         long last = next + entries.size() - 1;
         Sent sent = new Sent(next - 1, last, request.getSerializedSize(), now);
         inFlight.add(call, sent);
@@ -381,7 +382,6 @@ final class PipelinedAppender extends LogAppenderBase {
             default -> LOG.warn("{} cannot make sense of {}", this, reply.getResult());
         }
         getLeaderState().onAppendEntriesReply(this, reply);
-        seat.ask();
     }
 
     /**
@@ -406,7 +406,7 @@ final class PipelinedAppender extends LogAppenderBase {
 
     private void onSuccess(AppendEntriesReplyProto reply) {
         FollowerInfo follower = getFollower();
-        getLeaderState().onFollowerCommitIndex(follower, reply.getFollowerCommit());
+        follower.updateCommitIndex(reply.getFollowerCommit());
         if (reply.getIsHearbeat()) {
             return; // it says nothing about entries
         }

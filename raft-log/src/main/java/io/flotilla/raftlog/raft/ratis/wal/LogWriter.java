@@ -62,7 +62,9 @@ final class LogWriter {
             LongConsumer syncNanos) {
         this.ring = ring;
         this.fileBytes = fileBytes;
-        this.buffer = ByteBuffer.allocateDirect(writeBytesMax);
+        this.buffer = ByteBuffer.allocateDirect(writeBytesMax + Records.BLOCK_BYTES)
+                .alignedSlice(Records.BLOCK_BYTES)
+                .slice(0, writeBytesMax);
         this.thread = thread;
         this.fileAdded = fileAdded;
         this.syncNanos = syncNanos;

@@ -76,7 +76,7 @@ final class Replay {
             }
         }
         DurableFiles.deleteFolder(folder);
-        LOG.info("replayed the shared Raft log files={} members={}", files.size(), byLife.size());
+        LOG.debug("replayed the shared Raft log files={} members={}", files.size(), byLife.size());
     }
 
     private static void openAll(Path folder, List<SharedFile> opened) throws IOException {

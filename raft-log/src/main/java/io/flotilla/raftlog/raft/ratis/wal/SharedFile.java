@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import com.sun.nio.file.ExtendedOpenOption;
 import io.flotilla.raftlog.raft.DamagedMember;
 import io.flotilla.raftlog.segment.DiskFile;
 import java.io.Closeable;
@@ -16,6 +17,7 @@ import java.util.Locale;
 import java.util.function.ObjIntConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * This is one file of the shared log during one of its uses, named {@code log_<number>_<salt>}.
@@ -35,6 +37,10 @@ final class SharedFile implements Closeable {
     private final long number;
     private final int salt;
     private final DiskFile file;
+
+    /** Large writes pass the page cache by through this, where the file system can: hardly any of them is read again. */
+    private @Nullable DiskFile direct;
+
     private long size;
 
     private SharedFile(Path path, long number, int salt, long size, DiskFile file) {
@@ -79,16 +85,34 @@ final class SharedFile implements Closeable {
         return salt;
     }
 
-    /** Writes blocks and makes them durable. The file does not grow beyond {@code bytesMax}. */
+    /**
+     * Writes blocks and makes them durable. The file does not grow beyond {@code bytesMax}.
+     *
+     * @param blocks outside the heap, at an address that is a multiple of a block's size
+     */
     void store(ByteBuffer blocks, int position, int bytesMax) throws IOException {
         int end = position + blocks.remaining();
-        file.write(blocks, position);
+        boolean small = blocks.remaining() <= SMALL_BYTES_MAX;
+        (small ? file : direct()).write(blocks, position);
         if (end > size) {
-            int reserved = end - position <= SMALL_BYTES_MAX ? Math.min(RESERVE.capacity(), bytesMax - end) : 0;
+            int reserved = small ? Math.min(RESERVE.capacity(), bytesMax - end) : 0;
             file.write(RESERVE.slice(0, reserved), end);
             size = (long) end + reserved;
         }
         sync();
+    }
+
+    private DiskFile direct() {
+        if (direct == null) {
+            try {
+                direct = Records.BLOCK_BYTES % Files.getFileStore(path).getBlockSize() == 0
+                        ? DiskFile.open(path, WRITE, ExtendedOpenOption.DIRECT)
+                        : file;
+            } catch (IOException | UnsupportedOperationException notHere) {
+                direct = file;
+            }
+        }
+        return direct;
     }
 
     private void sync() throws IOException {
@@ -121,6 +145,10 @@ final class SharedFile implements Closeable {
 
     @Override
     public void close() throws IOException {
-        file.close();
+        try (file) {
+            if (direct != null) {
+                direct.close();
+            }
+        }
     }
 }

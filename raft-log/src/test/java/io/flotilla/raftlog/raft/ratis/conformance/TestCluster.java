@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.Leadership;
+import io.flotilla.raftlog.raft.LogSharing;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.raft.ReplicatedGroup;
@@ -84,6 +85,9 @@ final class TestCluster implements AutoCloseable {
     void start(int node) throws IOException {
         RaftSettings settings = adjust.apply(RaftSettings.in(directory.resolve("raft-" + node))
                 .withElections(new RaftSettings.Elections(TIMEOUT_MIN, TIMEOUT_MAX, TIMEOUT_MIN, TIMEOUT_MAX)));
+        if (node % 2 == 1) { // so that both kinds of log meet in every story
+            settings = settings.withLog(settings.log().withSharing(LogSharing.ofAll(1)));
+        }
         hosts.put(node, network.start(node, settings, id -> Optional.of(journalOf(node))));
     }
 

@@ -1,6 +1,7 @@
 package io.flotilla.raftlog.raft.ratis.simulation;
 
 import io.flotilla.raftlog.raft.GroupId;
+import io.flotilla.raftlog.raft.LogSharing;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerId;
 import io.flotilla.raftlog.raft.RaftSettings;
@@ -60,7 +61,8 @@ public final class Fleet implements AutoCloseable {
                 int number = node;
                 RaftSettings settings = RaftSettings.in(directory.resolve("node-" + node))
                         .withElections(new RaftSettings.Elections(TIMEOUT_MIN, TIMEOUT_MAX, TIMEOUT_MIN, TIMEOUT_MAX))
-                        .withLog(LOG)
+                        // Both kinds of log meet in each group; the shared one is as small as can be, so that it laps.
+                        .withLog((seed + node) % 2 == 0 ? LOG : LOG.withSharing(LogSharing.ofAll(1)))
                         .withProposals(PROPOSALS)
                         .withLibraryProperties(LIBRARY);
                 RatisHost host = fleet.router.open(settings, peerId(node), id -> fleet.stateOf(number, id));
