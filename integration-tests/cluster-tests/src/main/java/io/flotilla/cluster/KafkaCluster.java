@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
  *
  * <p>Whoever starts a cluster closes it. A JVM that ends without closing takes its brokers with it by a shutdown hook.
  */
-public final class KafkaCluster implements AutoCloseable {
+public final class KafkaCluster implements Brokers, AutoCloseable {
     /** Environment variable with the folder of Kafka's jars; {@code integration-tests/run} sets it. */
     private static final String LIBRARIES = "FLOTILLA_KAFKA_LIB";
 
@@ -79,15 +79,8 @@ public final class KafkaCluster implements AutoCloseable {
             for (int id = 1; id <= settings.brokers(); id++) {
                 cluster.prepare(id);
             }
-            for (int id = 1; id <= settings.brokers(); id++) {
-                cluster.processes.put(
-                        id,
-                        BrokerProcess.start(
-                                id,
-                                cluster.command("kafka.Kafka", cluster.file(id).toString()),
-                                cluster.log(id)));
-            }
-            cluster.processes.forEach(cluster::awaitReady);
+            cluster.brokerIds().forEach(cluster::launch);
+            cluster.brokerIds().forEach(cluster::awaitReady);
             return cluster;
         } catch (IOException | RuntimeException failure) {
             cluster.close();
@@ -96,15 +89,34 @@ public final class KafkaCluster implements AutoCloseable {
     }
 
     /** {@code host:port} of every broker, separated by commas. */
+    @Override
     public String bootstrapServers() {
         return clientPorts.stream().map(port -> HOST + ":" + port).collect(Collectors.joining(","));
     }
 
-    /** Process id of a broker. */
+    @Override
+    public List<Integer> brokerIds() {
+        return IntStream.rangeClosed(1, settings.brokers()).boxed().toList();
+    }
+
+    @Override
     public long pid(int id) {
+        return process(id).pid();
+    }
+
+    @Override
+    public void kill9(int id) {
+        process(id).kill();
+    }
+
+    @Override
+    public void launch(int id) {
+        processes.put(id, BrokerProcess.start(id, command("kafka.Kafka", file(id).toString()), log(id)));
+    }
+
+    private BrokerProcess process(int id) {
         return Optional.ofNullable(processes.get(id))
-                .orElseThrow(() -> new IllegalArgumentException("no broker has the id " + id))
-                .pid();
+                .orElseThrow(() -> new IllegalArgumentException("no broker has the id " + id));
     }
 
     public BrokerLog log(int id) {
@@ -191,7 +203,9 @@ public final class KafkaCluster implements AutoCloseable {
                         + " names no folder; start the suite by integration-tests/run"));
     }
 
-    private void awaitReady(int id, BrokerProcess process) {
+    @Override
+    public void awaitReady(int id) {
+        BrokerProcess process = process(id);
         LineWatch readiness = process.watchFor("Kafka Server started");
         Awaiting.until(
                 READY_TIMEOUT,

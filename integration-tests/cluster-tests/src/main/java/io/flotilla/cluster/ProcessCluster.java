@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: one thread drives a cluster; what does not change it may be asked by any.
  */
-public final class ProcessCluster implements AutoCloseable {
+public final class ProcessCluster implements Brokers, AutoCloseable {
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
     /** Without that for Kafka's clients. */
     private static final int PORTS_PER_BROKER = 3;
@@ -109,6 +109,7 @@ public final class ProcessCluster implements AutoCloseable {
     }
 
     /** Node ids of all brokers, running or not. */
+    @Override
     public List<Integer> brokerIds() {
         return List.copyOf(homes.keySet());
     }
@@ -134,6 +135,7 @@ public final class ProcessCluster implements AutoCloseable {
     }
 
     /** The same for Kafka's clients; empty if the brokers have no port for them. */
+    @Override
     public String bootstrapServers() {
         return homes.values().stream()
                 .flatMap(home -> home.kafkaAddress().stream())
@@ -163,6 +165,7 @@ public final class ProcessCluster implements AutoCloseable {
     }
 
     /** Process id of a broker that was started. */
+    @Override
     public long pid(int id) {
         return process(id).pid();
     }
@@ -182,6 +185,7 @@ public final class ProcessCluster implements AutoCloseable {
     }
 
     /** Starts one broker's process without waiting. */
+    @Override
     public void launch(int id) {
         if (isRunning(id)) {
             throw new IllegalStateException("broker " + id + " runs already (pid " + pid(id) + ")");
@@ -195,6 +199,7 @@ public final class ProcessCluster implements AutoCloseable {
      *
      * @throws IllegalStateException if it ends instead, or not in time
      */
+    @Override
     public void awaitReady(int id) {
         BrokerProcess process = process(id);
         LineWatch readiness = process.watchFor("broker ready node=" + id + " ");
@@ -226,6 +231,7 @@ public final class ProcessCluster implements AutoCloseable {
     }
 
     /** SIGKILL; returns once the process is gone. */
+    @Override
     public void kill9(int id) {
         process(id).kill();
         paused.remove(id);

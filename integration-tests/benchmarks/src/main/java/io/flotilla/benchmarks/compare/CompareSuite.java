@@ -1,25 +1,24 @@
 package io.flotilla.benchmarks.compare;
 
-import io.flotilla.benchmarks.BrokerWork;
 import io.flotilla.benchmarks.Environment;
-import io.flotilla.benchmarks.Spread;
-import io.flotilla.benchmarks.compare.Figure.Load;
 import io.flotilla.cli.output.Json;
 import io.flotilla.cluster.ClusterSettings;
 import io.flotilla.cluster.DirectoryTree;
 import io.flotilla.cluster.KafkaCluster;
 import io.flotilla.cluster.ProcessCluster;
-import io.flotilla.cluster.SystemCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -32,8 +31,36 @@ import picocli.CommandLine.Option;
         description = "Measures Flotilla and Apache Kafka by turns, three brokers each, with Kafka's own tools.")
 public final class CompareSuite implements Callable<Integer> {
     private static final int BROKERS = 3;
-    private static final double MEGABYTE = 1e6;
-    private static final double GIGABYTE = 1e9;
+    private static final String FLOTILLA = "Flotilla";
+    private static final String KAFKA = "Kafka";
+    private static final int KAFKAS_BATCH_BYTES = 16 << 10;
+    private static final int SMALL_RECORD_BYTES = 100;
+
+    /** The comparison has these parts, in this order. */
+    enum Part {
+        WRITE,
+        LATENCY,
+        FAILOVER,
+        MANY
+    }
+
+    @Option(names = "--parts", split = ",", paramLabel = "PART", description = "Default ${DEFAULT-VALUE}.")
+    private Set<Part> parts = EnumSet.allOf(Part.class);
+
+    @Option(names = "--batch-kib", split = ",", paramLabel = "N", description = "Default ${DEFAULT-VALUE}.")
+    private List<Integer> batchKibs = List.of(16, 64, 1024);
+
+    @Option(
+            names = "--warm-up",
+            paramLabel = "SECONDS",
+            description = "Of each cluster, told in steps of 20; default ${DEFAULT-VALUE}.")
+    private int warmUpSeconds = 40;
+
+    @Option(names = "--many", paramLabel = "N", description = "Partitions of the part MANY; default ${DEFAULT-VALUE}.")
+    private int manyPartitions = 500;
+
+    @Option(names = "--set", paramLabel = "NAME=VALUE", description = "A setting of Flotilla's brokers.")
+    private Map<String, String> settings = new TreeMap<>();
 
     @Option(
             names = "--partitions",
@@ -63,7 +90,9 @@ public final class CompareSuite implements Callable<Integer> {
     private CompareSuite() {}
 
     public static void main(String[] arguments) {
-        System.exit(new CommandLine(new CompareSuite()).execute(arguments));
+        System.exit(new CommandLine(new CompareSuite())
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .execute(arguments));
     }
 
     @Override
@@ -71,123 +100,95 @@ public final class CompareSuite implements Callable<Integer> {
         String environment = Environment.line();
         System.out.println(environment);
         Path directory = Files.createTempDirectory("flotilla-compare-");
-        List<Figure> figures = new ArrayList<>();
+
+        Map<String, String> ours = new TreeMap<>(Map.of("topic.delete.grace.ms", "0"));
+        if (parts.contains(Part.MANY)) {
+            ours.put("replicas.max", Integer.toString(2 * manyPartitions));
+        }
+        ours.putAll(settings);
+        Map<String, String> theirs =
+                Map.of("group.initial.rebalance.delay.ms", "0", "log.segment.delete.delay.ms", "1000");
         try (ProcessCluster flotilla = ProcessCluster.start(
-                        new ClusterSettings(BROKERS, directory.resolve("flotilla"), heapMib, Map.of(), true));
-                KafkaCluster kafka = KafkaCluster.start(new KafkaCluster.Settings(
-                        BROKERS,
-                        directory.resolve("kafka"),
-                        heapMib,
-                        Map.of("group.initial.rebalance.delay.ms", "0")));
+                        new ClusterSettings(BROKERS, directory.resolve("flotilla"), heapMib, ours, true));
+                KafkaCluster kafka = KafkaCluster.start(
+                        new KafkaCluster.Settings(BROKERS, directory.resolve("kafka"), heapMib, theirs));
                 KafkaTools tools = KafkaTools.start(directory.resolve("tools.log"))) {
-            List<Contender> contenders = contenders(flotilla, kafka);
-            Figure.markdownHead().forEach(System.out::println);
-            for (int partitions : partitionCounts) {
-                figures.addAll(measure(contenders, partitions, tools));
+            List<Contender> contenders = List.of(
+                    Contender.of(FLOTILLA, flotilla),
+                    new Contender("Flotilla, gRPC", flotilla, Map.of(), Optional.of(flotilla.client())),
+                    Contender.of(KAFKA, kafka),
+                    new Contender("Kafka, each batch synced", kafka, Map.of("flush.messages", "1"), Optional.empty()));
+            Figures figures =
+                    new Figures(contenders.stream().map(Contender::name).toList(), KAFKA);
+            try {
+                load(new Loads(contenders, tools, figures, repetitions));
+                shake(contenders, figures);
+            } finally {
+                report(environment, figures);
             }
+            System.out.println("VERDICT compare PASS" + ratios(figures));
         } finally {
             DirectoryTree.delete(directory);
         }
-        if (json != null) {
-            Files.writeString(
-                    json,
-                    Json.pretty(Map.of(
-                            "environment",
-                            environment,
-                            "figures",
-                            figures.stream().map(Figure::json).toList())));
-        }
-        System.out.println(BROKERS + " brokers and replicas, records of " + recordBytes + " bytes, " + records
-                + " in each of " + repetitions + " repetitions of writing; all of them read from the page cache");
-        System.out.println("VERDICT compare PASS " + ratios(figures));
         return 0;
     }
 
-    private static List<Contender> contenders(ProcessCluster flotilla, KafkaCluster kafka) {
-        List<Long> pids = IntStream.rangeClosed(1, BROKERS).mapToObj(kafka::pid).toList();
-        return List.of(
-                new Contender(
-                        "Flotilla",
-                        flotilla.bootstrapServers(),
-                        List.of(),
-                        flotilla.brokerIds().stream().map(flotilla::pid).toList()),
-                new Contender("Kafka", kafka.bootstrapServers(), List.of(), pids),
-                new Contender("Kafka, each batch synced", kafka.bootstrapServers(), List.of("flush.messages=1"), pids));
-    }
-
-    /** The contenders stand beside each other and take turns, so that what else the machine does meets all of them. */
-    private List<Figure> measure(List<Contender> contenders, int partitions, KafkaTools tools) throws IOException {
-        List<Figure> figures = new ArrayList<>();
-        List<Turns> turns = new ArrayList<>();
-        for (Contender contender : contenders) {
-            String topic = "compare-" + partitions + "-" + turns.size();
-            KafkaTools.createTopic(contender.servers(), topic, partitions, BROKERS, contender.topicSettings());
-            turns.add(new Turns(contender, topic));
-        }
-        int written = (repetitions + 1) * records;
-        for (Load load : Load.values()) {
-            for (int repetition = 0; repetition <= repetitions; repetition++) {
-                for (Turns each : turns) {
-                    SystemCommand.run("sync"); // else the disk would still be busy with what the others have left to it
-                    each.take(tools, load, load == Load.WRITE ? records : written, repetition > 0);
+    private void load(Loads loads) throws IOException {
+        int most = Collections.max(partitionCounts);
+        loads.warmUp(most, new Writing(records, recordBytes, 64 << 10, false), Duration.ofSeconds(warmUpSeconds));
+        if (parts.contains(Part.WRITE)) {
+            for (int partitions : partitionCounts) {
+                for (int kib : batchKibs) {
+                    String load = kib << 10 == KAFKAS_BATCH_BYTES ? "write" : "write, batches of " + kib + " KiB";
+                    loads.write(
+                            load,
+                            partitions,
+                            new Writing(records, recordBytes, kib << 10, false),
+                            kib == batchKibs.get(0));
                 }
             }
-            List<Figure> together =
-                    turns.stream().map(each -> each.figure(load, partitions)).toList();
-            together.forEach(figure -> System.out.println(figure.markdown(together.get(0))));
-            figures.addAll(together);
+            loads.write(
+                    "write 100 B with lz4", most, new Writing(4 * records, SMALL_RECORD_BYTES, 64 << 10, true), false);
         }
-        return figures;
-    }
-
-    /** One contender's, on one topic. */
-    private final class Turns {
-        private final Contender contender;
-        private final String topic;
-        private final List<Double> megabytesPerSecond = new ArrayList<>();
-        private final List<Double> cpuSecondsPerGigabyte = new ArrayList<>();
-
-        Turns(Contender contender, String topic) {
-            this.contender = contender;
-            this.topic = topic;
-        }
-
-        void take(KafkaTools tools, Load load, int count, boolean counts) throws IOException {
-            BrokerWork before = BrokerWork.of(contender.pids());
-            double recordsPerSecond = load == Load.WRITE
-                    ? tools.produce(contender.servers(), topic, count, recordBytes)
-                    : tools.consume(contender.servers(), topic, count);
-            if (counts) {
-                long cpuMillis = BrokerWork.of(contender.pids()).since(before).cpuMillis();
-                megabytesPerSecond.add(recordsPerSecond * recordBytes / MEGABYTE);
-                cpuSecondsPerGigabyte.add(cpuMillis / 1e3 / ((double) count * recordBytes / GIGABYTE));
+        if (parts.contains(Part.LATENCY)) {
+            for (int partitions : partitionCounts) {
+                loads.latency(partitions, recordBytes);
             }
         }
+    }
 
-        /** What came together since the last call. */
-        Figure figure(Load load, int partitions) {
-            Figure figure = new Figure(
-                    load, partitions, contender.name(), spread(megabytesPerSecond), spread(cpuSecondsPerGigabyte));
-            megabytesPerSecond.clear();
-            cpuSecondsPerGigabyte.clear();
-            return figure;
-        }
-
-        private static Spread spread(List<Double> values) {
-            return Spread.of(values.stream().mapToDouble(Double::doubleValue).toArray());
+    private void shake(List<Contender> contenders, Figures figures) throws IOException {
+        for (Contender contender :
+                contenders.stream().filter(Contender::isPlain).toList()) {
+            Upheavals upheavals = new Upheavals(contender, figures);
+            if (parts.contains(Part.FAILOVER)) {
+                upheavals.failover(Collections.max(partitionCounts));
+            }
+            if (parts.contains(Part.MANY)) {
+                upheavals.manyPartitions(manyPartitions);
+            }
         }
     }
 
-    /** Flotilla's throughput over Kafka's, as that is by default. */
-    private static String ratios(List<Figure> figures) {
-        return IntStream.range(0, figures.size() - 1)
-                .filter(i -> figures.get(i).contender().equals("Flotilla"))
-                .mapToObj(i -> String.format(
-                        Locale.ROOT,
-                        "%s_%d=%.2f",
-                        figures.get(i).load().label(),
-                        figures.get(i).partitions(),
-                        figures.get(i).over(figures.get(i + 1))))
-                .collect(Collectors.joining(" "));
+    private void report(String environment, Figures figures) throws IOException {
+        figures.markdown().forEach(System.out::println);
+        System.out.println(BROKERS + " brokers and replicas, records of " + recordBytes + " bytes, " + records
+                + " in each of " + repetitions + " repetitions of writing; median (min-max) × Kafka's median");
+        if (json != null) {
+            Files.writeString(json, Json.pretty(Map.of("environment", environment, "figures", figures.json())));
+        }
+    }
+
+    /** Tells Flotilla's throughput over Kafka's, with clients as they come. */
+    private String ratios(Figures figures) {
+        StringBuilder ratios = new StringBuilder();
+        for (int partitions : partitionCounts) {
+            for (String load : List.of("write", "read")) {
+                figures.ratio(new Figures.Row(load, partitions, Measure.THROUGHPUT), FLOTILLA)
+                        .ifPresent(ratio ->
+                                ratios.append(String.format(Locale.ROOT, " %s_%d=%.2f", load, partitions, ratio)));
+            }
+        }
+        return ratios.toString();
     }
 }

@@ -1,12 +1,33 @@
 package io.flotilla.benchmarks.compare;
 
-import java.util.List;
+import io.flotilla.benchmarks.BrokerWork;
+import io.flotilla.client.FlotillaClient;
+import io.flotilla.cluster.Brokers;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
 
 /**
- * One of the systems that are compared.
+ * This is one of the systems that are compared.
  *
- * @param servers       where Kafka's clients find it
- * @param topicSettings with which its topics are made, as {@code name=value}
- * @param pids          its brokers' processes
+ * @param topicSettings with which its topics are made
+ * @param sdk           writes in the place of Kafka's producer; such a contender takes part in the rows of writing only
  */
-record Contender(String name, String servers, List<String> topicSettings, List<Long> pids) {}
+record Contender(String name, Brokers brokers, Map<String, String> topicSettings, Optional<FlotillaClient> sdk) {
+    static Contender of(String name, Brokers brokers) {
+        return new Contender(name, brokers, Map.of(), Optional.empty());
+    }
+
+    /** Tells whether it is its cluster as that comes, and not another way to use it. */
+    boolean isPlain() {
+        return topicSettings.isEmpty() && sdk.isEmpty();
+    }
+
+    String servers() {
+        return brokers.bootstrapServers();
+    }
+
+    BrokerWork work() throws IOException {
+        return BrokerWork.of(brokers.brokerIds().stream().map(brokers::pid).toList());
+    }
+}

@@ -1,7 +1,6 @@
 package io.flotilla.benchmarks.compare;
 
 import io.flotilla.cluster.KafkaCluster;
-import io.flotilla.cluster.SystemCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -11,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -21,7 +21,9 @@ import java.util.regex.Pattern;
 final class KafkaTools implements AutoCloseable {
     private static final String PACKAGE = "org.apache.kafka.tools.";
     private static final String CONSUMER_TIMEOUT_MILLIS = "30000";
-    private static final Pattern SENT = Pattern.compile("(\\d+) records sent, ([0-9.]+) records/sec .*th.*");
+    private static final Pattern SENT =
+            Pattern.compile("(\\d+) records sent, ([0-9.]+) records/sec .* (\\d+) ms 50th.* (\\d+) ms 99th.*");
+    private static final Pattern ROUND_TRIP = Pattern.compile("Avg latency: ([0-9.]+) ms.* 99th = (\\d+)");
 
     /** Columns of what the consumer's tool prints, counted from 0. */
     private static final int RECORDS_READ = 4;
@@ -50,16 +52,14 @@ final class KafkaTools implements AutoCloseable {
                 log, new ProcessBuilder(command).redirectError(log.toFile()).start());
     }
 
-    private static List<String> command(String mainClass, String... arguments) {
-        List<String> command = new ArrayList<>(List.of(
+    private static List<String> command(String mainClass) {
+        return List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx1g",
                 "-Duser.language=en", // by which numbers are printed
                 "-cp",
                 KafkaCluster.libraries().resolve("*") + ":" + ownClasses(),
-                mainClass));
-        command.addAll(List.of(arguments));
-        return command;
+                mainClass);
     }
 
     private static Path ownClasses() {
@@ -74,47 +74,55 @@ final class KafkaTools implements AutoCloseable {
         }
     }
 
-    /** @param settings of the topic, as {@code name=value} */
-    static void createTopic(String servers, String topic, int partitions, int replicas, List<String> settings)
-            throws IOException {
-        List<String> words = new ArrayList<>(command(
-                PACKAGE + "TopicCommand",
-                "--create",
-                "--bootstrap-server",
-                servers,
-                "--topic",
-                topic,
-                "--partitions",
-                Integer.toString(partitions),
-                "--replication-factor",
-                Integer.toString(replicas)));
-        settings.forEach(setting -> words.addAll(List.of("--config", setting)));
-        SystemCommand.run(words.toArray(String[]::new));
+    /** Writes records as fast as they are acknowledged, and returns how many a second that were. */
+    double produce(TrialTopic topic, Writing writing) throws IOException {
+        Path values = Files.write(log.resolveSibling("values"), writing.values());
+        return Double.parseDouble(send(
+                        topic,
+                        writing.records(),
+                        "--payload-file " + values + " --throughput -1",
+                        "batch.size=" + writing.batchBytes() + " compression.type=" + (writing.lz4() ? "lz4" : "none"))
+                .group(2));
     }
 
-    /** Writes records as fast as they are acknowledged, and returns how many a second that were. */
-    double produce(String servers, String topic, int records, int recordBytes) throws IOException {
-        List<String> said = run(
-                "ProducerPerformance",
-                "--bootstrap-server",
-                servers,
-                "--topic",
+    /** Sends each record at once, to one partition after the other, and returns how long acknowledgements took. */
+    Map<Measure, Double> acknowledge(TrialTopic topic, int records, int recordBytes, int perSecond) throws IOException {
+        Matcher total = send(
                 topic,
-                "--num-records",
-                Integer.toString(records),
-                "--record-size",
-                Integer.toString(recordBytes),
-                "--throughput",
-                "-1",
-                "--command-property",
-                "acks=all");
+                records,
+                "--record-size " + recordBytes + " --throughput " + perSecond,
+                "linger.ms=0 partitioner.class=org.apache.kafka.clients.producer.RoundRobinPartitioner");
+        return Map.of(Measure.P50, Double.valueOf(total.group(3)), Measure.P99, Double.valueOf(total.group(4)));
+    }
+
+    private Matcher send(TrialTopic topic, int records, String options, String settings) throws IOException {
+        List<String> said =
+                run("ProducerPerformance", optionsOf(topic, records), options, "--command-property acks=all", settings);
         for (String line : said) {
             Matcher total = SENT.matcher(line);
             if (total.matches() && Integer.parseInt(total.group(1)) == records) {
-                return Double.parseDouble(total.group(2));
+                return total;
             }
         }
         throw new IOException("the producer did not send " + records + " records: " + said + ", see " + log);
+    }
+
+    /** Writes one record at a time, and returns how long it took until a consumer had it. */
+    Map<Measure, Double> endToEnd(TrialTopic topic, int records, int recordBytes) throws IOException {
+        List<String> said = run(
+                "EndToEndLatency#execute",
+                optionsOf(topic, records),
+                "--producer-acks all --record-size " + recordBytes);
+        Matcher total = ROUND_TRIP.matcher(String.join(" ", said));
+        if (!total.find()) {
+            throw new IOException("records did not go end to end: " + said + ", see " + log);
+        }
+        return Map.of(Measure.MEAN, Double.valueOf(total.group(1)), Measure.P99, Double.valueOf(total.group(2)));
+    }
+
+    private static String optionsOf(TrialTopic topic, int records) {
+        return "--bootstrap-server " + topic.contender().servers() + " --topic " + topic.name() + " --num-records "
+                + records;
     }
 
     /** Reads a topic from its beginning, and returns how many records a second came, without the time to join a group. */

@@ -1,0 +1,102 @@
+package io.flotilla.benchmarks.compare;
+
+import io.flotilla.benchmarks.BrokerWork;
+import io.flotilla.cluster.Brokers;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+
+/** These things happen once to a contender's cluster. Each is timed until every partition has acknowledged a record again. */
+record Upheavals(Contender contender, Figures figures) {
+    private static final Duration SETTLING = Duration.ofSeconds(15);
+    private static final Duration IDLING = Duration.ofSeconds(5);
+    private static final Duration OVERLOAD = Duration.ofSeconds(25);
+    private static final int BUSY_THREADS_PER_PROCESSOR = 16;
+
+    void failover(int partitions) throws IOException {
+        Brokers brokers = contender.brokers();
+        try (TrialTopic topic = TrialTopic.create(contender, partitions)) {
+            pause(IDLING);
+            int leader = topic.leaders().get(0);
+            brokers.kill9(leader);
+            long began = System.nanoTime();
+            topic.writeEach();
+            note("fail over from a killed leader", topic, Measure.TIME, secondsSince(began));
+            brokers.launch(leader);
+            brokers.awaitReady(leader);
+        }
+    }
+
+    /** Leaves the cluster killed, so that its many partitions take nothing from the next contender. */
+    void manyPartitions(int partitions) throws IOException {
+        Brokers brokers = contender.brokers();
+        long began = System.nanoTime();
+        TrialTopic topic = TrialTopic.create(contender, partitions);
+        note("create, and write each once", topic, Measure.TIME, secondsSince(began));
+
+        pause(SETTLING);
+        BrokerWork before = contender.work();
+        pause(IDLING);
+        BrokerWork idle = contender.work().since(before);
+        note("idle", topic, Measure.CORES, (double) idle.cpuMillis() / IDLING.toMillis());
+        note("idle", topic, Measure.THREADS, idle.threads());
+        overload(topic);
+
+        brokers.brokerIds().forEach(brokers::kill9);
+        began = System.nanoTime();
+        brokers.brokerIds().forEach(brokers::launch);
+        brokers.brokerIds().forEach(brokers::awaitReady);
+        topic.writeEach();
+        note("start after all were killed", topic, Measure.TIME, secondsSince(began));
+        brokers.brokerIds().forEach(brokers::kill9);
+    }
+
+    /** Writes while other threads take most of the machine, and before and after that. */
+    private void overload(TrialTopic topic) throws IOException {
+        writeFor(IDLING, "write each once, before an overload", topic);
+        List<Integer> before = topic.leaders();
+        long endNanos = System.nanoTime() + OVERLOAD.toNanos();
+        for (int i = 0; i < BUSY_THREADS_PER_PROCESSOR * Runtime.getRuntime().availableProcessors(); i++) {
+            Thread busy = new Thread(
+                    () -> {
+                        while (System.nanoTime() - endNanos < 0) {
+                            ThreadLocalRandom.current().nextLong();
+                        }
+                    },
+                    "overload");
+            busy.setDaemon(true);
+            busy.start();
+        }
+        writeFor(OVERLOAD, "write each once, overloaded", topic);
+        List<Integer> after = topic.leaders();
+        note("overloaded", topic, Measure.MOVED, (double) IntStream.range(0, before.size())
+                .filter(i -> !before.get(i).equals(after.get(i)))
+                .count());
+        writeFor(IDLING, "write each once, right after it", topic);
+    }
+
+    private void writeFor(Duration time, String load, TrialTopic topic) throws IOException {
+        for (long end = System.nanoTime() + time.toNanos(); end - System.nanoTime() > 0; ) {
+            long began = System.nanoTime();
+            topic.writeEach();
+            note(load, topic, Measure.TIME, secondsSince(began));
+        }
+    }
+
+    private static void pause(Duration time) {
+        for (long end = System.nanoTime() + time.toNanos(); end - System.nanoTime() > 0; ) {
+            LockSupport.parkNanos(end - System.nanoTime());
+        }
+    }
+
+    private static double secondsSince(long nanos) {
+        return (System.nanoTime() - nanos) / 1e9;
+    }
+
+    private void note(String load, TrialTopic topic, Measure measure, double value) {
+        figures.add(new Figures.Row(load, topic.partitions(), measure), contender.name(), value);
+    }
+}

@@ -1,0 +1,20 @@
+package io.flotilla.cluster;
+
+import java.util.List;
+
+/** These brokers are processes of this machine that Kafka's clients can use, whoever made them. */
+public interface Brokers {
+    List<Integer> brokerIds();
+
+    String bootstrapServers();
+
+    long pid(int id);
+
+    /** Kills a broker, and waits until it is gone. */
+    void kill9(int id);
+
+    /** Starts a broker that is not running, without waiting for it. */
+    void launch(int id);
+
+    void awaitReady(int id);
+}
