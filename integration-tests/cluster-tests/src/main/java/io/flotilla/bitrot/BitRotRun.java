@@ -6,6 +6,7 @@ import io.flotilla.client.Admin;
 import io.flotilla.client.FlotillaClient;
 import io.flotilla.client.NewTopic;
 import io.flotilla.client.TopicDescription;
+import io.flotilla.cluster.ExtraSettings;
 import io.flotilla.protocol.error.LogException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -75,7 +76,7 @@ final class BitRotRun {
      * @throws IllegalStateException if the broker does not come back although its damage was taken back
      */
     Result run() throws IOException {
-        var settings = new EmbeddedSettings(BROKERS, directory, 0, SETTINGS);
+        var settings = new EmbeddedSettings(BROKERS, directory, 0, ExtraSettings.with(SETTINGS));
         var ledger = new Ledger(TOPIC, PARTITIONS, seed);
         try (EmbeddedCluster cluster = EmbeddedCluster.start(settings);
                 FlotillaClient client = FlotillaClient.connect(cluster.bootstrap())) {

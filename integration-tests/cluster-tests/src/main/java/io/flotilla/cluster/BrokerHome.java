@@ -35,9 +35,6 @@ record BrokerHome(
     /** System property with more JVM flags for brokers, separated by spaces. */
     private static final String JVM_FLAGS = "flotilla.broker.jvm.flags";
 
-    /** System property with more settings of brokers, {@code name=value} separated by spaces; a suite's own go before. */
-    private static final String SETTINGS = "flotilla.broker.settings";
-
     /** System property with the level at which brokers log votes and leaders, as the consensus library sees them. */
     private static final String ELECTIONS_LEVEL = "flotilla.elections.level";
 
@@ -84,14 +81,7 @@ record BrokerHome(
                         + httpAddress()
                         + kafkaAddress().map(address -> ",KAFKA://" + address).orElse(""));
         settings.put("cluster.seeds", seeds);
-        words(SETTINGS).forEach(word -> {
-            int separator = word.indexOf('=');
-            if (separator < 1) {
-                throw new IllegalArgumentException(SETTINGS + " has '" + word + "'; write name=value");
-            }
-            settings.put(word.substring(0, separator), word.substring(separator + 1));
-        });
-        settings.putAll(overrides);
+        settings.putAll(ExtraSettings.with(overrides));
         Files.createDirectories(temporaryDirectory());
         List<String> lines = new ArrayList<>();
         settings.forEach((name, value) -> lines.add(name + "=" + value.replace("\\", "\\\\")));

@@ -148,7 +148,8 @@ final class ArchitectureTest {
 
     static List<Fence> fences() {
         return List.of(
-                Fence.around("org.apache.ratis..", "io.flotilla.raftlog.raft.ratis.."),
+                Fence.around(
+                        "org.apache.ratis..", "io.flotilla.raftlog.raft.ratis..", "io.flotilla.simulation.storage.."),
                 Fence.around("org.rocksdb..", "io.flotilla.raftlog.index.."),
                 Fence.around("io.micrometer..", "io.flotilla.broker.metrics..", "io.flotilla.client.metrics.."),
                 Fence.around("io.prometheus..", "io.flotilla.broker.metrics.."),

@@ -31,6 +31,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -96,17 +97,15 @@ final class StoredCluster {
 
     /** Opens the cluster's folders, or makes them. */
     static EmbeddedCluster open(Path folder) throws IOException {
-        return EmbeddedCluster.start(new EmbeddedSettings(
-                BROKERS,
-                folder,
-                FIRST_PORT,
-                Map.of(
-                        "offsets.retention.minutes",
-                        "0",
-                        "log.retention.ms",
-                        "-1",
-                        "broker.session.timeout.ms",
-                        "5000")));
+        return open(folder, Map.of());
+    }
+
+    static EmbeddedCluster open(Path folder, Map<String, String> more) throws IOException {
+        Map<String, String> settings = new HashMap<>(more);
+        settings.put("offsets.retention.minutes", "0");
+        settings.put("log.retention.ms", "-1");
+        settings.put("broker.session.timeout.ms", "5000");
+        return EmbeddedCluster.start(new EmbeddedSettings(BROKERS, folder, FIRST_PORT, settings));
     }
 
     private static void fill(FlotillaClient client) throws Exception {

@@ -13,8 +13,10 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +34,7 @@ final class StoredClusterTest {
         unpack(release + ".zip", folder);
         String stored = Files.readString(folder.resolve(StoredCluster.DESCRIPTION));
 
-        try (EmbeddedCluster cluster = StoredCluster.open(folder);
+        try (EmbeddedCluster cluster = StoredCluster.open(folder, Map.of("raft.log.shared.bytes", "64MiB"));
                 FlotillaClient client = FlotillaClient.connect(cluster.bootstrap())) {
             assertThat(StoredCluster.describe(client)).isEqualTo(stored);
             assertThat(StoredCluster.sendNumbered(cluster).getDuplicate()).isTrue();
@@ -41,6 +43,9 @@ final class StoredClusterTest {
 
             HostPort kafka = cluster.brokers().get(0).kafka().orElseThrow();
             assertThat(servesKafkasClients(kafka)).isFalse();
+            assertThat(hasSharedLog(folder))
+                    .as("which the release would overlook after a crash")
+                    .isFalse();
 
             client.admin().upgradeCluster(OptionalInt.empty());
             Awaiting.until(PATIENCE, "a port for Kafka's clients", () -> servesKafkasClients(kafka), kafka::toString);
@@ -48,6 +53,7 @@ final class StoredClusterTest {
                 cluster.stop(broker);
                 cluster.restart(broker);
             }
+            assertThat(hasSharedLog(folder)).isTrue();
 
             assertThat(StoredCluster.describe(client)).isEqualTo(stored);
             assertThat(StoredCluster.sendNumbered(cluster).getDuplicate()).isTrue();
@@ -63,6 +69,12 @@ final class StoredClusterTest {
             return client.getInputStream().read() >= 0;
         } catch (IOException refused) {
             return false;
+        }
+    }
+
+    private static boolean hasSharedLog(Path folder) throws IOException {
+        try (Stream<Path> brokers = Files.list(folder)) {
+            return brokers.anyMatch(data -> Files.exists(data.resolve("raft/shared")));
         }
     }
 

@@ -55,7 +55,7 @@ final class Laggards {
         String apply(Path data) throws IOException;
     }
 
-    /** Cuts the open Raft logs of partitions back to the length that they had. */
+    /** Cuts the open Raft logs of partitions, or the one that they share, back to the length that they had. */
     private static final class CutLogs implements Damage {
         private final Map<Path, Long> lengths = new TreeMap<>();
 
@@ -89,9 +89,11 @@ final class Laggards {
         private static List<Path> openLogs(Path data) throws IOException {
             Set<String> partitions = partitionGroups(data);
             try (Stream<Path> files = Files.walk(data.resolve("raft"))) {
-                return files.filter(file -> file.getFileName().toString().startsWith("log_inprogress_"))
-                        .filter(file -> partitions.contains(file.getName(file.getNameCount() - FOLDERS_ABOVE_LOG)
-                                .toString()))
+                return files.filter(Files::isRegularFile)
+                        .filter(file -> file.startsWith(data.resolve("raft/shared"))
+                                || (file.getFileName().toString().startsWith("log_inprogress_")
+                                        && partitions.contains(file.getName(file.getNameCount() - FOLDERS_ABOVE_LOG)
+                                                .toString())))
                         .toList();
             }
         }

@@ -25,6 +25,7 @@ final class SimCluster implements AutoCloseable {
     private final SimHooks hooks;
     private final List<SimNode> nodes;
     private final Set<Integer> rejoining = ConcurrentHashMap.newKeySet();
+    private final boolean sharesLogs;
     private final Set<Direction> cuts = ConcurrentHashMap.newKeySet();
 
     private record Direction(int from, int to) {}
@@ -32,9 +33,15 @@ final class SimCluster implements AutoCloseable {
     private SimCluster(SimPlan plan, Path directory, SimHooks hooks) {
         this.router = new Router(plan.seed());
         this.hooks = hooks;
+        this.sharesLogs = plan.seed() % 2 != 0;
         this.nodes = IntStream.rangeClosed(1, plan.nodes())
                 .mapToObj(number -> new SimNode(number, directory, this))
                 .toList();
+    }
+
+    /** Tells whether the nodes write the smallest shared log there is, as they do with every other seed. */
+    boolean sharesLogs() {
+        return sharesLogs;
     }
 
     /** Starts all nodes over an empty folder and makes the partition. */

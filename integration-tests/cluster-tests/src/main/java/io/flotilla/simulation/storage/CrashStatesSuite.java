@@ -1,6 +1,7 @@
 package io.flotilla.simulation.storage;
 
 import io.flotilla.simulation.disk.CrashStates;
+import io.flotilla.simulation.disk.SyncRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,9 +20,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "run crash-states",
         mixinStandardHelpOptions = true,
-        description = "Cuts the power of a simulated disk behind every operation of a partition's storage, starts the"
-                + " storage on each disk that may be left, and compares with a model.")
+        description = "Cuts the power of a simulated disk behind every operation of a partition's storage and of the"
+                + " shared Raft log, starts them on each disk that may be left, and compares with a model.")
 public final class CrashStatesSuite implements Callable<Integer> {
+    private static final int SHARED_LOG_STEPS = 1_000;
     private static final StorageSimulation.Plan ALL_MOMENTS =
             new StorageSimulation.Plan(300, new CrashStates.Limits(12, 96), -1);
 
@@ -97,6 +99,9 @@ public final class CrashStatesSuite implements Callable<Integer> {
         long seed = nextSeed.getAndIncrement();
         try {
             long done = StorageSimulation.run(seed, plan, Machine.HONEST);
+            if (plan.only() < 0) {
+                done += SharedLogSimulation.run(seed, SHARED_LOG_STEPS, SyncRule.HONEST);
+            }
             System.out.println("seed " + seed + ": " + done + " crash states, " + tried.addAndGet(done) + " in all");
         } catch (Violation violation) {
             synchronized (violations) {
