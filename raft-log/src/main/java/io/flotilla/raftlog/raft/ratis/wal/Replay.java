@@ -1,6 +1,5 @@
 package io.flotilla.raftlog.raft.ratis.wal;
 
-import io.flotilla.raftlog.raft.ratis.files.LogFile;
 import io.flotilla.raftlog.raft.ratis.files.OwnFiles;
 import io.flotilla.raftlog.segment.DurableFiles;
 import java.io.IOException;
@@ -99,10 +98,6 @@ final class Replay {
     }
 
     private void finish() throws IOException {
-        List<LogFile> files = LogFile.in(own.folder());
-        if (!files.isEmpty()) {
-            found.headMap(files.get(0).first(), false).clear(); // these were purged
-        }
         if (found.isEmpty()) {
             mark.remove();
             return;
