@@ -109,9 +109,18 @@ public final class GroupLog extends RaftLogBase {
         return log.append(entry);
     }
 
-    /** Takes a leader's entries: one that is here already stays, and one of another term ends what was here. */
+    /** Fails through a future: Ratis takes an append that throws for one that goes on, and would never stand for election. */
     @Override
     protected List<CompletableFuture<Long>> appendImpl(List<LogEntryProto> received) {
+        try {
+            return take(received);
+        } catch (RuntimeException refused) {
+            return List.of(CompletableFuture.failedFuture(refused));
+        }
+    }
+
+    /** Takes a leader's entries: one that is here already stays, and one of another term ends what was here. */
+    private List<CompletableFuture<Long>> take(List<LogEntryProto> received) {
         List<CompletableFuture<Long>> durable = new ArrayList<>(received.size());
         for (LogEntryProto entry : received) {
             TermIndex here = getTermIndex(entry.getIndex());

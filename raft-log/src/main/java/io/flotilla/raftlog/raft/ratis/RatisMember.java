@@ -15,7 +15,6 @@ import io.flotilla.raftlog.raft.RaftObserver;
 import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.raft.ReplicatedGroup;
 import io.flotilla.raftlog.raft.ReplicatedState;
-import io.flotilla.raftlog.raft.StoppedMember;
 import io.flotilla.raftlog.raft.ratis.files.LogFile;
 import io.flotilla.raftlog.segment.SpaceErrors;
 import java.io.IOException;
@@ -61,7 +60,6 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
     private static final Logger LOG = LoggerFactory.getLogger(RatisMember.class);
 
     private static final long PAUSE_MILLIS = 10;
-    private static final int CAUSES_MAX = 16;
 
     private final GroupId id;
     private final PeerId self;
@@ -551,45 +549,8 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
                     id,
                     failure.toString());
         } else {
-            String reason = "thread " + thread.getName() + " ended by an error of its own: " + failure;
-            broken(isOfItsDisk(failure) ? new IOException(reason, failure) : new StoppedMember(reason, failure));
+            broken(StopReasons.ofThread(thread, failure));
         }
-    }
-
-    private static boolean isOfItsDisk(Throwable failure) {
-        Throwable cause = failure;
-        for (int i = 0; i < CAUSES_MAX && cause != null; i++) {
-            if (cause instanceof IOException) {
-                return true;
-            }
-            cause = cause.getCause();
-        }
-        return false;
-    }
-
-    /**
-     * One that was taken out can come back with nothing to remember, any other from its files: had the disk failed, Ratis
-     * would have told so before. Whoever was taken out may not have heard yet that the peers without it are committed; who
-     * comes back asks the leader for that first. Or it was away all the while and goes by the peers of before: then it stands
-     * for election, and the leader tells it to stop.
-     */
-    private IOException reasonOfStop() {
-        RaftServer.Division stopped = Objects.requireNonNull(division);
-        boolean isPeer = stopped.getRaftConf().getCurrentPeers().stream()
-                .anyMatch(peer -> peer.getId().equals(requests.self()));
-        return isPeer && !stopped.getInfo().isCandidate()
-                ? new StoppedMember("Ratis stopped the member of group " + id + " " + whatStoppedIt(stopped))
-                : new DamagedMember("the member of group " + id + " stopped, since it was taken out of the group");
-    }
-
-    /** Ratis tells the cause to its own log alone. It applies all that is committed before it stops, if it can. */
-    private static String whatStoppedIt(RaftServer.Division stopped) {
-        long applied = stopped.getInfo().getLastAppliedIndex();
-        long committed = stopped.getRaftLog().getLastCommittedIndex();
-        return applied < committed
-                ? "when it could not go on behind entry " + applied + " of " + committed
-                        + " committed ones; the line \"caught a Throwable\" before this one in the log tells why"
-                : "for an error of its own; the line \"hit exception\" before this one in the log tells which";
     }
 
     @Override
@@ -602,7 +563,7 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
             guard.ending(Objects.requireNonNull(division));
             return;
         }
-        cause.compareAndSet(null, reasonOfStop());
+        cause.compareAndSet(null, StopReasons.ofRatis(id, Objects.requireNonNull(division)));
         if (failureTold.compareAndSet(false, true)) {
             Throwable told = Objects.requireNonNull(cause.get());
             run(threads.notices(), () -> state.failed(told));

@@ -43,8 +43,9 @@ class SharingHostsTest {
                 hosts.awaitLeader(GROUP);
                 assertThat(hosts.state(1, GROUP).entries()).isEqualTo(proposed);
                 for (int i = 0; i < 50; i++) {
-                    proposed.add(life + "/" + i + "x".repeat(50_000));
-                    hosts.propose(1, GROUP, proposed.get(proposed.size() - 1));
+                    int bytes = 50_000 + proposed.size();
+                    hosts.propose(1, GROUP, "x".repeat(bytes));
+                    proposed.add("bytes:" + bytes);
                 }
                 assertThat(Files.exists(hosts.raftFolder(1).resolve("shared"))).isEqualTo(sharing);
                 hosts.stop(1);
