@@ -116,8 +116,14 @@ public final class Damage {
     }
 
     /** Whether it took away a file whose name is given only once: what takes its place has another. */
-    boolean isLossOfNumberedFile() {
-        return after == null && isOfIndex();
+    boolean isLossOfNumberedFile() throws IOException {
+        return after == null && (isOfIndex() || isOfSharedLog());
+    }
+
+    /** Tells whether it was a file of a Raft log whose member writes to the shared log now, and so makes no file in its place. */
+    private boolean isOfSharedLog() throws IOException {
+        return RAFT_LOG.matcher(Unit.nameOf(file)).matches()
+                && siblings().stream().anyMatch(sibling -> Unit.nameOf(sibling).matches("shared-\\p{XDigit}+"));
     }
 
     private boolean isOfIndex() {

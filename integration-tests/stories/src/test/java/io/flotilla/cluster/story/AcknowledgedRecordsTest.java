@@ -12,9 +12,12 @@ import io.flotilla.cluster.history.Verdict;
 import io.flotilla.cluster.traffic.Traffic;
 import io.flotilla.cluster.traffic.TrafficSettings;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -45,7 +48,7 @@ final class AcknowledgedRecordsTest {
 
     @Test
     void shouldSurviveTheKillOfALeaderWhileProducersWrite() throws IOException {
-        try (Traffic traffic = trafficOn("leader-killed")) {
+        try (Traffic traffic = trafficOn(cluster, "leader-killed")) {
             int leader = cluster.leaders().busiest("leader-killed");
             cluster.kill9(leader);
 
@@ -55,37 +58,62 @@ final class AcknowledgedRecordsTest {
             cluster.start(leader);
             traffic.awaitAcknowledged(PROOF, SERVICE_TIMEOUT);
 
-            assertKept("leader-killed", traffic.finish());
+            assertKept(cluster, "leader-killed", traffic.finish());
         }
     }
 
     @Test
     @Tag("long")
     void shouldSurviveTheKillOfAllBrokersAtOnceWhileProducersWrite() throws IOException {
-        try (Traffic traffic = trafficOn("all-killed")) {
+        try (Traffic traffic = trafficOn(cluster, "all-killed")) {
             cluster.killAll9();
             cluster.startAll();
             traffic.awaitAcknowledged(PROOF, SERVICE_TIMEOUT);
 
-            assertKept("all-killed", traffic.finish());
+            assertKept(cluster, "all-killed", traffic.finish());
         }
     }
 
     @Test
     @Tag("long")
     void shouldLoseNothingInARollingRestart() throws IOException {
-        try (Traffic traffic = trafficOn("restarted")) {
+        try (Traffic traffic = trafficOn(cluster, "restarted")) {
             for (int id : cluster.brokerIds()) {
                 cluster.stop(id);
                 cluster.start(id);
                 traffic.awaitAcknowledged(PROOF, SERVICE_TIMEOUT);
             }
 
-            assertKept("restarted", traffic.finish());
+            assertKept(cluster, "restarted", traffic.finish());
         }
     }
 
-    private static Traffic trafficOn(String topic) {
+    @Test
+    @Tag("long")
+    void shouldSurviveTheKillOfAllBrokersAndDamageToTheSharedLogOfOne(@TempDir Path folder) throws IOException {
+        ClusterSettings settings =
+                ClusterSettings.of(BROKERS, folder).withHeapMib(256).with("raft.log.shared.bytes", "512MiB");
+        try (ProcessCluster sharing = ProcessCluster.start(settings);
+                Traffic traffic = trafficOn(sharing, "rotten")) {
+            sharing.killAll9();
+            try (Stream<Path> files = Files.list(sharing.dataDirectory(1).resolve("raft/shared"))) {
+                Path first = files.sorted().findFirst().orElseThrow();
+                byte[] bytes = Files.readAllBytes(first);
+                Arrays.fill(bytes, bytes.length / 4, bytes.length / 2, (byte) 0);
+                Files.write(first, bytes);
+            }
+            sharing.startAll();
+            traffic.awaitAcknowledged(PROOF, SERVICE_TIMEOUT);
+
+            assertKept(sharing, "rotten", traffic.finish());
+            assertThat(sharing.log(1).linesWith("were lost from the shared Raft log"))
+                    .isNotEmpty();
+            assertThat(sharing.log(2).linesWith("were lost from the shared Raft log"))
+                    .isEmpty();
+        }
+    }
+
+    private static Traffic trafficOn(ProcessCluster cluster, String topic) {
         cluster.client().admin().createTopic(NewTopic.of(topic, PARTITIONS, BROKERS));
         cluster.leaders().await(topic, PARTITIONS, LEADERS_TIMEOUT);
         Traffic traffic =
@@ -94,7 +122,7 @@ final class AcknowledgedRecordsTest {
         return traffic;
     }
 
-    private static void assertKept(String topic, History history) throws IOException {
+    private static void assertKept(ProcessCluster cluster, String topic, History history) throws IOException {
         Verdict verdict = HistoryChecker.check(history, 2 * PROOF);
         assertThat(verdict.violated()).as("seed %d: %s", SEED, verdict).isEmpty();
 
