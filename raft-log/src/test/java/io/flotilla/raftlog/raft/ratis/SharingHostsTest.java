@@ -43,7 +43,7 @@ class SharingHostsTest {
                 hosts.awaitLeader(GROUP);
                 assertThat(hosts.state(1, GROUP).entries()).isEqualTo(proposed);
                 for (int i = 0; i < 50; i++) {
-                    int bytes = 50_000 + proposed.size();
+                    int bytes = 5_000 + proposed.size(); // too few for a checkpoint, which would shorten the log
                     hosts.propose(1, GROUP, "x".repeat(bytes));
                     proposed.add("bytes:" + bytes);
                 }
