@@ -14,6 +14,9 @@ public final class BatchValidator {
     /** Inflated records may be this many times as large as the largest batch: lower for small limits than the above. */
     public static final int INFLATED_TO_MAX_BYTES = 32;
 
+    /** Compaction may store a record uncompressed, and readers must be able to take it then. */
+    private static final int COMPACTED_RECORD_BYTES_MAX = 16 << 20;
+
     private static final int KNOWN_ATTRIBUTES = RecordBatch.CODEC_BITS
             | RecordBatch.LOG_APPEND_TIME_BIT
             | RecordBatch.TRANSACTIONAL_BIT
@@ -35,6 +38,11 @@ public final class BatchValidator {
      *     sender made; INVALID_RECORD if they are, and break a rule
      */
     public static RecordBatch validate(ByteBuffer batch, int maxBytes) {
+        return validate(batch, maxBytes, false);
+    }
+
+    /** Checks a batch as {@link #validate(ByteBuffer, int)} does; for a compacted topic every record needs a key besides. */
+    public static RecordBatch validate(ByteBuffer batch, int maxBytes, boolean compacted) {
         int size = batch.remaining();
         if (size > maxBytes) {
             throw BatchFault.tooLarge("batch", size, maxBytes);
@@ -50,7 +58,7 @@ public final class BatchValidator {
         checkAttributes(view);
         checkCounts(view);
         checkProducer(view);
-        long maxTimestamp = checkRecords(view, inflatedBytesMax(maxBytes));
+        long maxTimestamp = checkRecords(view, inflatedBytesMax(maxBytes), compacted);
         return view.maxTimestamp() == maxTimestamp ? view : view.withMaxTimestamp(maxTimestamp);
     }
 
@@ -112,7 +120,7 @@ public final class BatchValidator {
     }
 
     /** Returns the largest timestamp. */
-    private static long checkRecords(RecordBatch batch, long inflatedBytesMax) {
+    private static long checkRecords(RecordBatch batch, long inflatedBytesMax, boolean compacted) {
         long maxTimestamp = RecordBatch.NO_TIMESTAMP;
         try (RecordCursor cursor = RecordCursor.open(batch, inflatedBytesMax, true)) {
             for (int expected = 0; cursor.advance(); expected++) {
@@ -129,7 +137,16 @@ public final class BatchValidator {
                             cursor.timestampMillis());
                 }
                 maxTimestamp = Math.max(maxTimestamp, cursor.timestampMillis());
-                cursor.skip();
+                if (compacted && cursor.bytesLeft() > COMPACTED_RECORD_BYTES_MAX) {
+                    throw BatchFault.tooLarge(
+                            "uncompressed record of a compacted topic", cursor.bytesLeft(), COMPACTED_RECORD_BYTES_MAX);
+                }
+                if (!cursor.skip() && compacted) {
+                    throw BatchFault.invalid(
+                            "record " + expected + " has no key, and the topic is compacted; give every record a key",
+                            "offset_delta",
+                            expected);
+                }
             }
         }
         return maxTimestamp;

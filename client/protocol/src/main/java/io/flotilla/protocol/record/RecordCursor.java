@@ -99,15 +99,17 @@ final class RecordCursor implements AutoCloseable {
         return timestampMillis;
     }
 
-    /** Checks the rest of the record. */
-    void skip() {
-        skipSized("key");
+    /** Checks the rest of the record, and returns whether it has a key. */
+    boolean skip() {
+        int keyLength = lengthOf("key");
+        input.skip(Math.max(0, keyLength));
         skipSized("value");
         for (int left = headerCount(); left > 0; left--) {
             input.skip(headerKeyLength());
             skipSized("header value");
         }
         requireRecordEnd();
+        return keyLength >= 0;
     }
 
     private void skipSized(String field) {
@@ -126,6 +128,19 @@ final class RecordCursor implements AutoCloseable {
                 key,
                 value,
                 headers);
+    }
+
+    /** Takes the rest of the record, and decodes its key only. */
+    StoredRecord readStored() {
+        byte[] key = readSized("key");
+        int valueLength = lengthOf("value");
+        return new StoredRecord(batch.baseOffset() + offsetDelta, timestampMillis, key, valueLength, input.take((int)
+                (recordEnd - input.position())));
+    }
+
+    /** Returns how many bytes of the record are not read yet. */
+    long bytesLeft() {
+        return recordEnd - input.position();
     }
 
     private byte @Nullable [] readSized(String field) {
