@@ -12,6 +12,20 @@ RECORD_FORMAT_BATCHES: RecordFormat
 RECORD_FORMAT_RECORDS: RecordFormat
 RECORD_FORMAT_UNSPECIFIED: RecordFormat
 
+class GetRequest(_message.Message):
+    __slots__ = ["key", "partition"]
+    KEY_FIELD_NUMBER: _ClassVar[int]
+    PARTITION_FIELD_NUMBER: _ClassVar[int]
+    key: bytes
+    partition: _common_pb2.TopicPartition
+    def __init__(self, partition: _Optional[_Union[_common_pb2.TopicPartition, _Mapping]] = ..., key: _Optional[bytes] = ...) -> None: ...
+
+class GetResponse(_message.Message):
+    __slots__ = ["record"]
+    RECORD_FIELD_NUMBER: _ClassVar[int]
+    record: _common_pb2.PositionedRecord
+    def __init__(self, record: _Optional[_Union[_common_pb2.PositionedRecord, _Mapping]] = ...) -> None: ...
+
 class ListOffsetsRequest(_message.Message):
     __slots__ = ["queries"]
     QUERIES_FIELD_NUMBER: _ClassVar[int]

@@ -17,11 +17,14 @@ public record FeatureLevels(int min, int max) {
      */
     public static final int SECOND = 2;
 
+    /** From this level on topics can be compacted, take batches of 16 MiB, and keep all of Kafka's settings. */
+    public static final int THIRD = 3;
+
     /** What a broker that tells none speaks. */
     public static final FeatureLevels FIRST_ONLY = new FeatureLevels(FIRST, FIRST);
 
     /** What this release speaks. */
-    public static final FeatureLevels SUPPORTED = new FeatureLevels(FIRST, SECOND);
+    public static final FeatureLevels SUPPORTED = new FeatureLevels(FIRST, THIRD);
 
     public FeatureLevels {
         if (min < FIRST || max < min) {

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CheckReturnValue;
 import io.flotilla.metadata.core.Limits;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.PartitionSettings;
+import io.flotilla.raftlog.partition.rules.CleanupSettings;
 import io.flotilla.raftlog.partition.rules.RetentionSettings;
 import io.flotilla.raftlog.raft.GroupId;
 import java.util.Collections;
@@ -57,6 +58,14 @@ public record Topic(
 
     public RetentionSettings retention() {
         return TopicConfig.retentionOf(config);
+    }
+
+    public CleanupSettings cleanup() {
+        return TopicConfig.cleanupOf(config);
+    }
+
+    public boolean isCompacted() {
+        return TextSetting.hasPolicy(config, TextSetting.COMPACT);
     }
 
     public PartitionSettings settings() {

@@ -4,24 +4,40 @@ import io.flotilla.protocol.text.DurationText;
 import io.flotilla.protocol.text.SizeText;
 import io.flotilla.protocol.text.UnclearText;
 import io.flotilla.raftlog.partition.PartitionSettings;
+import io.flotilla.raftlog.partition.rules.CleanupSettings;
 import io.flotilla.raftlog.partition.rules.RetentionSettings;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/** Every setting a topic can have. Names are Kafka's where they mean the same. */
+/** These settings of a topic are whole numbers; {@link TextSetting} has the others. Names are Kafka's where they mean the same. */
 public enum TopicConfig {
     /** A segment file rolls before it would grow past this, in bytes. */
     SEGMENT_BYTES("segment.bytes", Unit.BYTES, 64 << 10, 1 << 30, PartitionSettings.DEFAULT.segmentBytesMax()),
     /** Largest record batch accepted, in bytes, header included; its default is lower where segments are smaller. */
-    MAX_MESSAGE_BYTES("max.message.bytes", Unit.BYTES, 1 << 10, 1_048_588, PartitionSettings.DEFAULT.batchBytesMax()),
+    MAX_MESSAGE_BYTES(
+            "max.message.bytes",
+            Unit.BYTES,
+            1 << 10,
+            PartitionSettings.BATCH_BYTES_LIMIT,
+            PartitionSettings.DEFAULT.batchBytesMax()),
     /** A segment may go when its newest record is older, in milliseconds; -1 keeps it. */
     RETENTION_MS("retention.ms", Unit.MILLIS, -1, Long.MAX_VALUE, RetentionSettings.DEFAULT.retentionMillis()),
     /** The oldest segments of a partition may go while what is left is no smaller, in bytes; -1 keeps them. */
-    RETENTION_BYTES("retention.bytes", Unit.BYTES, -1, Long.MAX_VALUE, RetentionSettings.DEFAULT.retentionBytes());
+    RETENTION_BYTES("retention.bytes", Unit.BYTES, -1, Long.MAX_VALUE, RetentionSettings.DEFAULT.retentionBytes()),
+    /** A segment ends when its first record is so old, in milliseconds. */
+    SEGMENT_MS("segment.ms", Unit.MILLIS, 1, Long.MAX_VALUE, 604_800_000),
+    /** A tombstone stays at least so long after its first compaction, in milliseconds. */
+    DELETE_RETENTION_MS("delete.retention.ms", Unit.MILLIS, 0, Long.MAX_VALUE, 86_400_000),
+    /** Compaction leaves younger records alone, in milliseconds. */
+    MIN_COMPACTION_LAG_MS("min.compaction.lag.ms", Unit.MILLIS, 0, Long.MAX_VALUE, 0),
+    /** An older record makes compaction due, in milliseconds. */
+    MAX_COMPACTION_LAG_MS("max.compaction.lag.ms", Unit.MILLIS, 1, Long.MAX_VALUE, Long.MAX_VALUE);
 
     /** What a setting's number counts. */
     private enum Unit {
@@ -66,8 +82,21 @@ public enum TopicConfig {
                 .findFirst();
     }
 
+    /** Returns the names of all settings that have an effect. */
     public static List<String> keys() {
-        return Arrays.stream(values()).map(TopicConfig::key).toList();
+        return Stream.concat(
+                        Arrays.stream(values()).map(TopicConfig::key),
+                        Stream.of(TextSetting.CLEANUP_POLICY.key(), TextSetting.DIRTY_RATIO.key()))
+                .toList();
+    }
+
+    /** Tells whether topics can have a setting in a cluster at this feature level. */
+    public static boolean exists(String key, int featureLevel) {
+        return featureLevel >= FeatureLevels.THIRD
+                ? ofKey(key).isPresent() || TextSetting.ofKey(key).isPresent()
+                : ofKey(key)
+                        .filter(EnumSet.range(SEGMENT_BYTES, RETENTION_BYTES)::contains)
+                        .isPresent();
     }
 
     /**
@@ -120,10 +149,16 @@ public enum TopicConfig {
         return new PartitionSettings(Math.toIntExact(segmentBytes), Math.toIntExact(messageBytes));
     }
 
-    /** The values in force of all settings that a topic's own do not name, by key. */
+    /** Returns the values in force that a topic's own settings do not name, by key; those of compaction only if it is compacted. */
     public static Map<String, String> defaultsBeside(Map<String, String> config) {
         Map<String, String> defaults = new TreeMap<>();
-        for (TopicConfig setting : values()) {
+        boolean compacted = TextSetting.hasPolicy(config, TextSetting.COMPACT);
+        defaults.put(TextSetting.CLEANUP_POLICY.key(), TextSetting.CLEANUP_POLICY.defaultValue());
+        if (compacted) {
+            defaults.put(TextSetting.DIRTY_RATIO.key(), TextSetting.DIRTY_RATIO.defaultValue());
+        }
+        defaults.keySet().removeAll(config.keySet());
+        for (TopicConfig setting : EnumSet.range(SEGMENT_BYTES, compacted ? MAX_COMPACTION_LAG_MS : SEGMENT_MS)) {
             if (!config.containsKey(setting.key)) {
                 long value = setting == MAX_MESSAGE_BYTES ? settingsOf(config).batchBytesMax() : setting.defaultValue;
                 defaults.put(setting.key, Long.toString(value));
@@ -138,6 +173,18 @@ public enum TopicConfig {
      * @throws IllegalArgumentException if a value is out of range
      */
     public static RetentionSettings retentionOf(Map<String, String> config) {
-        return new RetentionSettings(RETENTION_MS.in(config), RETENTION_BYTES.in(config));
+        return TextSetting.hasPolicy(config, TextSetting.DELETE)
+                ? new RetentionSettings(RETENTION_MS.in(config), RETENTION_BYTES.in(config))
+                : new RetentionSettings(RetentionSettings.UNLIMITED, RetentionSettings.UNLIMITED);
+    }
+
+    static CleanupSettings cleanupOf(Map<String, String> config) {
+        return new CleanupSettings(
+                SEGMENT_MS.in(config),
+                TextSetting.hasPolicy(config, TextSetting.COMPACT),
+                Double.parseDouble(TextSetting.DIRTY_RATIO.in(config)),
+                MIN_COMPACTION_LAG_MS.in(config),
+                MAX_COMPACTION_LAG_MS.in(config),
+                DELETE_RETENTION_MS.in(config));
     }
 }

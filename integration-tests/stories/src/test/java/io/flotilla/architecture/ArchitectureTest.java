@@ -233,6 +233,7 @@ final class ArchitectureTest {
         return List.of(
                 "io.flotilla.raftlog.partition.rules..",
                 "io.flotilla.raftlog.catchup.plan..",
+                "io.flotilla.raftlog.compaction..",
                 "io.flotilla.metadata.core..",
                 "io.flotilla.cluster.history..");
     }
@@ -269,7 +270,7 @@ final class ArchitectureTest {
                 .or(DescribedPredicate.describe(
                         "a clock, a thread or chance", type -> CLOCKS_THREADS_AND_CHANCE.contains(type.getName())))
                 // An exception that a codec declares or wraps is no I/O.
-                .and(DescribedPredicate.not(JavaClass.Predicates.assignableTo(Throwable.class)));
+                .and(DescribedPredicate.not(JavaClass.Predicates.simpleNameEndingWith("Exception")));
         return noClasses()
                 .that()
                 .resideInAPackage(purePackage)

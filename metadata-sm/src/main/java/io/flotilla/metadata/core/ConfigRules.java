@@ -1,9 +1,11 @@
 package io.flotilla.metadata.core;
 
+import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataCommand.AlterTopicConfig;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome.Rejected;
 import io.flotilla.metadata.Result;
+import io.flotilla.metadata.TextSetting;
 import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.TopicConfig;
 import io.flotilla.protocol.error.ErrorCode;
@@ -17,32 +19,72 @@ import java.util.TreeMap;
 final class ConfigRules {
     private ConfigRules() {}
 
-    /** The first setting that is wrong, empty if a topic may have these. */
-    static Optional<Rejected> refusalOf(Map<String, String> config) {
-        for (Map.Entry<String, String> entry : config.entrySet()) {
+    /**
+     * Returns the first setting that is wrong, empty if a topic may have these.
+     *
+     * @param changed those that are new; the others were taken before
+     */
+    static Optional<Rejected> refusalOf(
+            Map<String, String> config, Map<String, String> changed, int replicationFactor, int featureLevel) {
+        for (Map.Entry<String, String> entry : new TreeMap<>(changed).entrySet()) {
             String key = entry.getKey();
-            Optional<TopicConfig> setting = TopicConfig.ofKey(key);
-            if (setting.isEmpty()) {
-                return Optional.of(unknown(key));
+            if (!TopicConfig.exists(key, featureLevel)) {
+                return Optional.of(unknown(key, featureLevel));
             }
-            try {
-                setting.get().in(config);
-            } catch (IllegalArgumentException outOfRange) {
+            Optional<String> fault = faultOf(key, entry.getValue(), replicationFactor);
+            if (fault.isPresent()) {
                 return Optional.of(new Rejected(
-                        ErrorCode.INVALID_CONFIG,
-                        String.valueOf(outOfRange.getMessage()),
-                        Map.of("config", key, "value", entry.getValue())));
+                        ErrorCode.INVALID_CONFIG, fault.get(), Map.of("config", key, "value", entry.getValue())));
             }
         }
-        return messageBytes(config);
+        TopicConfig size = TopicConfig.MAX_MESSAGE_BYTES;
+        if (featureLevel < FeatureLevels.THIRD && size.in(config) > size.defaultValue()) {
+            return Optional.of(tooEarly(
+                    size.key(),
+                    size.key() + " " + size.in(config) + ", as any above " + size.defaultValue() + ",",
+                    featureLevel));
+        }
+        return messageBytes(config).or(() -> lags(config));
     }
 
-    private static Rejected unknown(String key) {
-        String remedy = KafkaTopicSettings.remedy(key)
-                .or(() -> NearestName.of(key, TopicConfig.keys()).map(nearest -> "did you mean '" + nearest + "'?"))
+    private static Optional<String> faultOf(String key, String value, int replicationFactor) {
+        try {
+            var unused = TopicConfig.ofKey(key).map(setting -> setting.in(Map.of(key, value)));
+            return TextSetting.ofKey(key).flatMap(setting -> setting.faultOf(value, replicationFactor));
+        } catch (IllegalArgumentException outOfRange) {
+            return Optional.of(String.valueOf(outOfRange.getMessage()));
+        }
+    }
+
+    private static Rejected unknown(String key, int featureLevel) {
+        if (TopicConfig.exists(key, FeatureLevels.THIRD)) {
+            return tooEarly(key, key, featureLevel);
+        }
+        String remedy = NearestName.of(key, TopicConfig.keys())
+                .map(nearest -> "did you mean '" + nearest + "'?")
                 .orElse("they have " + String.join(", ", TopicConfig.keys()));
         return new Rejected(
                 ErrorCode.INVALID_CONFIG, "topics have no setting '" + key + "'; " + remedy, Map.of("config", key));
+    }
+
+    private static Rejected tooEarly(String key, String what, int featureLevel) {
+        return new Rejected(
+                ErrorCode.INVALID_CONFIG,
+                what + " needs feature level " + FeatureLevels.THIRD + ", and the cluster is at " + featureLevel
+                        + "; run 'flotilla cluster upgrade' once every broker has this release",
+                Map.of("config", key));
+    }
+
+    private static Optional<Rejected> lags(Map<String, String> config) {
+        TopicConfig least = TopicConfig.MIN_COMPACTION_LAG_MS;
+        TopicConfig most = TopicConfig.MAX_COMPACTION_LAG_MS;
+        return least.in(config) <= most.in(config)
+                ? Optional.empty()
+                : Optional.of(new Rejected(
+                        ErrorCode.INVALID_CONFIG,
+                        least.key() + " " + least.in(config) + " is above " + most.key() + " " + most.in(config)
+                                + "; lower the one or raise the other",
+                        Map.of("config", least.key())));
     }
 
     private static Optional<Rejected> messageBytes(Map<String, String> config) {
@@ -68,8 +110,9 @@ final class ConfigRules {
         Map<String, String> config = new TreeMap<>(topic.get().config());
         config.putAll(command.set());
         config.keySet().removeAll(command.remove());
-        Optional<Rejected> refusal =
-                refusalOf(command).or(() -> refusalOf(config)).or(() -> segmentBytes(topic.get(), config));
+        Optional<Rejected> refusal = refusalOf(command, before.featureLevel())
+                .or(() -> refusalOf(config, command.set(), topic.get().replicationFactor(), before.featureLevel()))
+                .or(() -> segmentBytes(topic.get(), config));
         if (refusal.isPresent()) {
             return Applied.rejected(before, refusal.get());
         }
@@ -98,7 +141,7 @@ final class ConfigRules {
                 Map.of("topic", topic.name(), "config", setting.key(), "value", Long.toString(wanted))));
     }
 
-    private static Optional<Rejected> refusalOf(AlterTopicConfig command) {
+    private static Optional<Rejected> refusalOf(AlterTopicConfig command, int featureLevel) {
         if (command.set().isEmpty() && command.remove().isEmpty()) {
             return Optional.of(new Rejected(
                     ErrorCode.INVALID_REQUEST,
@@ -106,8 +149,8 @@ final class ConfigRules {
                     Map.of("topic", command.topicName())));
         }
         for (String key : command.remove()) {
-            if (TopicConfig.ofKey(key).isEmpty()) {
-                return Optional.of(unknown(key));
+            if (!TopicConfig.exists(key, featureLevel)) {
+                return Optional.of(unknown(key, featureLevel));
             }
             if (command.set().containsKey(key)) {
                 return Optional.of(new Rejected(

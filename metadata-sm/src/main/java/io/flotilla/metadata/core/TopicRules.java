@@ -109,7 +109,8 @@ final class TopicRules {
     }
 
     private Optional<Rejected> config() {
-        return ConfigRules.refusalOf(command.config());
+        return ConfigRules.refusalOf(
+                command.config(), command.config(), command.replicationFactor(), image.featureLevel());
     }
 
     private static Optional<Rejected> refused(ErrorCode code, String message, Map<String, String> details) {

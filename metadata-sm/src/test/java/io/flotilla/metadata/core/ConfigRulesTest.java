@@ -6,6 +6,7 @@ import static io.flotilla.metadata.Fixtures.imageAfter;
 import static io.flotilla.metadata.Fixtures.rejected;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataCommand.AlterTopicConfig;
 import io.flotilla.metadata.MetadataCommand.CreateTopic;
 import io.flotilla.metadata.MetadataImage;
@@ -61,8 +62,8 @@ class ConfigRulesTest {
     @ParameterizedTest
     @CsvSource({
         "retention.mss, 1, did you mean 'retention.ms'?",
-        "cleanup.policy, compact, retention.ms=-1 keeps all records",
-        "min.insync.replicas, 2, a majority of its replicas",
+        "cleanup.policy, compact, flotilla cluster upgrade",
+        "max.message.bytes, 2000000, needs feature level 3",
         "retention.ms, soon, soon' is not a whole number",
         "segment.bytes, 1, 1' is not a whole number from 65536"
     })
@@ -121,5 +122,35 @@ class ConfigRulesTest {
         assertThat(rejected(before, new AlterTopicConfig("nope", Map.of("retention.ms", "5"), Set.of()))
                         .code())
                 .isEqualTo(ErrorCode.UNKNOWN_TOPIC);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "cleanup.policy, squeeze, write delete",
+        "min.insync.replicas, 2, majority",
+        "min.cleanable.dirty.ratio, NaN, from 0 to 1",
+        "min.cleanable.dirty.ratio, 1.5, from 0 to 1",
+        "message.timestamp.type, LogAppendTime, always CreateTime",
+        "flush.ms, often, a whole number",
+        "max.message.bytes, 16777217, to 16777216",
+        "max.compaction.lag.ms, 9, min.compaction.lag.ms 10 is above"
+    })
+    void shouldRefuseWhatCannotHoldAtAnyLevel(String key, String value, String expected) {
+        assertThat(rejected(
+                                before.withFeatureLevel(FeatureLevels.THIRD),
+                                alter(Map.of(key, value, "min.compaction.lag.ms", "10")))
+                        .message())
+                .contains(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"delete, false, 1000", "compact, true, -1", "'compact,delete', true, 1000", "'', false, -1"})
+    void shouldDeleteByAgeOnlyIfThePolicySaysSo(String policy, boolean compacted, long retentionMillis) {
+        Topic topic = imageAfter(before.withFeatureLevel(FeatureLevels.THIRD), alter(Map.of("cleanup.policy", policy)))
+                .topic("t")
+                .orElseThrow();
+
+        assertThat(topic.cleanup().compacted()).isEqualTo(compacted);
+        assertThat(topic.retention().retentionMillis()).isEqualTo(retentionMillis);
     }
 }

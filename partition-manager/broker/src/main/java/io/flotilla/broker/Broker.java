@@ -220,6 +220,8 @@ public final class Broker implements AutoCloseable {
             kafka.open(
                     config,
                     joined.metadata(),
+                    joined.partitions(),
+                    links,
                     services,
                     groups,
                     observability.metrics().clients());

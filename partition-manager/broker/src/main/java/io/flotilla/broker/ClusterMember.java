@@ -14,6 +14,7 @@ import io.flotilla.broker.internal.RemotePeerChanges;
 import io.flotilla.broker.internal.RemoteReplicas;
 import io.flotilla.broker.internal.RemoteSnapshots;
 import io.flotilla.broker.internal.RemoteVoters;
+import io.flotilla.broker.internal.ServedLeaders;
 import io.flotilla.broker.internal.ServedMembers;
 import io.flotilla.broker.internal.ServedOffsets;
 import io.flotilla.broker.internal.ServedPeerChanges;
@@ -143,6 +144,7 @@ final class ClusterMember implements AutoCloseable {
             internal.serve(own(new ServedReplicas(membership.clusterId(), partitions.exports())));
             internal.serve(new ServedMembers(membership.clusterId(), partitions::statistics));
             internal.serve(new ServedOffsets(membership.clusterId(), partitions::find, System::nanoTime));
+            internal.serve(new ServedLeaders(membership.clusterId(), partitions::find));
             this.seat = own(startRaft(internal));
             this.metadata = seat.metadata();
             neighbours.know(metadata::image);
@@ -296,6 +298,8 @@ final class ClusterMember implements AutoCloseable {
                 metadata, replicas, self, membership.clusterId(), registeredAt, ReconcilerSettings.DEFAULT));
         own(partitions.startScrubbing(config.scrubbing(), List.of(MetadataReplica.groupIdOf(membership.clusterId()))));
         own(partitions.startRetention(id -> metadata.image().topic(id.topicId()).map(Topic::retention)));
+        own(partitions.startCleanup(
+                id -> metadata.image().topic(id.topicId()).map(Topic::cleanup), config.cleanupInterval()));
         duties = own(ClusterDuties.start(config, self, metadata, seat, replicas, links, internal, clock, threads));
         own(TopicPurger.start(metadata, seat::isReadyLeader, TopicPurgerSettings.DEFAULT, clock));
         GroupCoordinator coordinator = own(

@@ -2,14 +2,10 @@ package io.flotilla.broker;
 
 import io.flotilla.broker.config.BrokerConfig;
 import io.flotilla.broker.group.GroupAccess;
+import io.flotilla.broker.internal.BrokerLinks;
 import io.flotilla.broker.kafka.Handlers;
-import io.flotilla.broker.kafka.admin.ClusterHandler;
-import io.flotilla.broker.kafka.admin.ConfigChangeHandler;
-import io.flotilla.broker.kafka.admin.ConfigHandler;
+import io.flotilla.broker.kafka.admin.AdminHandlers;
 import io.flotilla.broker.kafka.admin.MissingTopics;
-import io.flotilla.broker.kafka.admin.PartitionCreationHandler;
-import io.flotilla.broker.kafka.admin.TopicCreationHandler;
-import io.flotilla.broker.kafka.admin.TopicDeletionHandler;
 import io.flotilla.broker.kafka.codec.Api;
 import io.flotilla.broker.kafka.data.FetchHandler;
 import io.flotilla.broker.kafka.data.LeaderEpochHandler;
@@ -51,21 +47,16 @@ import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.protocol.address.HostPort;
 import io.flotilla.raftlog.partition.Partition.Listening;
+import io.flotilla.raftlog.partition.PartitionHost;
 import io.flotilla.thirdparty.kafka.common.message.ConsumerGroupDescribeRequestData;
 import io.flotilla.thirdparty.kafka.common.message.ConsumerGroupHeartbeatRequestData;
-import io.flotilla.thirdparty.kafka.common.message.CreatePartitionsRequestData;
-import io.flotilla.thirdparty.kafka.common.message.CreateTopicsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.DeleteGroupsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.DeleteRecordsRequestData;
-import io.flotilla.thirdparty.kafka.common.message.DeleteTopicsRequestData;
-import io.flotilla.thirdparty.kafka.common.message.DescribeClusterRequestData;
-import io.flotilla.thirdparty.kafka.common.message.DescribeConfigsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.DescribeGroupsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.DescribeTopicPartitionsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.FetchRequestData;
 import io.flotilla.thirdparty.kafka.common.message.FindCoordinatorRequestData;
 import io.flotilla.thirdparty.kafka.common.message.HeartbeatRequestData;
-import io.flotilla.thirdparty.kafka.common.message.IncrementalAlterConfigsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.InitProducerIdRequestData;
 import io.flotilla.thirdparty.kafka.common.message.JoinGroupRequestData;
 import io.flotilla.thirdparty.kafka.common.message.LeaveGroupRequestData;
@@ -121,13 +112,16 @@ final class KafkaEdge implements AutoCloseable {
     void open(
             BrokerConfig config,
             BrokerMetadata metadata,
+            PartitionHost partitions,
+            BrokerLinks links,
             DataServices services,
             GroupAccess groups,
             ClientMetrics metrics) {
         TopicAdmin topics = new TopicAdmin(metadata, config.topicDefaults(), Clock.systemUTC(), threads.requests());
         Handlers handlers = new Handlers(metrics);
         addData(handlers, config, metadata, services, metrics, topics);
-        addAdmin(handlers, config, metadata, topics);
+        AdminHandlers.addTopics(handlers, config, metadata, topics);
+        AdminHandlers.addCluster(handlers, config, metadata, partitions, links);
         port.ifPresent(opened -> {
             ClassicGroups classic = ClassicGroups.start(groups, threads.timer());
             members = classic;
@@ -191,27 +185,6 @@ final class KafkaEdge implements AutoCloseable {
                         Api.OFFSET_FOR_LEADER_EPOCH,
                         OffsetForLeaderEpochRequestData.class,
                         new LeaderEpochHandler(services.fetch()));
-    }
-
-    private static void addAdmin(Handlers handlers, BrokerConfig config, ClusterMetadata metadata, TopicAdmin topics) {
-        handlers.with(
-                        Api.CREATE_TOPICS,
-                        CreateTopicsRequestData.class,
-                        new TopicCreationHandler(topics, config.topicDefaults().replicationFactor()))
-                .with(Api.DELETE_TOPICS, DeleteTopicsRequestData.class, new TopicDeletionHandler(metadata, topics))
-                .with(Api.CREATE_PARTITIONS, CreatePartitionsRequestData.class, new PartitionCreationHandler(topics))
-                .with(
-                        Api.DESCRIBE_CLUSTER,
-                        DescribeClusterRequestData.class,
-                        new ClusterHandler(config.nodeId(), metadata))
-                .with(
-                        Api.DESCRIBE_CONFIGS,
-                        DescribeConfigsRequestData.class,
-                        new ConfigHandler(config.nodeId(), metadata, config.topicDefaultsByName()))
-                .with(
-                        Api.INCREMENTAL_ALTER_CONFIGS,
-                        IncrementalAlterConfigsRequestData.class,
-                        new ConfigChangeHandler(metadata, topics));
     }
 
     private static void addGroups(

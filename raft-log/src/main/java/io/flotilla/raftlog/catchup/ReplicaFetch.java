@@ -59,7 +59,7 @@ final class ReplicaFetch {
                 manifest.segments().size(),
                 manifest.bytes(),
                 plan.bytesToFetch());
-        gather(plan, endOffset);
+        gather(request.compacted().test(manifest) ? plan.copying() : plan, endOffset);
         request.staged().complete(manifest, request.repair());
         return manifest.position();
     }

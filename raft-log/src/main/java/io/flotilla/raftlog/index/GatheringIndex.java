@@ -109,4 +109,9 @@ public final class GatheringIndex implements LogIndex {
         stored.refill(refill);
         store();
     }
+
+    @Override
+    public Optional<KeyIndex> keys() {
+        return stored.keys();
+    }
 }

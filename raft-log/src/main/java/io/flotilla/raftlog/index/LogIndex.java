@@ -59,4 +59,9 @@ public interface LogIndex {
      * @param refill run if points are missing; adds all that were added before it was called
      */
     default void refill(Refill refill) throws IOException {}
+
+    /** Returns the index of the log's keys, if this kind of index keeps one; {@link #clear} empties it. */
+    default Optional<KeyIndex> keys() {
+        return Optional.empty();
+    }
 }

@@ -1,8 +1,10 @@
 package io.flotilla.raftlog.index;
 
+import io.flotilla.raftlog.compaction.KeyPrint;
 import io.flotilla.raftlog.raft.GroupId;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -94,5 +96,20 @@ final class RenewableLogIndex implements LogIndex {
         if (filled != whole && refill.run()) {
             whole = filled;
         }
+    }
+
+    @Override
+    public Optional<KeyIndex> keys() {
+        return Optional.of(new KeyIndex() {
+            @Override
+            public Found find(KeyPrint key) throws IOException {
+                return store.use(in -> in.of(log).keys().orElseThrow().find(key));
+            }
+
+            @Override
+            public void extend(long from, long upTo, Map<KeyPrint, Long> newest) throws IOException {
+                change(part -> part.keys().orElseThrow().extend(from, upTo, newest));
+            }
+        });
     }
 }

@@ -43,6 +43,8 @@ import org.slf4j.LoggerFactory;
  * <caption>Rows, format version 1; integers big-endian, so that keys sort as numbers do</caption>
  * <tr><th>Column family</th><th>Key</th><th>Value</th></tr>
  * <tr><td>default</td><td>{@code format}</td><td>int32 format version</td></tr>
+ * <tr><td>default</td><td>group id (16)</td><td>int64 offset up to which keys are covered</td></tr>
+ * <tr><td>default</td><td>group id (16), {@code KeyPrint} (16)</td><td>int64 offset of the key's newest record</td></tr>
  * <tr><td>marks</td><td>group id (16)</td><td>int64 end offset covered</td></tr>
  * <tr><td>offsets</td><td>group id (16), int64 offset</td>
  *     <td>int64 segment base, int32 position, int64 largest timestamp before</td></tr>
@@ -75,7 +77,7 @@ public final class RocksIndexStore implements IndexStore {
     final ColumnFamilyHandle marks;
     final WriteOptions unsynced;
     final WriteOptions synced;
-    private final ColumnFamilyHandle formats;
+    final ColumnFamilyHandle plain;
     private boolean closed;
 
     private RocksIndexStore(
@@ -101,7 +103,7 @@ public final class RocksIndexStore implements IndexStore {
         List<ColumnFamilyHandle> handles = new ArrayList<>();
         this.db = own(RocksDB.open(options, folder.toString(), families, handles));
         handles.forEach(this::own);
-        this.formats = handles.get(0);
+        this.plain = handles.get(0);
         this.offsets = handles.get(1);
         this.times = handles.get(2);
         this.marks = handles.get(3);
@@ -193,9 +195,9 @@ public final class RocksIndexStore implements IndexStore {
     private void checkFormat() throws RocksDBException {
         byte[] expected =
                 ByteBuffer.allocate(Integer.BYTES).putInt(FORMAT_VERSION).array();
-        byte @Nullable [] found = db.get(formats, FORMAT_KEY);
+        byte @Nullable [] found = db.get(plain, FORMAT_KEY);
         if (found == null) {
-            db.put(formats, synced, FORMAT_KEY, expected);
+            db.put(plain, synced, FORMAT_KEY, expected);
         } else if (!Arrays.equals(found, expected)) {
             throw new RocksDBException(
                     "index has another format than version " + FORMAT_VERSION,

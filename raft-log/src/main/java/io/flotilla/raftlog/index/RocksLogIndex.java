@@ -76,7 +76,7 @@ final class RocksLogIndex implements LogIndex {
     }
 
     private boolean isOurs(byte[] key) {
-        return Arrays.equals(prefix, 0, PREFIX_BYTES, key, 0, PREFIX_BYTES);
+        return key.length >= PREFIX_BYTES && Arrays.equals(prefix, 0, PREFIX_BYTES, key, 0, PREFIX_BYTES);
     }
 
     @Override
@@ -148,10 +148,16 @@ final class RocksLogIndex implements LogIndex {
     @Override
     public void clear() throws IOException {
         store.run(() -> {
+            deleteFrom(store.plain, prefix);
             store.db.delete(store.marks, store.synced, prefix); // first: rows without a mark are not trusted
             deleteFrom(store.offsets, prefix);
             deleteFrom(store.times, prefix);
         });
+    }
+
+    @Override
+    public Optional<KeyIndex> keys() {
+        return Optional.of(new RocksKeyIndex(store, prefix));
     }
 
     private byte[] offsetKey(long offset) {

@@ -30,15 +30,11 @@ record AdvanceLogStart(PartitionId partition, long proposedAtMillis, long offset
     }
 
     ByteBuffer encode() {
-        ByteBuffer entry = new EntryHeader(
-                        EntryHeader.FIRST,
-                        EntryHeader.Kind.ADVANCE_LOG_START,
-                        partition,
-                        proposedAtMillis,
-                        0,
-                        BODY_BYTES)
-                .encode();
-        return entry.putLong(offset).putInt(crcOf(offset)).flip();
+        return EntryHeader.sealed(
+                EntryHeader.Kind.ADVANCE_LOG_START,
+                partition,
+                proposedAtMillis,
+                ByteBuffer.allocate(Long.BYTES).putLong(0, offset));
     }
 
     /** Reads the body, at which the buffer stands. */

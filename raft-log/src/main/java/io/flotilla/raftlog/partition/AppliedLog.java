@@ -1,17 +1,25 @@
 package io.flotilla.raftlog.partition;
 
 import io.flotilla.protocol.error.Refused;
+import io.flotilla.protocol.record.LogRecord;
+import io.flotilla.raftlog.compaction.CompactionOrders;
 import io.flotilla.raftlog.partition.rules.AppendTimes;
+import io.flotilla.raftlog.partition.rules.CleanupSettings;
+import io.flotilla.raftlog.partition.rules.CompactionDue;
 import io.flotilla.raftlog.partition.rules.LeaderEpochs;
 import io.flotilla.raftlog.partition.rules.Retention;
 import io.flotilla.raftlog.partition.rules.RetentionSettings;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.segment.BatchSlice;
+import io.flotilla.raftlog.segment.CleanedPart;
+import io.flotilla.raftlog.segment.KeyLookup;
+import io.flotilla.raftlog.segment.LogEnd;
 import io.flotilla.raftlog.segment.LogSpan;
 import io.flotilla.raftlog.segment.SegmentDescription;
 import io.flotilla.raftlog.segment.SegmentedLog;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -42,12 +50,15 @@ final class AppliedLog {
     private volatile long highWatermark;
     private volatile LeaderEpochs epochs = LeaderEpochs.NONE;
     private volatile AppendTimes appendTimes = AppendTimes.NONE;
+    private volatile CompactionOrders orders = CompactionOrders.NONE;
+    private volatile @Nullable KeyLookup keys;
 
     AppliedLog(Owner owner) {
         this.owner = owner;
     }
 
     void opened(SegmentedLog opened, LogPosition position) {
+        keys = new KeyLookup(opened);
         segments = opened;
         startOffset = opened.startOffset();
         highWatermark = opened.end().endOffset();
@@ -66,6 +77,10 @@ final class AppliedLog {
 
     void appendTimes(AppendTimes newest) {
         appendTimes = newest;
+    }
+
+    void orders(CompactionOrders newest) {
+        orders = newest;
     }
 
     void epochs(LeaderEpochs newest) {
@@ -166,10 +181,56 @@ final class AppliedLog {
                         .filter(segment -> segment.maxTimestamp().isEmpty())
                         .findFirst();
                 if (inDoubt.isEmpty() || keep.retentionMillis() == RetentionSettings.UNLIMITED) {
-                    return from;
+                    return Math.max(from, expiredByCompacted(open, keep, nowMillis));
                 }
                 open.learnMaxTimestamp(from);
             }
+        } catch (IOException failed) {
+            throw readFailed(open, failed);
+        }
+    }
+
+    /** Compaction joins old records and new ones in a file, so there they expire by their own append and not with the file. */
+    private long expiredByCompacted(SegmentedLog open, RetentionSettings keep, long nowMillis) {
+        long upTo = open.cleaned().upTo();
+        return upTo == 0 || keep.retentionMillis() == RetentionSettings.UNLIMITED
+                ? 0
+                : Math.min(upTo, appendTimes.olderThan(keep.retentionMillis(), nowMillis));
+    }
+
+    /** Returns the compaction that is due; none while this replica has not carried out the last one. */
+    Optional<CompactionDue> compactionDue(CleanupSettings settings, long nowMillis) {
+        CompactionOrders known = orders;
+        return settings.compacted() && cleaned().number() == known.newest().number()
+                ? CompactionDue.of(closedSegments(), known, appendTimes, settings, nowMillis)
+                : Optional.empty();
+    }
+
+    LogEnd end() {
+        return openSegments().end();
+    }
+
+    long ageOf(long offset, long nowMillis) {
+        return appendTimes.ageOf(offset, nowMillis);
+    }
+
+    /** Returns what the last compaction left; nothing while the replica is not open. */
+    CleanedPart cleaned() {
+        SegmentedLog open = segments;
+        return open == null ? CleanedPart.NONE : open.cleaned();
+    }
+
+    /** Tells whether the replica is open and its files are those of this compaction. */
+    boolean hasFilesOf(CleanedPart part) {
+        SegmentedLog open = segments;
+        return open != null && open.cleaned().number() == part.number();
+    }
+
+    /** Does what {@link Partition#newestOf} says. */
+    Optional<LogRecord> newestOf(byte[] key) {
+        SegmentedLog open = openSegments();
+        try {
+            return Objects.requireNonNull(keys).newestOf(key);
         } catch (IOException failed) {
             throw readFailed(open, failed);
         }

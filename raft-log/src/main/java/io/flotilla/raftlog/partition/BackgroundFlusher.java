@@ -1,7 +1,12 @@
 package io.flotilla.raftlog.partition;
 
 import io.flotilla.raftlog.background.BackgroundTask;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -18,6 +23,13 @@ final class BackgroundFlusher implements Flusher, AutoCloseable {
 
     private final ScheduledThreadPoolExecutor threads;
     private final long intervalMillis;
+
+    /** This thread is there from the first compaction on. Its queue holds each open replica once at most. */
+    private final ExecutorService cleaner = Executors.newSingleThreadExecutor(task -> {
+        Thread thread = new Thread(task, "flotilla-cleaner");
+        thread.setDaemon(true);
+        return thread;
+    });
 
     BackgroundFlusher(int threadCount, Duration interval) {
         AtomicInteger number = new AtomicInteger();
@@ -41,16 +53,32 @@ final class BackgroundFlusher implements Flusher, AutoCloseable {
 
     @Override
     public void soon(Runnable task) {
+        run(task, threads);
+    }
+
+    @Override
+    public void aside(Runnable task) {
+        run(task, cleaner);
+    }
+
+    /** Half of what is free stays for the appends meanwhile. */
+    @Override
+    public long roomIn(Path folder) throws IOException {
+        return Files.getFileStore(folder).getUsableSpace() / 2;
+    }
+
+    private static void run(Runnable task, ExecutorService on) {
         try {
-            threads.execute(task);
+            on.execute(task);
         } catch (RejectedExecutionException closed) {
-            assert threads.isShutdown();
+            assert on.isShutdown();
         }
     }
 
     @Override
     public void close() {
         threads.shutdown();
+        cleaner.shutdown();
         try {
             if (!threads.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new IllegalStateException("flushing did not end within " + CLOSE_TIMEOUT);

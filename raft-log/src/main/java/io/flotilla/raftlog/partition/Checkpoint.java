@@ -1,8 +1,11 @@
 package io.flotilla.raftlog.partition;
 
+import io.flotilla.raftlog.compaction.CompactionOrders;
 import io.flotilla.raftlog.partition.rules.PartitionRules;
 import io.flotilla.raftlog.raft.LogPosition;
+import io.flotilla.raftlog.segment.CleanedPart;
 import io.flotilla.raftlog.segment.LogEnd;
+import java.nio.ByteBuffer;
 
 /**
  * A replica's state behind one Raft entry: all there is besides the batches. {@link CheckpointFile} keeps it.
@@ -14,7 +17,20 @@ record Checkpoint(
         PartitionSettings settings,
         LogPosition position,
         LogEnd end,
-        PartitionRules.Memory memory) {
+        PartitionRules.Memory memory,
+        CompactionOrders orders,
+        CleanedPart cleaned,
+        ByteBuffer begunBatch) {
+    /** Makes the state of a partition that was never compacted and has no batch in parts under way. */
+    Checkpoint(
+            PartitionId partition,
+            PartitionSettings settings,
+            LogPosition position,
+            LogEnd end,
+            PartitionRules.Memory memory) {
+        this(partition, settings, position, end, memory, CompactionOrders.NONE, CleanedPart.NONE, BegunBatch.NOTHING);
+    }
+
     Checkpoint {
         if (memory.logEndOffset() != end.endOffset()) {
             throw new IllegalArgumentException("rules end at offset " + memory.logEndOffset() + ", the log at " + end);
@@ -23,6 +39,23 @@ record Checkpoint(
 
     long logStartOffset() {
         return memory.logStartOffset();
+    }
+
+    boolean isCompacted() {
+        return orders.newest().number() > 0;
+    }
+
+    boolean awaitsCompaction() {
+        return orders.newest().number() > cleaned.number();
+    }
+
+    /** Returns the offset from which on the files are needed: a compaction reads from where the log began at its order. */
+    long keptFrom() {
+        return awaitsCompaction() ? orders.newest().from() : logStartOffset();
+    }
+
+    Checkpoint with(CleanedPart newer) {
+        return new Checkpoint(partition, settings, position, end, memory, orders, newer, begunBatch);
     }
 
     /** The state of a replica that has applied nothing. */

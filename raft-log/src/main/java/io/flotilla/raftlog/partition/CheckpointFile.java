@@ -1,5 +1,7 @@
 package io.flotilla.raftlog.partition;
 
+import io.flotilla.raftlog.compaction.Compaction;
+import io.flotilla.raftlog.compaction.CompactionOrders;
 import io.flotilla.raftlog.partition.rules.AppendTimes;
 import io.flotilla.raftlog.partition.rules.AppendedBatch;
 import io.flotilla.raftlog.partition.rules.EpochStart;
@@ -8,6 +10,7 @@ import io.flotilla.raftlog.partition.rules.PartitionAge;
 import io.flotilla.raftlog.partition.rules.PartitionRules;
 import io.flotilla.raftlog.partition.rules.ProducerHistory;
 import io.flotilla.raftlog.raft.LogPosition;
+import io.flotilla.raftlog.segment.CleanedPart;
 import io.flotilla.raftlog.segment.CorruptLog;
 import io.flotilla.raftlog.segment.DurableFiles;
 import io.flotilla.raftlog.segment.LogEnd;
@@ -18,7 +21,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.zip.CRC32C;
 
@@ -26,10 +31,11 @@ import java.util.zip.CRC32C;
  * The file {@code checkpoint} in a replica's folder, replaced as a whole.
  *
  * <table>
- * <caption>Checkpoint, version 1 or 2; integers big-endian</caption>
+ * <caption>Checkpoint, version 1 to 3; integers big-endian</caption>
  * <tr><th>Bytes</th><th>Field</th></tr>
  * <tr><td>4</td><td>magic, "FLCP"</td></tr>
- * <tr><td>4</td><td>version: 2 if the partition has an age ({@code PartitionAge}), else 1</td></tr>
+ * <tr><td>4</td><td>version: 3, which has all fields of 2, if the partition is compacted or has a batch in parts under way;
+ *     2 if it has an age ({@code PartitionAge}); else 1</td></tr>
  * <tr><td>4</td><td>bytes of the body</td></tr>
  * <tr><td colspan="2">body:</td></tr>
  * <tr><td>16, 4</td><td>topic id, partition</td></tr>
@@ -46,6 +52,10 @@ import java.util.zip.CRC32C;
  * <tr><td>8, 8</td><td>in version 2: time of the newest entry, in milliseconds since the epoch, and age</td></tr>
  * <tr><td>4</td><td>in version 2: number of append times, then for each, the end of the log last: offset (8), milliseconds
  *     since the epoch (8)</td></tr>
+ * <tr><td>6 x 8</td><td>in version 3: the fields of the newest {@code Compaction} and of {@code CompactionOrders}</td></tr>
+ * <tr><td>8, 8, 4</td><td>in version 3: number and end of the compaction that is carried out; number of its files, then for each:
+ *     base offset (8), bytes (4)</td></tr>
+ * <tr><td>the rest</td><td>in version 3: the beginning of a batch that comes in parts</td></tr>
  * <tr><td colspan="2">behind the body:</td></tr>
  * <tr><td>4</td><td>CRC-32C of all bytes before</td></tr>
  * </table>
@@ -56,6 +66,9 @@ final class CheckpointFile {
     private static final int MAGIC = 0x464C4350;
     private static final int FIRST_VERSION = 1;
     private static final int VERSION_WITH_AGE = 2;
+    private static final int VERSION_WITH_COMPACTION = 3;
+    private static final int COMPACTION_BYTES = 68;
+    private static final int FILE_BYTES = 12;
     private static final int HEADER_BYTES = 12;
     private static final int CRC_BYTES = 4;
     private static final int FIXED_BODY_BYTES = 20 + 8 + 16 + 16 + 12 + 8 + 4 + 4;
@@ -103,10 +116,16 @@ final class CheckpointFile {
         for (ProducerHistory producer : producers) {
             bodyBytes += PRODUCER_BYTES + producer.batches().size() * BATCH_BYTES;
         }
+        int version = age.isPresent() ? VERSION_WITH_AGE : FIRST_VERSION;
+        if (checkpoint.isCompacted()
+                || checkpoint.begunBatch().hasRemaining()) { // either entry gives the partition an age
+            version = VERSION_WITH_COMPACTION;
+            bodyBytes += COMPACTION_BYTES
+                    + checkpoint.cleaned().fileBytes().size() * FILE_BYTES
+                    + checkpoint.begunBatch().remaining();
+        }
         ByteBuffer file = ByteBuffer.allocate(HEADER_BYTES + bodyBytes + CRC_BYTES);
-        file.putInt(MAGIC)
-                .putInt(age.isPresent() ? VERSION_WITH_AGE : FIRST_VERSION)
-                .putInt(bodyBytes);
+        file.putInt(MAGIC).putInt(version).putInt(bodyBytes);
         file.putLong(checkpoint.partition().topicId().getMostSignificantBits());
         file.putLong(checkpoint.partition().topicId().getLeastSignificantBits());
         file.putInt(checkpoint.partition().partition());
@@ -132,7 +151,41 @@ final class CheckpointFile {
             file.putInt(appended.size());
             appended.forEach(mark -> file.putLong(mark.endOffset()).putLong(mark.millis()));
         }
+        if (version == VERSION_WITH_COMPACTION) {
+            encodeCompaction(file, checkpoint.orders(), checkpoint.cleaned());
+            file.put(checkpoint.begunBatch().duplicate());
+        }
         return file.putInt(crcOf(file)).flip();
+    }
+
+    private static void encodeCompaction(ByteBuffer file, CompactionOrders orders, CleanedPart cleaned) {
+        Compaction newest = orders.newest();
+        file.putLong(newest.number())
+                .putLong(newest.from())
+                .putLong(newest.upTo())
+                .putLong(newest.tombstonesUpTo());
+        file.putLong(orders.agingUpTo()).putLong(orders.agingSinceMillis());
+        file.putLong(cleaned.number())
+                .putLong(cleaned.upTo())
+                .putInt(cleaned.fileBytes().size());
+        cleaned.fileBytes().forEach((base, bytes) -> file.putLong(base).putInt(bytes));
+    }
+
+    private static CompactionOrders decodeOrders(ByteBuffer file) {
+        return new CompactionOrders(
+                new Compaction(file.getLong(), file.getLong(), file.getLong(), file.getLong()),
+                file.getLong(),
+                file.getLong());
+    }
+
+    private static CleanedPart decodeCleaned(ByteBuffer file) {
+        long number = file.getLong();
+        long upTo = file.getLong();
+        NavigableMap<Long, Integer> fileBytes = new TreeMap<>();
+        for (int left = file.getInt(); left > 0; left--) {
+            fileBytes.put(file.getLong(), file.getInt());
+        }
+        return new CleanedPart(number, upTo, fileBytes);
     }
 
     private static List<AppendTimes.Mark> marksOf(AppendTimes times) {
@@ -159,7 +212,8 @@ final class CheckpointFile {
     }
 
     static Checkpoint decode(ByteBuffer file) {
-        boolean hasAge = checkFrame(file) == VERSION_WITH_AGE;
+        int version = checkFrame(file);
+        boolean hasAge = version >= VERSION_WITH_AGE;
         PartitionId partition = new PartitionId(new UUID(file.getLong(), file.getLong()), file.getInt());
         PartitionSettings settings = new PartitionSettings(file.getInt(), file.getInt());
         LogPosition position = new LogPosition(file.getLong(), file.getLong());
@@ -176,13 +230,19 @@ final class CheckpointFile {
         Optional<PartitionAge> age =
                 hasAge ? Optional.of(new PartitionAge(file.getLong(), file.getLong())) : Optional.empty();
         AppendTimes appendTimes = hasAge ? decodeAppendTimes(file) : AppendTimes.NONE;
-        return new Checkpoint(
-                partition,
-                settings,
-                position,
-                end,
-                new PartitionRules.Memory(
-                        startOffset, end.endOffset(), new LeaderEpochs(epochs), producers, age, appendTimes));
+        PartitionRules.Memory memory = new PartitionRules.Memory(
+                startOffset, end.endOffset(), new LeaderEpochs(epochs), producers, age, appendTimes);
+        return version < VERSION_WITH_COMPACTION
+                ? new Checkpoint(partition, settings, position, end, memory)
+                : new Checkpoint(
+                        partition,
+                        settings,
+                        position,
+                        end,
+                        memory,
+                        decodeOrders(file),
+                        decodeCleaned(file),
+                        file.slice(file.position(), file.remaining() - CRC_BYTES));
     }
 
     /** Returns the version. */
@@ -190,9 +250,9 @@ final class CheckpointFile {
         int magic = file.getInt();
         int version = file.getInt();
         int bodyBytes = file.getInt();
-        if (magic != MAGIC || version < FIRST_VERSION || version > VERSION_WITH_AGE) {
+        if (magic != MAGIC || version < FIRST_VERSION || version > VERSION_WITH_COMPACTION) {
             throw new IllegalArgumentException("magic " + Integer.toHexString(magic) + " and version " + version
-                    + "; this release knows magic 464c4350 and versions 1 and 2");
+                    + "; this release knows magic 464c4350 and versions 1 to 3");
         }
         if (bodyBytes != file.remaining() - CRC_BYTES) {
             throw new IllegalArgumentException(

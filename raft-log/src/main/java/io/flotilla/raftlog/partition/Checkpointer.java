@@ -1,6 +1,7 @@
 package io.flotilla.raftlog.partition;
 
 import io.flotilla.raftlog.raft.LogPosition;
+import io.flotilla.raftlog.segment.CleanedPart;
 import io.flotilla.raftlog.segment.SegmentedLog;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ final class Checkpointer {
     private long writtenAtBytes;
     private boolean finished;
     private volatile boolean finishing;
-    private volatile Checkpoint durable;
+    private volatile LogPosition durable;
 
     /**
      * @param durable the checkpoint in the folder
@@ -41,7 +42,7 @@ final class Checkpointer {
             LongSupplier nanoTime) {
         this.folder = folder;
         this.log = log;
-        this.durable = durable;
+        this.durable = durable.position();
         this.capture = capture;
         this.dueBytes = settings.checkpointBytes();
         this.dueInterval = settings.checkpointInterval();
@@ -50,7 +51,7 @@ final class Checkpointer {
     }
 
     LogPosition durablePosition() {
-        return durable.position();
+        return durable;
     }
 
     /** Makes segments durable, and renews the checkpoint if that is due. An index that was begun anew is filled first. */
@@ -59,7 +60,7 @@ final class Checkpointer {
             return;
         }
         log.refillIndex(() -> capture.get().end(), () -> !finishing);
-        if (applied.equals(durable.position())) {
+        if (applied.equals(durable)) {
             return;
         }
         log.makeDurable(log.end());
@@ -77,15 +78,38 @@ final class Checkpointer {
         }
         long appendedBytes = log.appendedBytes(); // before the capture, which may hold more
         Checkpoint captured = capture.get();
-        if (!captured.position().equals(durable.position())) {
-            log.makeDurable(captured.end());
-            log.markIndexed(captured.end());
-            CheckpointFile.write(folder, captured);
-            durable = captured;
-            log.deleteBefore(captured.logStartOffset());
+        if (!captured.position().equals(durable)) {
+            write(captured);
+            deleteUnneeded(captured);
         }
         writtenAtBytes = appendedBytes;
         writtenAtNanos = nanoTime.getAsLong();
+    }
+
+    /** Makes the files of a compaction part of the log. After a failure no checkpoint follows, since it is unknown which files count. */
+    synchronized void adopt(CleanedPart cleaned) throws IOException {
+        if (finished) {
+            return;
+        }
+        finished = true;
+        Checkpoint captured = capture.get().with(cleaned);
+        write(captured);
+        log.replace(cleaned);
+        finished = false;
+        deleteUnneeded(captured);
+    }
+
+    private void write(Checkpoint captured) throws IOException {
+        log.makeDurable(captured.end());
+        log.markIndexed(captured.end());
+        CheckpointFile.write(folder, captured);
+        durable = captured.position();
+    }
+
+    private void deleteUnneeded(Checkpoint written) throws IOException {
+        if (!written.awaitsCompaction()) {
+            log.deleteBefore(written.logStartOffset());
+        }
     }
 
     /** Ends the work, after a last checkpoint if the state can be trusted. The log may be closed afterwards. */

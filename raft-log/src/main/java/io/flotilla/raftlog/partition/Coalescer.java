@@ -37,6 +37,10 @@ final class Coalescer {
     @GuardedBy("lock")
     private boolean proposing;
 
+    /** A batch in parts is under way, and no entry may come between them. */
+    @GuardedBy("lock")
+    private boolean dividing;
+
     /**
      * @param proposer encodes and proposes one entry; fails through the future only
      */
@@ -55,12 +59,8 @@ final class Coalescer {
 
     /** Completes with the batch's place in the log, or fails with a {@link LogException}. */
     CompletableFuture<AppendResult> append(ByteBuffer batch) {
-        int bytes = batch.remaining() + AppendEntry.BATCH_OVERHEAD_BYTES;
-        if (bytes > entryBytesMax) {
-            return CompletableFuture.failedFuture(new Refused(
-                    ErrorCode.RECORD_TOO_LARGE,
-                    "batch of " + batch.remaining() + " bytes does not fit into an entry of " + entryBytesMax));
-        }
+        // A larger batch counts as one full entry, since its parts go one by one.
+        int bytes = Math.min(entryBytesMax, batch.remaining() + AppendEntry.BATCH_OVERHEAD_BYTES);
         Pending pending = new Pending(batch.slice(), new CompletableFuture<>());
         synchronized (lock) {
             if (!queue.offer(pending, bytes)) {
@@ -69,6 +69,11 @@ final class Coalescer {
         }
         proposeWhilePossible();
         return pending.result();
+    }
+
+    /** Tells whether a batch is too large for one entry; the proposer gets it alone then. */
+    boolean needsParts(ByteBuffer batch) {
+        return batch.remaining() + AppendEntry.BATCH_OVERHEAD_BYTES > entryBytesMax;
     }
 
     private Refused overloaded(long pendingBytes) {
@@ -93,8 +98,9 @@ final class Coalescer {
 
     private Optional<EntryQueue.Gathered<Pending>> next() {
         synchronized (lock) {
-            Optional<EntryQueue.Gathered<Pending>> next = queue.next();
+            Optional<EntryQueue.Gathered<Pending>> next = dividing ? Optional.empty() : queue.next();
             proposing = next.isPresent();
+            dividing |= proposing && needsParts(next.get().batches().get(0).batch());
             return next;
         }
     }
@@ -111,6 +117,7 @@ final class Coalescer {
             EntryQueue.Gathered<Pending> entry, @Nullable ByteBuffer answer, @Nullable Throwable failure) {
         synchronized (lock) {
             queue.answered(entry);
+            dividing &= !needsParts(entry.batches().get(0).batch());
         }
         if (answer != null) {
             complete(entry.batches(), answer);

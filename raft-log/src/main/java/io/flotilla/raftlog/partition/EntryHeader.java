@@ -14,7 +14,8 @@ import java.util.zip.CRC32C;
  * <tr><td>0</td><td>4</td><td>magic, "FLPE"</td></tr>
  * <tr><td>4</td><td>1</td><td>version; 2 from feature level 2 on, and only of kind 1: from the first such entry on
  *     their times count, see {@code PartitionRules.countTime}</td></tr>
- * <tr><td>5</td><td>1</td><td>kind, 1: {@link AppendEntry}, 2: {@link AdvanceLogStart}</td></tr>
+ * <tr><td>5</td><td>1</td><td>kind, 1: {@link AppendEntry}, 2: {@link AdvanceLogStart}; from feature level 3 on
+ *     3: {@link RollSegment}, 4: {@link Compact}, 5: {@link BatchPart}</td></tr>
  * <tr><td>6</td><td>2</td><td>bytes of this header, 48</td></tr>
  * <tr><td>8</td><td>16</td><td>topic id</td></tr>
  * <tr><td>24</td><td>4</td><td>partition</td></tr>
@@ -41,7 +42,10 @@ record EntryHeader(
     /** The kinds of entries; their place in this list is not stored. */
     enum Kind {
         APPEND(1),
-        ADVANCE_LOG_START(2);
+        ADVANCE_LOG_START(2),
+        ROLL_SEGMENT(3),
+        COMPACT(4),
+        BATCH_PART(5);
 
         private final byte number;
 
@@ -55,7 +59,7 @@ record EntryHeader(
                     return kind;
                 }
             }
-            throw new IOException("entry of kind " + number + "; this release knows kinds 1 and 2");
+            throw new IOException("entry of kind " + number + "; this release knows kinds 1 to 5: run a newer one");
         }
     }
 
@@ -100,6 +104,29 @@ record EntryHeader(
                     "entry has " + entry.remaining() + " bytes behind its header, expected " + header.bodyBytes);
         }
         return header;
+    }
+
+    /** Makes an entry whose body is some fields and their CRC-32C. */
+    static ByteBuffer sealed(Kind kind, PartitionId partition, long proposedAtMillis, ByteBuffer fields) {
+        CRC32C crc = new CRC32C();
+        crc.update(fields.duplicate());
+        return new EntryHeader(FIRST, kind, partition, proposedAtMillis, 0, fields.remaining() + Integer.BYTES)
+                .encode()
+                .put(fields)
+                .putInt((int) crc.getValue())
+                .flip();
+    }
+
+    /** Returns the fields in the body of a {@link #sealed} entry, at which the buffer stands. */
+    ByteBuffer fieldsIn(ByteBuffer body) throws IOException {
+        ByteBuffer fields = body.slice(BYTES, Math.max(0, bodyBytes - Integer.BYTES));
+        CRC32C crc = new CRC32C();
+        crc.update(fields.duplicate());
+        if (!fields.hasRemaining() || body.getInt(BYTES + fields.limit()) != (int) crc.getValue()) {
+            throw new IOException(
+                    "the " + bodyBytes + " bytes of an entry of kind " + kind + " do not agree with their CRC-32C");
+        }
+        return fields;
     }
 
     private static int crcOf(ByteBuffer entry) {

@@ -1,5 +1,8 @@
 package io.flotilla.raftlog.partition;
 
+import java.io.IOException;
+import java.nio.file.Path;
+
 /** Runs what makes partitions durable beside the threads that apply. */
 interface Flusher {
     /** Stops the repetition; a run on its way goes on. */
@@ -21,4 +24,14 @@ interface Flusher {
      * @param task must not throw
      */
     void soon(Runnable task);
+
+    /** Runs a task as {@link #soon} does that may take minutes, and so must hold up no flush. */
+    default void aside(Runnable task) {
+        soon(task);
+    }
+
+    /** Returns how many bytes such a task may write into a folder. */
+    default long roomIn(Path folder) throws IOException {
+        return Long.MAX_VALUE;
+    }
 }

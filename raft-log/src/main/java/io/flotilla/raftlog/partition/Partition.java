@@ -1,5 +1,6 @@
 package io.flotilla.raftlog.partition;
 
+import io.flotilla.protocol.record.LogRecord;
 import io.flotilla.raftlog.partition.rules.LeaderEpochs;
 import io.flotilla.raftlog.raft.Leadership;
 import io.flotilla.raftlog.raft.Peer;
@@ -96,6 +97,14 @@ public interface Partition {
 
     /** Finds what {@link #read} would read, for somebody who only passes it on, as to a socket. */
     LocatedBatches locate(long offset, int maxBytes);
+
+    /**
+     * Finds the newest committed record of a key; none if that is a tombstone.
+     *
+     * @throws io.flotilla.protocol.error.Refused with LEADER_NOT_READY while the index of keys is being filled: each call goes on with that;
+     *     with RECORD_TOO_LARGE for a value in parts
+     */
+    Optional<LogRecord> newestOf(byte[] key);
 
     /** Finds the first committed record whose timestamp is the given one or later. */
     Optional<TimestampedOffset> firstAtOrAfter(long timestampMillis);

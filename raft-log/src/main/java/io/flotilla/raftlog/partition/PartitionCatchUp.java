@@ -5,9 +5,11 @@ import io.flotilla.raftlog.catchup.ReplicaFetcher;
 import io.flotilla.raftlog.catchup.ReplicaManifest;
 import io.flotilla.raftlog.catchup.StagedReplica;
 import io.flotilla.raftlog.catchup.plan.SegmentSummary;
+import io.flotilla.raftlog.index.LogIndex;
 import io.flotilla.raftlog.raft.CatchUp;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.LogPosition;
+import io.flotilla.raftlog.segment.CleanedFiles;
 import io.flotilla.raftlog.segment.LogEnd;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -65,7 +67,8 @@ final class PartitionCatchUp implements CatchUp {
 
     private CompletableFuture<LogPosition> fetch(long minIndex, boolean repair) {
         fetching.incrementAndGet();
-        return fetcher.fetch(new FetchRequest(group, minIndex, staged, this::endOffsetOf, repair))
+        return fetcher.fetch(new FetchRequest(
+                        group, minIndex, staged, this::endOffsetOf, PartitionCatchUp::isCompacted, repair))
                 .whenComplete((position, failure) -> fetching.decrementAndGet());
     }
 
@@ -80,11 +83,11 @@ final class PartitionCatchUp implements CatchUp {
         List<SegmentSummary> segments = manifest.segments();
         SegmentSummary last = segments.isEmpty() ? null : segments.get(segments.size() - 1);
         boolean endsThere = last == null
-                ? end.endOffset() == checkpoint.logStartOffset()
+                ? end.endOffset() == checkpoint.keptFrom()
                 : end.activeBytes() == 0
                         ? last.baseOffset() < end.activeBase()
                         : last.baseOffset() == end.activeBase() && last.bytes() == end.activeBytes();
-        boolean beginsThere = last == null || segments.get(0).baseOffset() <= checkpoint.logStartOffset();
+        boolean beginsThere = last == null || segments.get(0).baseOffset() <= checkpoint.keptFrom();
         if (!checkpoint.partition().equals(partition)
                 || !checkpoint.position().equals(manifest.position())
                 || !endsThere
@@ -115,7 +118,7 @@ final class PartitionCatchUp implements CatchUp {
     }
 
     /** Changes the closed replica over to what was fetched, if that is complete and newer, or a repair. */
-    void finish() throws IOException {
+    void finish(LogIndex index) throws IOException {
         Optional<ReplicaManifest> complete = complete();
         if (complete.isEmpty()) {
             return;
@@ -124,13 +127,27 @@ final class PartitionCatchUp implements CatchUp {
         if (staged.isRepair()) {
             Path quarantine = quarantine();
             log.error("a damaged replica is replaced, its files go to {} partition={}", quarantine, partition);
+            forgetCompactions(complete.get(), index);
             staged.install(own.isPresent(), Optional.of(quarantine));
         } else if (own.isEmpty()
                 || complete.get().position().index() > own.get().index()) {
+            forgetCompactions(complete.get(), index);
             staged.install(own.isPresent(), Optional.empty());
         } else {
             staged.discard();
         }
+    }
+
+    /** Drops what belongs to this replica's own compactions, since the other one may have carried out more or fewer of them. */
+    private void forgetCompactions(ReplicaManifest fetched, LogIndex index) throws IOException {
+        CleanedFiles.discard(folder);
+        if (isCompacted(fetched)) {
+            index.clear();
+        }
+    }
+
+    private static boolean isCompacted(ReplicaManifest manifest) {
+        return CheckpointFile.decode(manifest.checkpoint()).isCompacted();
     }
 
     private Path quarantine() {

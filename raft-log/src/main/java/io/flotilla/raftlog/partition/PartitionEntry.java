@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /** What a partition's Raft group replicates: one entry of its log. {@link EntryHeader} has the form they share. */
-sealed interface PartitionEntry permits AppendEntry, AdvanceLogStart {
+sealed interface PartitionEntry permits AppendEntry, AdvanceLogStart, RollSegment, Compact, BatchPart {
     PartitionId partition();
 
     /** Steady time of the proposer, milliseconds since the epoch. */
@@ -17,6 +17,12 @@ sealed interface PartitionEntry permits AppendEntry, AdvanceLogStart {
         R append(AppendEntry entry) throws IOException;
 
         R advanceLogStart(AdvanceLogStart entry) throws IOException;
+
+        R rollSegment(RollSegment entry) throws IOException;
+
+        R compact(Compact entry);
+
+        R batchPart(BatchPart entry) throws IOException;
     }
 
     /**
@@ -31,6 +37,9 @@ sealed interface PartitionEntry permits AppendEntry, AdvanceLogStart {
         return switch (header.kind()) {
             case APPEND -> AppendEntry.decode(header, bytes);
             case ADVANCE_LOG_START -> AdvanceLogStart.decode(header, bytes);
+            case ROLL_SEGMENT -> RollSegment.decode(header, header.fieldsIn(bytes));
+            case COMPACT -> Compact.decode(header, header.fieldsIn(bytes));
+            case BATCH_PART -> BatchPart.decode(header, header.fieldsIn(bytes));
         };
     }
 }

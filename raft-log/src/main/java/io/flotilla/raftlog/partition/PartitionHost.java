@@ -7,6 +7,7 @@ import io.flotilla.raftlog.clock.ClusterClock;
 import io.flotilla.raftlog.clock.SteadyClock;
 import io.flotilla.raftlog.index.IndexStore;
 import io.flotilla.raftlog.index.RenewableIndexStore;
+import io.flotilla.raftlog.partition.rules.CleanupSettings;
 import io.flotilla.raftlog.partition.rules.RetentionSettings;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.Peer;
@@ -16,6 +17,7 @@ import io.flotilla.raftlog.raft.ReplicatedState;
 import io.flotilla.raftlog.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -169,6 +171,18 @@ public final class PartitionHost implements AutoCloseable {
         RetentionLoop retention = new RetentionLoop(replicas::all, settingsOf, clock);
         retention.start(settings.retentionCheckInterval());
         return retention;
+    }
+
+    /**
+     * Ends old segments and orders compactions of the partitions led here, again and again, once the feature level is 3.
+     *
+     * @param settingsOf asked for at every look; empty leaves a partition alone
+     * @return ends it; to be closed before the Raft host
+     */
+    public AutoCloseable startCleanup(Function<PartitionId, Optional<CleanupSettings>> settingsOf, Duration interval) {
+        CleanupLoop cleanup = new CleanupLoop(() -> featureLevel < 3 ? List.of() : replicas.all(), settingsOf, clock);
+        cleanup.start(interval);
+        return cleanup;
     }
 
     /** {@link #startScrubbing(ScrubSettings, Collection)} of partitions alone. */

@@ -4,7 +4,9 @@ import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.NotLeader;
 import io.flotilla.protocol.error.Refused;
+import io.flotilla.protocol.record.LogRecord;
 import io.flotilla.raftlog.clock.SteadyClock;
+import io.flotilla.raftlog.compaction.CompactionOrders;
 import io.flotilla.raftlog.partition.rules.AppendTimes;
 import io.flotilla.raftlog.partition.rules.LeaderEpochs;
 import io.flotilla.raftlog.raft.GroupId;
@@ -202,7 +204,7 @@ final class PartitionReplica implements Partition, PartitionState.Owner, Applied
                         "leader of partition " + id + " is still applying its log; try again"));
     }
 
-    private CompletableFuture<ByteBuffer> propose(ByteBuffer entry) {
+    CompletableFuture<ByteBuffer> propose(ByteBuffer entry) {
         ReplicatedGroup member = group;
         return member == null ? CompletableFuture.failedFuture(notLeader(lastLeadership)) : member.propose(entry);
     }
@@ -255,6 +257,16 @@ final class PartitionReplica implements Partition, PartitionState.Owner, Applied
     @Override
     public OptionalLong batchTimestamp(long offset) {
         return applied.batchTimestamp(offset);
+    }
+
+    @Override
+    public Optional<LogRecord> newestOf(byte[] key) {
+        return applied.newestOf(key);
+    }
+
+    @Override
+    public void orders(CompactionOrders newest) {
+        applied.orders(newest);
     }
 
     /** What it has applied, for those who look after its files. */

@@ -1,16 +1,13 @@
 package io.flotilla.raftlog.partition;
 
-import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.catchup.CatchUpSettings;
 import io.flotilla.raftlog.catchup.ReplicaFetcher;
 import io.flotilla.raftlog.catchup.ReplicaSource;
+import io.flotilla.raftlog.compaction.CompactionOrders;
 import io.flotilla.raftlog.index.GatheringIndex;
 import io.flotilla.raftlog.index.LogIndex;
 import io.flotilla.raftlog.partition.rules.AppendTimes;
-import io.flotilla.raftlog.partition.rules.BatchFacts;
 import io.flotilla.raftlog.partition.rules.LeaderEpochs;
-import io.flotilla.raftlog.partition.rules.PartitionRules;
-import io.flotilla.raftlog.partition.rules.Verdict;
 import io.flotilla.raftlog.raft.CatchUp;
 import io.flotilla.raftlog.raft.DamagedState;
 import io.flotilla.raftlog.raft.GroupId;
@@ -25,8 +22,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
@@ -54,6 +49,9 @@ final class PartitionState implements ReplicatedState {
 
         /** By when the log's records were appended; told as the epochs are. */
         default void appendTimes(AppendTimes times) {}
+
+        /** Tells which compactions the log has ordered, as the epochs are told. */
+        default void orders(CompactionOrders orders) {}
 
         void leadershipChanged(Leadership leadership);
 
@@ -134,35 +132,37 @@ final class PartitionState implements ReplicatedState {
     }
 
     /** What exists between open and close. */
-    private static final class Open {
-        final SegmentedLog log;
-        final PartitionRules rules;
-        final Checkpointer checkpointer;
-        Flusher.@Nullable Repetition flushing;
-
-        Open(SegmentedLog log, PartitionRules rules, Checkpointer checkpointer) {
-            this.log = log;
-            this.rules = rules;
-            this.checkpointer = checkpointer;
-        }
-    }
+    private record Open(
+            SegmentedLog log,
+            EntryEffects effects,
+            Checkpointer checkpointer,
+            Cleaner cleaner,
+            Flusher.Repetition flushing) {}
 
     @Override
     public LogPosition open() throws IOException {
         try {
-            catchUp.finish();
+            catchUp.finish(index);
             Checkpoint base = CheckpointFile.read(folder, partition);
+            int segmentBytesMax = base.settings().segmentBytesMax();
             SegmentedLog log = SegmentedLog.open(
-                    folder, base.settings().segmentBytesMax(), index, base.logStartOffset(), base.end(), segmentFiles);
-            PartitionRules rules = PartitionRules.from(base.memory());
-            Checkpointer checkpointer =
-                    new Checkpointer(folder, log, base, () -> capture(base, rules, log), settings, nanoTime);
-            Open opened = new Open(log, rules, checkpointer);
-            open = opened;
+                    folder, segmentBytesMax, index, base.keptFrom(), base.end(), base.cleaned(), segmentFiles);
+            log.advanceStart(base.logStartOffset());
+            EntryEffects effects = new EntryEffects(base, log, owner);
+            Checkpointer checkpointer = new Checkpointer(folder, log, base, () -> capture(effects), settings, nanoTime);
+            Cleaner cleaner = new Cleaner(folder, segmentBytesMax, log, checkpointer, flusher, nanoTime, owner);
             applied = base.position();
-            opened.flushing = flusher.repeat(() -> background(() -> checkpointer.flush(applied)), partition.hashCode());
-            owner.epochs(rules.epochs());
-            owner.appendTimes(rules.appendTimes());
+            Work repeated = () -> {
+                checkpointer.flush(applied);
+                cleaner.pursue(effects.orders().newest());
+            };
+            open = new Open(
+                    log,
+                    effects,
+                    checkpointer,
+                    cleaner,
+                    flusher.repeat(() -> background(repeated), partition.hashCode()));
+            effects.tellOwner();
             owner.opened(log, base.position());
             return base.position();
         } catch (CorruptLog | EOFException | NoSuchFileException damage) {
@@ -180,9 +180,9 @@ final class PartitionState implements ReplicatedState {
         }
     }
 
-    private Checkpoint capture(Checkpoint base, PartitionRules rules, SegmentedLog log) {
+    private Checkpoint capture(EntryEffects effects) {
         synchronized (lock) {
-            return new Checkpoint(partition, base.settings(), applied, log.end(), rules.memory());
+            return effects.capture(applied);
         }
     }
 
@@ -196,53 +196,15 @@ final class PartitionState implements ReplicatedState {
             }
             ByteBuffer answer;
             synchronized (lock) {
-                answer = decoded.match(new Effects(now, owner, Math.toIntExact(position.term())));
+                answer = now.effects.apply(decoded, position.term());
                 applied = position;
             }
-            owner.epochs(now.rules.epochs());
-            owner.appendTimes(now.rules.appendTimes());
+            now.cleaner.pursue(now.effects.orders().newest());
             owner.advanced(position);
             return answer;
         } catch (Throwable failure) { // even one that was half applied must not be followed by another
             owner.failed(failure);
             throw new IOException("cannot apply entry " + position.index() + " of partition " + partition, failure);
-        }
-    }
-
-    /** What each kind of entry does. Runs under the lock. */
-    private record Effects(Open open, Owner owner, int leaderEpoch) implements PartitionEntry.Cases<ByteBuffer> {
-        @Override
-        public ByteBuffer append(AppendEntry entry) throws IOException {
-            List<BatchReply> replies = new ArrayList<>(entry.batches().size());
-            boolean appended = false;
-            if (entry.countsTime()) {
-                open.rules.countTime(entry.proposedAtMillis());
-            }
-            for (RecordBatch batch : entry.batches()) {
-                Verdict verdict = open.rules.apply(factsOf(batch), leaderEpoch, entry.proposedAtMillis());
-                if (verdict instanceof Verdict.Accepted) {
-                    open.log.append(batch, leaderEpoch);
-                    appended = true;
-                }
-                replies.add(BatchReply.of(verdict, leaderEpoch, entry.proposedAtMillis()));
-            }
-            if (appended) {
-                owner.appendTimes(open.rules.appendTimes()); // before retention can see the records
-                open.log.publish();
-            }
-            return BatchReply.encode(replies);
-        }
-
-        private static BatchFacts factsOf(RecordBatch batch) {
-            return new BatchFacts(
-                    batch.producerId(), batch.producerEpoch(), batch.baseSequence(), batch.lastOffsetDelta() + 1);
-        }
-
-        @Override
-        public ByteBuffer advanceLogStart(AdvanceLogStart entry) throws IOException {
-            long logStartOffset = open.rules.advanceLogStart(entry.offset(), entry.proposedAtMillis());
-            open.log.advanceStart(logStartOffset);
-            return AdvanceLogStart.answer(logStartOffset);
         }
     }
 
@@ -324,9 +286,8 @@ final class PartitionState implements ReplicatedState {
 
     private void closeFiles(Open closing, boolean lastCheckpoint) throws IOException {
         open = null;
-        if (closing.flushing != null) {
-            closing.flushing.stop();
-        }
+        closing.flushing.stop();
+        closing.cleaner.stop();
         owner.closed();
         try (SegmentedLog closed = closing.log) {
             closing.checkpointer.finish(lastCheckpoint);

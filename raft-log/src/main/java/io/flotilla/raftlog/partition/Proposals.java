@@ -28,6 +28,7 @@ final class Proposals {
     private final Supplier<Optional<LogException>> refusal;
     private final Function<ByteBuffer, CompletableFuture<ByteBuffer>> proposer;
     private final Coalescer coalescer;
+    private final int partBytesMax;
 
     /**
      * @param featureLevel the cluster's: entries hold nothing that it does not allow
@@ -46,6 +47,7 @@ final class Proposals {
         this.featureLevel = featureLevel;
         this.refusal = refusal;
         this.proposer = proposer;
+        this.partBytesMax = storage.entryBytesMax() - BatchPart.OVERHEAD_BYTES;
         this.coalescer = new Coalescer(partition, storage, this::propose);
     }
 
@@ -78,8 +80,29 @@ final class Proposals {
     }
 
     private CompletableFuture<ByteBuffer> propose(List<ByteBuffer> batches) {
+        if (coalescer.needsParts(batches.get(0))) {
+            return proposeParts(RecordBatch.at(batches.get(0), 0), 0);
+        }
         byte version = featureLevel.getAsInt() < 2 ? EntryHeader.FIRST : EntryHeader.COUNTING_TIME;
         return proposer.apply(AppendEntry.encode(version, partition, clock.millis(), batches));
+    }
+
+    /** Proposes the parts from a position on, each when the one before is applied. */
+    private CompletableFuture<ByteBuffer> proposeParts(RecordBatch batch, int position) {
+        return proposer.apply(BatchPart.of(partition, clock.millis(), batch, position, partBytesMax)
+                        .encode())
+                .thenCompose(answer -> {
+                    if (position + partBytesMax < batch.sizeInBytes()) {
+                        return proposeParts(batch, position + partBytesMax);
+                    }
+                    return answer.hasRemaining()
+                            ? CompletableFuture.completedFuture(answer)
+                            : CompletableFuture.failedFuture(
+                                    new Refused(
+                                            ErrorCode.LEADER_NOT_READY,
+                                            "partition " + partition
+                                                    + " had another leader between the parts of a large batch, which is not stored; send it again"));
+                });
     }
 
     /** As {@link Partition#advanceLogStart}, of a log that holds what is in {@code applied}. */

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * This broker's replicas as others fetch them: the other end of {@link ReplicaSource}. Everything is read from files that
- * only grow or vanish, so the replica goes on meanwhile.
+ * only grow, vanish or are replaced whole, so the replica goes on meanwhile; who fetches finds a replaced one by its checksum.
  *
  * <p>Threading: safe for all threads.
  */
@@ -55,8 +55,19 @@ public final class ReplicaExports implements AutoCloseable {
             throw new IOException("the newest checkpoint of partition " + replica.id() + " here is at index "
                     + checkpoint.position().index() + ", asked for was " + minIndex + "; a newer one is on its way");
         }
-        return new ReplicaManifest(
-                group, checkpoint.position(), CheckpointFile.encode(checkpoint), summaries(folder, checkpoint));
+        requireFilesOf(checkpoint, replica);
+        if (checkpoint.isCompacted()) {
+            files.closeIn(folder); // other files may have their names now
+        }
+        List<SegmentSummary> segments = summaries(folder, checkpoint, replica);
+        requireFilesOf(checkpoint, replica);
+        return new ReplicaManifest(group, checkpoint.position(), CheckpointFile.encode(checkpoint), segments);
+    }
+
+    private static void requireFilesOf(Checkpoint checkpoint, PartitionReplica replica) throws IOException {
+        if (!replica.applied().hasFilesOf(checkpoint.cleaned())) {
+            throw new IOException("the files of partition " + replica.id() + " here are being replaced; ask again");
+        }
     }
 
     private PartitionReplica replicaOf(GroupId group) throws ReplicaSource.Gone {
@@ -67,18 +78,19 @@ public final class ReplicaExports implements AutoCloseable {
         return replica;
     }
 
-    private List<SegmentSummary> summaries(Path folder, Checkpoint checkpoint) throws IOException {
+    private List<SegmentSummary> summaries(Path folder, Checkpoint checkpoint, PartitionReplica replica)
+            throws IOException {
         List<Long> bases = basesUpTo(folder, checkpoint.end().activeBase());
         List<SegmentSummary> segments = new ArrayList<>();
         for (int i = 0; i < bases.size(); i++) {
             long base = bases.get(i);
             Path file = folder.resolve(SegmentCheck.nameOf(base));
-            boolean beforeStart = i + 1 < bases.size() && bases.get(i + 1) <= checkpoint.logStartOffset();
+            boolean beforeStart = i + 1 < bases.size() && bases.get(i + 1) <= checkpoint.keptFrom();
             if (beforeStart) {
                 continue;
             }
             if (base < checkpoint.end().activeBase()) {
-                segments.add(full(file, base));
+                segments.add(full(file, base, checkpoint, replica));
             } else if (checkpoint.end().activeBytes() > 0) {
                 int bytes = checkpoint.end().activeBytes();
                 segments.add(new SegmentSummary(base, bytes, SegmentCheck.crcOf(file, bytes)));
@@ -120,21 +132,24 @@ public final class ReplicaExports implements AutoCloseable {
      */
     Optional<SegmentSummary> learn(Path file, SegmentSummary found) {
         synchronized (digests) {
-            return Optional.ofNullable(digests.put(file, found));
+            return Optional.ofNullable(digests.put(file, found)).filter(found::isOfSameFile);
         }
     }
 
-    /** One that another follows never changes. */
-    private SegmentSummary full(Path file, long base) throws IOException {
+    /** A segment that another follows changes by compaction only. */
+    private SegmentSummary full(Path file, long base, Checkpoint checkpoint, PartitionReplica replica)
+            throws IOException {
+        long compaction = checkpoint.cleaned().compactionOf(base);
         int bytes = Math.toIntExact(Files.size(file));
         SegmentSummary known;
         synchronized (digests) {
             known = digests.get(file);
         }
-        if (known != null && known.bytes() == bytes) {
+        if (known != null && known.bytes() == bytes && known.compaction() == compaction) {
             return known;
         }
-        SegmentSummary computed = new SegmentSummary(base, bytes, SegmentCheck.crcOf(file, bytes));
+        SegmentSummary computed = new SegmentSummary(base, bytes, SegmentCheck.crcOf(file, bytes), compaction);
+        requireFilesOf(checkpoint, replica);
         synchronized (digests) {
             digests.put(file, computed);
         }

@@ -6,6 +6,7 @@ import io.flotilla.raftlog.catchup.plan.Pace;
 import io.flotilla.raftlog.catchup.plan.SegmentSummary;
 import io.flotilla.raftlog.clock.SteadyClock;
 import io.flotilla.raftlog.raft.GroupId;
+import io.flotilla.raftlog.segment.CleanedPart;
 import io.flotilla.raftlog.segment.CorruptLog;
 import io.flotilla.raftlog.segment.SegmentCheck;
 import io.flotilla.raftlog.segment.SegmentDescription;
@@ -114,20 +115,23 @@ final class Scrubber implements AutoCloseable {
 
     private void look(PartitionReplica replica) throws InterruptedIOException {
         List<SegmentSummary> found = new ArrayList<>();
-        for (SegmentDescription segment : replica.applied().closedSegments()) {
+        AppliedLog applied = replica.applied();
+        CleanedPart cleaned = applied.cleaned();
+        for (SegmentDescription segment : applied.closedSegments()) {
             Path file = folders.apply(replica.id()).resolve(SegmentCheck.nameOf(segment.baseOffset()));
             try {
-                found.add(checked(file, segment));
+                SegmentSummary summary = checked(file, segment, cleaned.compactionOf(segment.baseOffset()));
+                if (!applied.hasFilesOf(cleaned)) {
+                    break; // compaction has just read and written them
+                }
+                found.add(unchanged(file, summary));
             } catch (InterruptedIOException ended) {
                 throw ended;
-            } catch (NoSuchFileException gone) {
-                if (replica.applied().closedSegments().contains(segment)
-                        && Files.notExists(file)) { // else it was trimmed
-                    replica.failed(gone);
-                    return;
-                }
             } catch (IOException damaged) {
-                if (replica.applied().closedSegments().contains(segment)) { // else its file is another's business
+                boolean isBack = damaged instanceof NoSuchFileException && Files.exists(file);
+                if (!isBack
+                        && applied.hasFilesOf(cleaned)
+                        && applied.closedSegments().contains(segment)) { // else it was trimmed or replaced
                     replica.failed(damaged);
                     return;
                 }
@@ -144,14 +148,17 @@ final class Scrubber implements AutoCloseable {
         }
     }
 
-    private SegmentSummary checked(Path file, SegmentDescription segment) throws IOException {
+    private SegmentSummary checked(Path file, SegmentDescription segment, long compaction) throws IOException {
         SegmentCheck.Checked checked = SegmentCheck.check(file, segment.baseOffset(), segment.bytes(), this::await);
         if (checked.endOffset() != segment.endOffset()) {
             throw new CorruptLog("segment " + file + " is corrupt: it ends with offset " + checked.endOffset()
                     + ", expected " + segment.endOffset());
         }
         progress.checked(segment.bytes());
-        SegmentSummary now = new SegmentSummary(segment.baseOffset(), segment.bytes(), checked.crc());
+        return new SegmentSummary(segment.baseOffset(), segment.bytes(), checked.crc(), compaction);
+    }
+
+    private SegmentSummary unchanged(Path file, SegmentSummary now) throws CorruptLog {
         Optional<SegmentSummary> before = exports.learn(file, now);
         if (before.isPresent() && !before.get().equals(now)) {
             throw new CorruptLog("segment " + file + " is corrupt: its bytes have changed, " + before.get()
@@ -169,7 +176,7 @@ final class Scrubber implements AutoCloseable {
         for (SegmentSummary own : found) {
             List<SegmentSummary> same = known.values().stream()
                     .flatMap(List::stream)
-                    .filter(other -> other.baseOffset() == own.baseOffset())
+                    .filter(own::isOfSameFile)
                     .toList();
             switch (DigestVote.of(own, same)) {
                 case RIGHT -> {}

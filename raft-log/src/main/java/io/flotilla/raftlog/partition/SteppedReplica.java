@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -98,6 +99,12 @@ public final class SteppedReplica implements AutoCloseable {
         for (Runnable task = asked.poll(); task != null; task = asked.poll()) {
             task.run();
         }
+        throwFailure();
+    }
+
+    /** Runs the oldest task that was asked of the background, if there is one. */
+    public void runOneAsked() throws IOException {
+        Optional.ofNullable(asked.poll()).ifPresent(Runnable::run);
         throwFailure();
     }
 

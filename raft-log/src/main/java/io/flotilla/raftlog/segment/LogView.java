@@ -2,6 +2,7 @@ package io.flotilla.raftlog.segment;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What readers may see of a log at one moment. Immutable.
@@ -51,6 +52,10 @@ record LogView(List<Segment> segments, long startOffset, LogEnd end) {
 
     LogView from(long newStartOffset) {
         return new LogView(segments, newStartOffset, end);
+    }
+
+    LogView withFirst(List<Segment> first) {
+        return new LogView(Stream.concat(first.stream(), segments.stream()).toList(), startOffset, end);
     }
 
     LogView withoutFirst(int count) {

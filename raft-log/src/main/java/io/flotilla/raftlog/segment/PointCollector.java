@@ -54,7 +54,7 @@ final class PointCollector {
 
     /** Takes in the next batch of the log. */
     void add(Segment segment, StoredBatch batch) throws IOException {
-        if (SegmentWriter.isIndexed(batch.position(), lastPointAt)) {
+        if (!segment.isCleaned() && SegmentWriter.isIndexed(batch.position(), lastPointAt)) {
             points.add(new IndexPoint(batch.baseOffset(), segment.baseOffset(), batch.position(), maxTimestamp));
             lastPointAt = batch.position();
             if (points.size() == POINTS_PER_WRITE) {

@@ -1,11 +1,13 @@
 package io.flotilla.raftlog.segment;
 
 import io.flotilla.raftlog.index.IndexPoint;
+import io.flotilla.raftlog.index.LogIndex;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,6 +31,7 @@ final class Segment implements AutoCloseable {
     private int writtenBytes;
     private int durableBytes;
     private boolean writing;
+    private Optional<Landmarks> landmarks = Optional.empty();
     private volatile long maxTimestamp;
     private volatile SearchedTimes searched = SearchedTimes.NONE;
 
@@ -68,6 +71,28 @@ final class Segment implements AutoCloseable {
             throw new CorruptLog(path + " has " + size + " bytes, more than a segment can hold");
         }
         return new Segment(baseOffset, path, SegmentFile.of(path, files), (int) size, false, TIME_NOT_KNOWN);
+    }
+
+    /** Opens a segment that compaction wrote. */
+    static Segment openCleaned(Path folder, long baseOffset, SegmentFiles files) throws IOException {
+        Segment segment = open(folder, baseOffset, files);
+        segment.landmarks = Optional.of(new Landmarks());
+        return segment;
+    }
+
+    /** Tells whether compaction wrote it; the index knows nothing of its batches then. */
+    boolean isCleaned() {
+        return landmarks.isPresent();
+    }
+
+    /** Returns the position of a batch at the offset or shortly before it; for users of the file. */
+    int positionNear(long offset, LogIndex index) throws IOException {
+        return landmarks.isPresent()
+                ? landmarks.get().atOrBefore(this, offset)
+                : index.atOrBefore(offset)
+                        .filter(point -> point.segmentBase() == baseOffset)
+                        .map(IndexPoint::position)
+                        .orElse(0);
     }
 
     long baseOffset() {

@@ -33,7 +33,7 @@ final class SegmentReader {
     }
 
     /** Where the batch that begins with an offset lies, if it is in that segment. */
-    private record ResumePoint(long offset, long segmentBase, int position) {}
+    private record ResumePoint(long offset, Segment segment, int position) {}
 
     /**
      * @param offset   from the view's start, below its end
@@ -87,7 +87,7 @@ final class SegmentReader {
                 next = batches.next()) {
             last = segment.requireHolds(next, last.nextOffset(), last.end());
         }
-        remember(new ResumePoint(last.nextOffset(), segment.baseOffset(), last.end()));
+        remember(new ResumePoint(last.nextOffset(), segment, last.end()));
         return last;
     }
 
@@ -114,7 +114,7 @@ final class SegmentReader {
         if (whole == 0) {
             return readOne(view, number, offset, position);
         }
-        remember(new ResumePoint(nextOffset, segment.baseOffset(), position + whole));
+        remember(new ResumePoint(nextOffset, segment, position + whole));
         return new BatchSlice(bytes.slice(0, whole).asReadOnlyBuffer(), nextOffset);
     }
 
@@ -122,7 +122,7 @@ final class SegmentReader {
         Segment segment = view.segments().get(number);
         StoredBatch batch =
                 segment.requireHolds(new BatchCursor(segment, position, view.bytesOf(number)).next(), offset, position);
-        remember(new ResumePoint(batch.nextOffset(), segment.baseOffset(), batch.end()));
+        remember(new ResumePoint(batch.nextOffset(), segment, batch.end()));
         return new BatchSlice(bytesOf(segment, batch).asReadOnlyBuffer(), batch.nextOffset());
     }
 
@@ -266,9 +266,7 @@ final class SegmentReader {
 
     private int resumePosition(Segment segment, long offset) {
         ResumePoint point = resumePoints.get(slotOf(offset));
-        return point != null && point.offset() == offset && point.segmentBase() == segment.baseOffset()
-                ? point.position()
-                : -1;
+        return point != null && point.offset() == offset && point.segment().equals(segment) ? point.position() : -1;
     }
 
     private void remember(ResumePoint point) {
@@ -298,10 +296,7 @@ final class SegmentReader {
     /** Finds the batch that holds an offset. */
     private StoredBatch find(LogView view, int number, long offset) throws IOException {
         Segment segment = view.segments().get(number);
-        int from = index.atOrBefore(offset)
-                .filter(point -> point.segmentBase() == segment.baseOffset())
-                .map(IndexPoint::position)
-                .orElse(0);
+        int from = segment.positionNear(offset, index);
         BatchCursor batches = new BatchCursor(segment, from, view.bytesOf(number));
         for (StoredBatch batch = batches.next(); batch != null; batch = batches.next()) {
             if (batch.lastOffset() >= offset) {

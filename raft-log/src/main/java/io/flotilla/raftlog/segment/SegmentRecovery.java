@@ -27,14 +27,17 @@ final class SegmentRecovery {
     private final Path folder;
     private final long startOffset;
     private final LogEnd end;
+    private final CleanedPart cleaned;
     private final LogIndex index;
     private final SegmentFiles files;
     private final List<Segment> segments = new ArrayList<>();
 
-    private SegmentRecovery(Path folder, long startOffset, LogEnd end, LogIndex index, SegmentFiles files) {
+    private SegmentRecovery(
+            Path folder, long startOffset, LogEnd end, CleanedPart cleaned, LogIndex index, SegmentFiles files) {
         this.folder = folder;
         this.startOffset = startOffset;
         this.end = end;
+        this.cleaned = cleaned;
         this.index = index;
         this.files = files;
     }
@@ -42,11 +45,14 @@ final class SegmentRecovery {
     /** What is left of a log: its segments, which pass to the caller, and where the last index point is. */
     record Recovered(List<Segment> segments, int lastPointAt) {}
 
-    static Recovered recover(Path folder, long startOffset, LogEnd end, LogIndex index, SegmentFiles files)
+    static Recovered recover(
+            Path folder, long startOffset, LogEnd end, CleanedPart cleaned, LogIndex index, SegmentFiles files)
             throws IOException {
-        SegmentRecovery recovery = new SegmentRecovery(folder, startOffset, end, index, files);
+        SegmentRecovery recovery = new SegmentRecovery(folder, startOffset, end, cleaned, index, files);
         try {
+            CleanedFiles.moveIn(folder, cleaned);
             recovery.openSegments();
+            recovery.checkCleaned();
             recovery.restoreIndex();
             return new Recovered(recovery.segments, recovery.lastPointOf(recovery.segments.size() - 1));
         } catch (Throwable failure) {
@@ -64,7 +70,10 @@ final class SegmentRecovery {
             if (base > end.activeBase() || endsBeforeStart(base, i + 1 < bases.size() ? bases.get(i + 1) : UNKNOWN)) {
                 Files.delete(folder.resolve(Segment.nameOf(base)));
             } else {
-                segments.add(Segment.open(folder, base, files));
+                segments.add(
+                        base < cleaned.upTo()
+                                ? Segment.openCleaned(folder, base, files)
+                                : Segment.open(folder, base, files));
             }
         }
         if (segments.isEmpty() || segments.get(segments.size() - 1).baseOffset() != end.activeBase()) {
@@ -80,6 +89,16 @@ final class SegmentRecovery {
         active.beginWriting();
         active.cutTo(end.activeBytes());
         DurableFiles.syncFolder(folder);
+    }
+
+    private void checkCleaned() throws CorruptLog {
+        for (int number = 0; segments.get(number).isCleaned(); number++) {
+            Segment segment = segments.get(number);
+            if (!cleaned.has(segment.baseOffset(), endOffsetOf(number), segment.writtenBytes())) {
+                throw segment.corrupt("compaction " + cleaned.number() + " did not leave it with "
+                        + segment.writtenBytes() + " bytes and the next one at offset " + endOffsetOf(number));
+            }
+        }
     }
 
     /** Whether a segment ends at the log's start or before; {@code nextBase} is UNKNOWN for the last file there is. */
@@ -112,8 +131,10 @@ final class SegmentRecovery {
         index.cutTo(end.endOffset(), end.maxTimestamp());
         index.dropBefore(segments.get(0).baseOffset());
         for (int number = 0; number < segments.size(); number++) {
-            walk(number, lastPointOf(number), null);
-            learnMaxTimestamp(number);
+            if (!segments.get(number).isCleaned()) {
+                walk(number, lastPointOf(number), null);
+                learnMaxTimestamp(number);
+            }
         }
     }
 

@@ -1,14 +1,18 @@
 package io.flotilla.raftlog.segment;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.flotilla.protocol.error.OffsetOutOfRange;
 import io.flotilla.protocol.record.LogRecord;
 import io.flotilla.protocol.record.RecordBatch;
+import io.flotilla.raftlog.compaction.KeyPrint;
+import io.flotilla.raftlog.index.KeyIndex;
 import io.flotilla.raftlog.index.LogIndex;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
@@ -30,14 +34,23 @@ public final class SegmentedLog implements AutoCloseable {
     private final LogIndex index;
     private final SegmentWriter writer;
     private final SegmentReader reader;
+    private final SegmentFiles files;
     private final Object viewing = new Object();
+    private final Object replacing = new Object();
+
+    @GuardedBy("replacing")
+    private CleanedPart cleaned;
+
     private volatile LogView
             view; // replaced under the lock: one thread moves its end, another drops its first segments
     private volatile long appendedBytes;
     private volatile boolean closed;
     private long durableBase;
 
-    private SegmentedLog(Path folder, LogIndex index, SegmentWriter writer, LogView view) {
+    private SegmentedLog(
+            Path folder, LogIndex index, SegmentWriter writer, LogView view, CleanedPart cleaned, SegmentFiles files) {
+        this.cleaned = cleaned;
+        this.files = files;
         this.folder = folder;
         this.index = index;
         this.writer = writer;
@@ -58,14 +71,29 @@ public final class SegmentedLog implements AutoCloseable {
     public static SegmentedLog open(
             Path folder, int segmentBytesMax, LogIndex index, long startOffset, LogEnd end, SegmentFiles files)
             throws IOException {
-        SegmentRecovery.Recovered recovered = SegmentRecovery.recover(folder, startOffset, end, index, files);
+        return open(folder, segmentBytesMax, index, startOffset, end, CleanedPart.NONE, files);
+    }
+
+    /** Opens a log whose first part may be compacted, and finishes a {@link #replace} that a crash cut off. */
+    public static SegmentedLog open(
+            Path folder,
+            int segmentBytesMax,
+            LogIndex index,
+            long startOffset,
+            LogEnd end,
+            CleanedPart cleaned,
+            SegmentFiles files)
+            throws IOException {
+        SegmentRecovery.Recovered recovered = SegmentRecovery.recover(folder, startOffset, end, cleaned, index, files);
         List<Segment> segments = List.copyOf(recovered.segments());
         Segment active = segments.get(segments.size() - 1);
         return new SegmentedLog(
                 folder,
                 index,
                 new SegmentWriter(folder, segmentBytesMax, index, files, active, end, recovered.lastPointAt()),
-                new LogView(segments, startOffset, end));
+                new LogView(segments, startOffset, end),
+                cleaned,
+                files);
     }
 
     /** Opens a log that shares the bound of its open files with no other. */
@@ -125,6 +153,12 @@ public final class SegmentedLog implements AutoCloseable {
         publishWritten(newStartOffset);
     }
 
+    /** Ends the last segment unless it is empty; all that was appended must be published. */
+    public void roll() throws IOException {
+        writer.roll();
+        publishWritten(view.startOffset());
+    }
+
     /** Bytes published since the log was opened. */
     public long appendedBytes() {
         return appendedBytes;
@@ -157,6 +191,17 @@ public final class SegmentedLog implements AutoCloseable {
                         ? LogSpan.of(new BatchSlice(NOTHING, offset))
                         : reader.locate(now, offset, maxBytes),
                 LogSpan::close);
+    }
+
+    /** Reads as {@link #read} does, but from the first file's beginning on. */
+    BatchSlice readKept(long offset, int maxBytes) throws IOException {
+        return whileOpen(now -> {
+            if (offset < now.segments().get(0).baseOffset()
+                    || offset >= now.end().endOffset()) {
+                throw new OffsetOutOfRange(offset, now.startOffset(), now.end().endOffset());
+            }
+            return reader.read(now, offset, maxBytes);
+        });
     }
 
     private static boolean isAtEnd(LogView now, long offset, int maxBytes) {
@@ -296,6 +341,46 @@ public final class SegmentedLog implements AutoCloseable {
         }
     }
 
+    /**
+     * Puts the files of a compaction in the place of the segments before its end. Who reads one of those reads on; who is about to, waits.
+     * By one thread at a time with {@link #deleteBefore}. A failure is final.
+     *
+     * @param part of which {@link #open} is told even after a loss of power
+     */
+    public void replace(CleanedPart part) throws IOException {
+        synchronized (replacing) {
+            int count = view.segmentsBefore(part.upTo());
+            view.segments().subList(0, count).forEach(Segment::close);
+            cleaned = part;
+            CleanedFiles.moveIn(folder, part);
+            List<Segment> written = new ArrayList<>();
+            for (long base : part.fileBytes().keySet()) {
+                written.add(Segment.openCleaned(folder, base, files));
+            }
+            synchronized (viewing) {
+                view = view.withoutFirst(count).withFirst(written);
+            }
+        }
+        index.dropBefore(part.upTo());
+    }
+
+    /** Returns what the last compaction left. If two calls return the same, no file was replaced between them. */
+    public CleanedPart cleaned() {
+        synchronized (replacing) {
+            return cleaned;
+        }
+    }
+
+    /** Extends the index of keys. The log does not close meanwhile, so that no row is added when the index is another log's. */
+    synchronized void extendKeys(long from, long upTo, Map<KeyPrint, Long> newest) throws IOException {
+        requireOpen();
+        index.keys().orElseThrow().extend(from, upTo, newest);
+    }
+
+    KeyIndex.Found findKey(KeyPrint key) throws IOException {
+        return whileOpen(now -> index.keys().orElseThrow().find(key));
+    }
+
     private interface Access<T> {
         T to(LogView now) throws IOException;
     }
@@ -306,7 +391,7 @@ public final class SegmentedLog implements AutoCloseable {
 
     /** @param discard gives back a result that nobody will get */
     private <T> T whileOpen(Access<T> access, Consumer<T> discard) throws IOException {
-        while (true) { // again only if a segment was deleted between the look at the view and the read
+        while (true) { // again only if a segment was deleted or replaced between the look at the view and the read
             LogView now = view;
             try {
                 requireOpen();
@@ -318,8 +403,10 @@ public final class SegmentedLog implements AutoCloseable {
                 return result;
             } catch (SegmentGone gone) {
                 requireOpen();
-                if (view.segments().get(0).baseOffset() == now.segments().get(0).baseOffset()) {
-                    throw gone; // no newer view could help
+                synchronized (replacing) {
+                    if (view.segments().get(0).equals(now.segments().get(0))) {
+                        throw gone; // no newer view could help
+                    }
                 }
             }
         }
@@ -332,7 +419,7 @@ public final class SegmentedLog implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         closed = true;
         view.segments().forEach(Segment::close);
         writer.takeBegun().forEach(Segment::close);

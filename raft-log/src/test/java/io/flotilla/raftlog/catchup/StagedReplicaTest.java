@@ -113,7 +113,7 @@ class StagedReplicaTest {
             @Override
             public void received(int bytes) {}
         };
-        FetchRequest request = new FetchRequest(GROUP, 50, staged, checked -> endOffset, repair);
+        FetchRequest request = new FetchRequest(GROUP, 50, staged, checked -> endOffset, checked -> false, repair);
         assertThat(new ReplicaFetch(request, offer, 64, meter).run()).isEqualTo(POSITION);
     }
 

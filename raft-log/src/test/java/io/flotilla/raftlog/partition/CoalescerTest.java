@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class CoalescerTest {
@@ -98,7 +99,7 @@ class CoalescerTest {
         CompletableFuture<AppendResult> first = coalescer.append(big);
 
         assertThat(codeOf(coalescer.append(big))).isEqualTo(ErrorCode.OVERLOADED);
-        assertThat(codeOf(coalescer.append(ByteBuffer.allocate(2 << 20)))).isEqualTo(ErrorCode.RECORD_TOO_LARGE);
+
         proposals.get(0).accept();
         assertThat(first).isCompleted();
         assertThat(coalescer.append(big)).isNotDone();
@@ -123,5 +124,21 @@ class CoalescerTest {
         proposals.get(1).accept();
 
         assertThat(chained.join().baseOffset()).isEqualTo(2);
+    }
+
+    @Test
+    void shouldLetNoEntryComeBetweenThePartsOfALargeBatch() {
+        Coalescer pipelining = new Coalescer(ID, StorageSettings.DEFAULT, batches -> {
+            proposals.add(new Proposal(batches, new CompletableFuture<>()));
+            return proposals.get(proposals.size() - 1).answer();
+        });
+        Stream.of(10, 16 << 20, 1 << 20).forEach(bytes -> assertThat(pipelining.append(ByteBuffer.allocate(bytes)))
+                .isNotDone());
+
+        proposals.get(0).accept();
+        assertThat(proposals).hasSize(2);
+
+        proposals.get(1).accept();
+        assertThat(proposals).hasSize(3);
     }
 }

@@ -78,7 +78,8 @@ class FailedFetchTest {
         try (ReplicaFetcher fetcher = new ReplicaFetcher((group, minIndex) -> offer, CatchUpSettings.DEFAULT)) {
             StagedReplica staged = new StagedReplica(folder, "checkpoint");
 
-            LogPosition fetched = fetcher.fetch(new FetchRequest(GROUP, 0, staged, manifest -> 1, false))
+            LogPosition fetched = fetcher.fetch(
+                            new FetchRequest(GROUP, 0, staged, manifest -> 1, manifest -> false, false))
                     .join();
 
             assertThat(fetched).isEqualTo(POSITION);

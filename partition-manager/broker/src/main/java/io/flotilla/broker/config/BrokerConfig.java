@@ -50,6 +50,7 @@ public record BrokerConfig(
         Optional<TlsFiles> raftTls,
         CatchUp catchUp,
         Duration retentionCheckInterval,
+        Duration cleanupInterval,
         ScrubSettings scrubbing,
         Duration shutdownTimeout,
         Capacity capacity,
@@ -72,13 +73,15 @@ public record BrokerConfig(
      * What a topic gets whose creator does not say.
      *
      * @param deleteGrace how long it can be undeleted; zero purges it at once
+     * @param cleanup     settings of compaction and of segments' age that differ from the cluster's defaults
      */
     public record TopicDefaults(
             int partitionCount,
             int replicationFactor,
             PartitionSettings partition,
             RetentionSettings retention,
-            Duration deleteGrace) {}
+            Duration deleteGrace,
+            Map<String, String> cleanup) {}
 
     /**
      * Bounds of what clients may ask for at one time.
@@ -174,6 +177,7 @@ public record BrokerConfig(
                 raftTls(settings),
                 catchUp(settings),
                 Duration.ofMillis(settings.number(BrokerKeys.RETENTION_CHECK_INTERVAL)),
+                CleanupKeys.interval(settings),
                 new ScrubSettings(
                         Duration.ofMillis(settings.number(BrokerKeys.SCRUB_INTERVAL)),
                         settings.number(BrokerKeys.SCRUB_RATE)),
@@ -290,7 +294,8 @@ public record BrokerConfig(
                 new PartitionSettings(segmentBytesMax, batchBytesMax),
                 new RetentionSettings(
                         settings.number(BrokerKeys.RETENTION_MS), settings.number(BrokerKeys.RETENTION_BYTES)),
-                Duration.ofMillis(settings.number(BrokerKeys.DELETE_GRACE)));
+                Duration.ofMillis(settings.number(BrokerKeys.DELETE_GRACE)),
+                CleanupKeys.topicDefaults(settings));
     }
 
     private static boolean autoCreateTopics(Settings settings) {

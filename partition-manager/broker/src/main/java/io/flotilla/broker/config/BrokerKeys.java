@@ -6,11 +6,13 @@ import static io.flotilla.broker.config.ConfigKey.integer;
 import static io.flotilla.broker.config.ConfigKey.text;
 
 import io.flotilla.metadata.core.Limits;
+import io.flotilla.raftlog.partition.PartitionSettings;
 import io.flotilla.raftlog.partition.ScrubSettings;
 import io.flotilla.raftlog.partition.rules.RetentionSettings;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Every setting of the broker. Names are Kafka's where they mean the same. */
 public final class BrokerKeys {
@@ -54,7 +56,7 @@ public final class BrokerKeys {
     static final ConfigKey MESSAGE_MAX_BYTES = integer(
             "message.max.bytes",
             1 << 10,
-            1_048_588,
+            PartitionSettings.BATCH_BYTES_LIMIT,
             "1048588",
             "Largest record batch in bytes, for topics that do not set max.message.bytes.");
     static final ConfigKey SEGMENT_BYTES = integer(
@@ -338,66 +340,69 @@ public final class BrokerKeys {
             "Pairs of consumer group and topic whose lag the HTTP listener's /metrics tells, in the order of their names.");
 
     /** In the order of their documentation. */
-    public static final List<ConfigKey> ALL = List.of(
-            NODE_ID,
-            DATA_DIR,
-            RACK,
-            LISTENERS,
-            ADVERTISED_LISTENERS,
-            SEEDS,
-            NUM_PARTITIONS,
-            REPLICATION_FACTOR,
-            AUTO_CREATE_TOPICS,
-            MESSAGE_MAX_BYTES,
-            SEGMENT_BYTES,
-            RETENTION_MS,
-            RETENTION_BYTES,
-            RETENTION_CHECK_INTERVAL,
-            DELETE_GRACE,
-            SCRUB_INTERVAL,
-            SCRUB_RATE,
-            APPEND_BYTES,
-            APPEND_STREAM_BYTES,
-            APPEND_STREAM_PARTITIONS,
-            READ_WAITING,
-            READ_STREAM_PARTITIONS,
-            CALLS_PER_CONNECTION,
-            REQUEST_THREADS,
-            KAFKA_REQUEST_BYTES,
-            KAFKA_REQUESTS_PER_CONNECTION,
-            KAFKA_CONNECTIONS,
-            KAFKA_CONNECTIONS_PER_IP,
-            KAFKA_IDLE,
-            KAFKA_FETCH_BYTES,
-            KAFKA_FETCH_IN_FLIGHT_BYTES,
-            ELECTION_TIMEOUT_MIN,
-            ELECTION_TIMEOUT_MAX,
-            RAFT_TRANSPORT,
-            RAFT_TLS_CERTIFICATE,
-            RAFT_TLS_KEY,
-            RAFT_TLS_CA,
-            RAFT_LOG_KEPT_BYTES,
-            RAFT_LOG_SHARED_BYTES,
-            REPLICA_FETCHES,
-            REPLICA_FETCH_RATE,
-            SHUTDOWN_TIMEOUT,
-            REPLICAS_MAX,
-            DISK_RESERVE,
-            DISK_CHECK_INTERVAL,
-            HEARTBEAT_INTERVAL,
-            SESSION_TIMEOUT,
-            REPLACEMENT_DELAY,
-            MOVES_MAX,
-            LEADER_RETURN_DELAY,
-            GROUP_SESSION_TIMEOUT,
-            GROUP_SESSION_TIMEOUT_MIN,
-            GROUP_SESSION_TIMEOUT_MAX,
-            GROUP_HEARTBEAT_INTERVAL,
-            GROUP_REVOCATION_TIMEOUT,
-            OFFSETS_RETENTION,
-            COMMITS_WAITING,
-            METRICS_PARTITIONS,
-            METRICS_GROUPS);
+    public static final List<ConfigKey> ALL = Stream.concat(
+                    Stream.of(
+                            NODE_ID,
+                            DATA_DIR,
+                            RACK,
+                            LISTENERS,
+                            ADVERTISED_LISTENERS,
+                            SEEDS,
+                            NUM_PARTITIONS,
+                            REPLICATION_FACTOR,
+                            AUTO_CREATE_TOPICS,
+                            MESSAGE_MAX_BYTES,
+                            SEGMENT_BYTES,
+                            RETENTION_MS,
+                            RETENTION_BYTES,
+                            RETENTION_CHECK_INTERVAL,
+                            DELETE_GRACE,
+                            SCRUB_INTERVAL,
+                            SCRUB_RATE,
+                            APPEND_BYTES,
+                            APPEND_STREAM_BYTES,
+                            APPEND_STREAM_PARTITIONS,
+                            READ_WAITING,
+                            READ_STREAM_PARTITIONS,
+                            CALLS_PER_CONNECTION,
+                            REQUEST_THREADS,
+                            KAFKA_REQUEST_BYTES,
+                            KAFKA_REQUESTS_PER_CONNECTION,
+                            KAFKA_CONNECTIONS,
+                            KAFKA_CONNECTIONS_PER_IP,
+                            KAFKA_IDLE,
+                            KAFKA_FETCH_BYTES,
+                            KAFKA_FETCH_IN_FLIGHT_BYTES,
+                            ELECTION_TIMEOUT_MIN,
+                            ELECTION_TIMEOUT_MAX,
+                            RAFT_TRANSPORT,
+                            RAFT_TLS_CERTIFICATE,
+                            RAFT_TLS_KEY,
+                            RAFT_TLS_CA,
+                            RAFT_LOG_KEPT_BYTES,
+                            RAFT_LOG_SHARED_BYTES,
+                            REPLICA_FETCHES,
+                            REPLICA_FETCH_RATE,
+                            SHUTDOWN_TIMEOUT,
+                            REPLICAS_MAX,
+                            DISK_RESERVE,
+                            DISK_CHECK_INTERVAL,
+                            HEARTBEAT_INTERVAL,
+                            SESSION_TIMEOUT,
+                            REPLACEMENT_DELAY,
+                            MOVES_MAX,
+                            LEADER_RETURN_DELAY,
+                            GROUP_SESSION_TIMEOUT,
+                            GROUP_SESSION_TIMEOUT_MIN,
+                            GROUP_SESSION_TIMEOUT_MAX,
+                            GROUP_HEARTBEAT_INTERVAL,
+                            GROUP_REVOCATION_TIMEOUT,
+                            OFFSETS_RETENTION,
+                            COMMITS_WAITING,
+                            METRICS_PARTITIONS,
+                            METRICS_GROUPS),
+                    CleanupKeys.ALL.stream())
+            .toList();
 
     /** Names and aliases to keys. */
     static final Map<String, ConfigKey> BY_NAME = byName();

@@ -42,13 +42,13 @@ final class KafkaSettings {
     /** In Kafka's order of precedence, behind the setting itself. */
     static final List<LargerUnit> LARGER_UNITS = List.of(
             new LargerUnit("log.retention.minutes", BrokerKeys.RETENTION_MS, ChronoUnit.MINUTES),
-            new LargerUnit("log.retention.hours", BrokerKeys.RETENTION_MS, ChronoUnit.HOURS));
+            new LargerUnit("log.retention.hours", BrokerKeys.RETENTION_MS, ChronoUnit.HOURS),
+            new LargerUnit("log.roll.hours", CleanupKeys.ROLL, ChronoUnit.HOURS));
 
     /** What a broker of Flotilla does anyway, so that saying it needs no warning. */
     private static final Map<String, String> AS_HERE = Map.of(
             "unclean.leader.election.enable", "false",
             "delete.topic.enable", "true",
-            "log.cleanup.policy", "delete",
             "authorizer.class.name", "",
             "security.inter.broker.protocol", "plaintext");
 
@@ -61,10 +61,6 @@ final class KafkaSettings {
                     new Complaint(
                             "topics can be deleted here",
                             "remove the setting; topic.delete.grace.ms says for how long they can be undeleted"),
-            "log.cleanup.policy",
-                    new Complaint(
-                            "there is no compaction here, and records would go by their age",
-                            "write log.retention.ms=-1 in its place, which keeps all records"),
             "authorizer.class.name",
                     new Complaint(
                             "there is no access control here: whoever reaches the broker may do everything",
@@ -110,8 +106,8 @@ final class KafkaSettings {
             Map.entry("there are no quotas", "quota.* client.quota.*"),
             Map.entry("there are no policies of topics", """
                     create.topic.policy.class.name alter.config.policy.class.name"""),
-            Map.entry("partitions start new files by their size alone, log.segment.bytes", "log.roll.*"),
-            Map.entry("there is no cleaner thread to tune", "log.cleaner.*"),
+            Map.entry("partitions start new files by log.segment.bytes and log.roll.ms alone", "log.roll.*"),
+            Map.entry("one thread compacts, with up to an eighth of the heap", "log.cleaner.*"),
             Map.entry("a disk that fails stops what is on it at once", "log.dir.failure.timeout.ms cordoned.log.dirs"),
             Map.entry("files and their indexes need no tuning", """
                     log.index.* log.preallocate log.segment.delete.delay.ms log.initial.task.delay.ms"""),

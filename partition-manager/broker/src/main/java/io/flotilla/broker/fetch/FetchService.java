@@ -7,10 +7,12 @@ import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.OffsetOutOfRange;
 import io.flotilla.protocol.error.Refused;
+import io.flotilla.protocol.record.LogRecord;
 import io.flotilla.raftlog.partition.FetchedBatches;
 import io.flotilla.raftlog.partition.LocatedBatches;
 import io.flotilla.raftlog.partition.Partition;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
@@ -162,6 +164,22 @@ public final class FetchService {
                 : new Refused(
                         ErrorCode.LEADER_NOT_READY,
                         "offset " + outside.offset() + " has come within reach meanwhile; try again");
+    }
+
+    /**
+     * Finds the newest record of a key among all that was acknowledged before the call.
+     *
+     * @throws LogException as {@link ReplicaLookup#leading}; INVALID_REQUEST if the topic is not compacted
+     */
+    public CompletableFuture<Optional<LogRecord>> newestOf(PartitionName name, byte[] key) {
+        Partition partition = replicas.leading(name);
+        if (!replicas.isCompacted(name)) {
+            throw new Refused(
+                    ErrorCode.INVALID_REQUEST,
+                    "topic '" + name.topic()
+                            + "' is not compacted, so its keys are not indexed; consume it, or give it cleanup.policy=compact");
+        }
+        return partition.readBarrier().thenApplyAsync(confirmed -> partition.newestOf(key), readers);
     }
 
     /** A wish for bytes as it is granted. */

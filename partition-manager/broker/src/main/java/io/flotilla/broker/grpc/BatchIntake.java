@@ -47,6 +47,12 @@ final class BatchIntake {
         ByteBuffer batch =
                 payloads.batchOf(request, service.leading(name).settings().batchBytesMax());
         int bytes = batch.remaining();
+        if (bytes > budget.bytesMax()) {
+            throw new Refused(
+                    ErrorCode.RECORD_TOO_LARGE,
+                    "batch of " + bytes + " bytes is larger than this broker's append.in.flight.bytes.max "
+                            + budget.bytesMax() + "; raise that");
+        }
         if (!budget.tryTake(bytes)) {
             Refused overloaded = new Refused(
                     ErrorCode.OVERLOADED,

@@ -65,7 +65,7 @@ final class Chunks {
         }
     }
 
-    private static PositionedRecord positioned(LogRecord record) {
+    static PositionedRecord positioned(LogRecord record) {
         PositionedRecord.Builder positioned =
                 PositionedRecord.newBuilder().setOffset(record.offset()).setTimestampMillis(record.timestampMillis());
         if (record.key() != null) {

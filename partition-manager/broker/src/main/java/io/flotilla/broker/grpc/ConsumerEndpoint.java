@@ -9,6 +9,8 @@ import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.v1.ConsumerServiceGrpc.ConsumerServiceImplBase;
+import io.flotilla.protocol.v1.GetRequest;
+import io.flotilla.protocol.v1.GetResponse;
 import io.flotilla.protocol.v1.ListOffsetsRequest;
 import io.flotilla.protocol.v1.ListOffsetsResponse;
 import io.flotilla.protocol.v1.OffsetAnswer;
@@ -114,6 +116,18 @@ final class ConsumerEndpoint extends ConsumerServiceImplBase {
                 .thenApply(nothing -> ListOffsetsResponse.newBuilder()
                         .addAllAnswers(all.stream().map(CompletableFuture::join).toList())
                         .build());
+    }
+
+    @Override
+    public void get(GetRequest request, StreamObserver<GetResponse> observer) {
+        answers.send(
+                observer,
+                request.getPartition(),
+                name -> service.newestOf(name, request.getKey().toByteArray()),
+                found -> found.map(record -> GetResponse.newBuilder()
+                                .setRecord(Chunks.positioned(record))
+                                .build())
+                        .orElse(GetResponse.getDefaultInstance()));
     }
 
     private CompletableFuture<OffsetAnswer> answer(OffsetQuery query) {

@@ -39,7 +39,7 @@ public final class GrpcEdge implements AutoCloseable {
      * Largest request in bytes. Well above the largest batch, so that one that is somewhat too large gets our error
      * with its size rather than the transport's.
      */
-    private static final int REQUEST_BYTES_MAX = 4 << 20;
+    private static final int REQUEST_BYTES_MAX = 17 << 20;
 
     /** Largest request header in bytes. */
     private static final int HEADER_BYTES_MAX = 8 << 10;

@@ -236,8 +236,8 @@ public final class DataFolder implements AutoCloseable {
      * that does not know the level stops at its start then, and does not take newer files for damaged ones.
      */
     public synchronized void featureLevel(int level) throws IOException {
-        if (level > 1 && identity.formatVersion() == 1) {
-            change(identity.withFormat(2));
+        if (level > identity.formatVersion()) {
+            change(identity.withFormat(level));
         }
     }
 

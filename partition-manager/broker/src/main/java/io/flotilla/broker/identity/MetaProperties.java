@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The bytes of {@code meta.properties}; the format stands in the package's description. */
 final class MetaProperties {
-    private static final List<String> VERSIONS = List.of("1", "2");
+    private static final List<String> VERSIONS = List.of("1", "2", "3");
     private static final String CHECKSUM = "crc32c=";
 
     private MetaProperties() {}
@@ -67,7 +67,7 @@ final class MetaProperties {
         String version = required(values, "format.version");
         if (!VERSIONS.contains(version)) {
             throw new IOException("the data folder's meta.properties has format.version " + version
-                    + ", and this release knows " + String.join(" and ", VERSIONS) + " only; start a newer release");
+                    + ", and this release knows " + String.join(", ", VERSIONS) + " only; start a newer release");
         }
         return new Identity(
                 Integer.parseInt(version),

@@ -2,8 +2,8 @@
  * Who this broker is: {@link io.flotilla.broker.identity.DataFolder} owns the folder for the process's life, and its
  * file {@code meta.properties} says to which node and cluster the data belongs.
  *
- * <p>Durable format of {@code meta.properties}: UTF-8 lines {@code key=value}; first {@code format.version=1}, or 2
- * once the broker has seen its cluster at feature level 2 (the magic and version), last {@code crc32c=} with 8 hexadecimal
+ * <p>Durable format of {@code meta.properties}: UTF-8 lines {@code key=value}; first {@code format.version=}
+ * with the highest feature level that the broker has seen (the magic and version), last {@code crc32c=} with 8 hexadecimal
  * digits over all bytes before that line.
  *
  * <table>

@@ -8,6 +8,8 @@ import io.flotilla.broker.internal.v1.ChangePeerRequest;
 import io.flotilla.broker.internal.v1.ChangePeerResponse;
 import io.flotilla.broker.internal.v1.DescribeMemberRequest;
 import io.flotilla.broker.internal.v1.DescribeMemberResponse;
+import io.flotilla.broker.internal.v1.DescribeQuorumRequest;
+import io.flotilla.broker.internal.v1.DescribeQuorumResponse;
 import io.flotilla.broker.internal.v1.DescribeReplicaRequest;
 import io.flotilla.broker.internal.v1.DescribeReplicaResponse;
 import io.flotilla.broker.internal.v1.DescribeSegmentsRequest;
@@ -15,6 +17,8 @@ import io.flotilla.broker.internal.v1.DescribeSegmentsResponse;
 import io.flotilla.broker.internal.v1.DescribeVotersRequest;
 import io.flotilla.broker.internal.v1.DescribeVotersResponse;
 import io.flotilla.broker.internal.v1.FollowMetadataRequest;
+import io.flotilla.broker.internal.v1.HandOverRequest;
+import io.flotilla.broker.internal.v1.HandOverResponse;
 import io.flotilla.broker.internal.v1.HeartbeatRequest;
 import io.flotilla.broker.internal.v1.HeartbeatResponse;
 import io.flotilla.broker.internal.v1.IdentifyRequest;
@@ -44,6 +48,7 @@ import io.flotilla.protocol.error.Refused;
 import io.flotilla.raftlog.catchup.plan.SegmentSummary;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.raft.GroupId;
+import io.flotilla.raftlog.raft.GroupProgress;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerId;
 import io.grpc.Context;
@@ -73,6 +78,8 @@ import java.util.function.BiConsumer;
 public final class BrokerLinks implements AutoCloseable {
     /** Largest message between brokers: an image of some hundred thousand partitions. */
     static final int MESSAGE_BYTES_MAX = 64 << 20;
+
+    private static final Duration HAND_OVER_DEADLINE = Duration.ofSeconds(10);
 
     private static final Duration IDENTIFY_DEADLINE = Duration.ofSeconds(2);
     private static final Duration PROPOSE_DEADLINE = Duration.ofSeconds(5);
@@ -212,7 +219,8 @@ public final class BrokerLinks implements AutoCloseable {
         return this.<DescribeSegmentsResponse>ask(
                         brokerId, image, READ_DEADLINE, (stub, answer) -> stub.describeSegments(request, answer))
                 .thenApply(response -> response.getSegmentsList().stream()
-                        .map(known -> new SegmentSummary(known.getBaseOffset(), known.getBytes(), known.getCrc()))
+                        .map(known -> new SegmentSummary(
+                                known.getBaseOffset(), known.getBytes(), known.getCrc(), known.getCompaction()))
                         .toList());
     }
 
@@ -291,6 +299,28 @@ public final class BrokerLinks implements AutoCloseable {
         return this.<ReadHighWatermarksResponse>ask(
                         brokerId, image, MEMBER_DEADLINE, (stub, answer) -> stub.readHighWatermarks(request, answer))
                 .thenApply(response -> ServedOffsets.known(request, response));
+    }
+
+    /** Asks the leader of the metadata how far the voters have its log. */
+    public CompletableFuture<GroupProgress> describeQuorum(int brokerId, MetadataImage image) {
+        DescribeQuorumRequest request = DescribeQuorumRequest.newBuilder()
+                .setClusterId(image.clusterId())
+                .build();
+        return this.<DescribeQuorumResponse>ask(
+                        brokerId, image, MEMBER_DEADLINE, (stub, answer) -> stub.describeQuorum(request, answer))
+                .thenApply(ServedLeaders::progressIn);
+    }
+
+    /** Has the leader of a partition hand it to another replica. */
+    public CompletableFuture<?> handOver(int brokerId, MetadataImage image, PartitionId partition, PeerId successor) {
+        HandOverRequest request = HandOverRequest.newBuilder()
+                .setClusterId(image.clusterId())
+                .setTopicId(partition.topicId().toString())
+                .setPartition(partition.partition())
+                .setPeerId(successor.value())
+                .build();
+        return this.<HandOverResponse>ask(
+                brokerId, image, HAND_OVER_DEADLINE, (stub, answer) -> stub.handOver(request, answer));
     }
 
     private <T> CompletableFuture<T> ask(

@@ -10,6 +10,8 @@ import io.flotilla.broker.internal.v1.ChangePeerResponse;
 import io.flotilla.broker.internal.v1.ClusterMembership;
 import io.flotilla.broker.internal.v1.DescribeMemberRequest;
 import io.flotilla.broker.internal.v1.DescribeMemberResponse;
+import io.flotilla.broker.internal.v1.DescribeQuorumRequest;
+import io.flotilla.broker.internal.v1.DescribeQuorumResponse;
 import io.flotilla.broker.internal.v1.DescribeReplicaRequest;
 import io.flotilla.broker.internal.v1.DescribeReplicaResponse;
 import io.flotilla.broker.internal.v1.DescribeSegmentsRequest;
@@ -18,6 +20,8 @@ import io.flotilla.broker.internal.v1.DescribeVotersRequest;
 import io.flotilla.broker.internal.v1.DescribeVotersResponse;
 import io.flotilla.broker.internal.v1.FollowMetadataRequest;
 import io.flotilla.broker.internal.v1.FollowMetadataResponse;
+import io.flotilla.broker.internal.v1.HandOverRequest;
+import io.flotilla.broker.internal.v1.HandOverResponse;
 import io.flotilla.broker.internal.v1.HeartbeatRequest;
 import io.flotilla.broker.internal.v1.HeartbeatResponse;
 import io.flotilla.broker.internal.v1.IdentifyRequest;
@@ -72,6 +76,7 @@ public final class InternalEndpoint extends InternalServiceImplBase {
     private volatile @Nullable ServedMembers members;
     private volatile @Nullable ServedOffsets offsets;
     private volatile @Nullable ServedVoters voters;
+    private volatile @Nullable ServedLeaders leaders;
     private volatile @Nullable Consumer<PeerId> heartbeats;
     private volatile Supplier<OptionalLong> steadyTime = OptionalLong::empty;
 
@@ -121,6 +126,11 @@ public final class InternalEndpoint extends InternalServiceImplBase {
     /** From now on this broker tells how far its replicas have come. */
     public void serve(ServedMembers described) {
         members = described;
+    }
+
+    /** From now on this broker hands partitions over when it is asked to. */
+    public void serve(ServedLeaders led) {
+        leaders = led;
     }
 
     /** From now on this broker tells where partitions end. */
@@ -224,40 +234,30 @@ public final class InternalEndpoint extends InternalServiceImplBase {
 
     @Override
     public void describeReplica(DescribeReplicaRequest request, StreamObserver<DescribeReplicaResponse> observer) {
-        answer(observer, () -> replicas().describe(request));
+        answer(observer, () -> opened(replicas).describe(request));
     }
 
     @Override
     public void readSegment(ReadSegmentRequest request, StreamObserver<ReadSegmentResponse> observer) {
-        answer(observer, () -> replicas().read(request));
+        answer(observer, () -> opened(replicas).read(request));
     }
 
     @Override
     public void describeSegments(DescribeSegmentsRequest request, StreamObserver<DescribeSegmentsResponse> observer) {
-        answer(observer, () -> CompletableFuture.completedFuture(replicas().digests(request)));
+        answer(
+                observer,
+                () -> CompletableFuture.completedFuture(opened(replicas).digests(request)));
     }
 
     @Override
     public void describeMember(DescribeMemberRequest request, StreamObserver<DescribeMemberResponse> observer) {
-        answer(observer, () -> {
-            ServedMembers described = members;
-            if (described == null) {
-                throw new Refused(ErrorCode.BROKER_NOT_AVAILABLE, "this broker has not opened its replicas yet");
-            }
-            return CompletableFuture.completedFuture(described.describe(request));
-        });
+        answer(observer, () -> CompletableFuture.completedFuture(opened(members).describe(request)));
     }
 
     @Override
     public void readHighWatermarks(
             ReadHighWatermarksRequest request, StreamObserver<ReadHighWatermarksResponse> observer) {
-        answer(observer, () -> {
-            ServedOffsets told = offsets;
-            if (told == null) {
-                throw new Refused(ErrorCode.BROKER_NOT_AVAILABLE, "this broker has not opened its replicas yet");
-            }
-            return CompletableFuture.completedFuture(told.answer(request));
-        });
+        answer(observer, () -> CompletableFuture.completedFuture(opened(offsets).answer(request)));
     }
 
     @Override
@@ -274,6 +274,18 @@ public final class InternalEndpoint extends InternalServiceImplBase {
     @Override
     public void changePeer(ChangePeerRequest request, StreamObserver<ChangePeerResponse> observer) {
         answer(observer, () -> peerChanges().change(request));
+    }
+
+    @Override
+    public void describeQuorum(DescribeQuorumRequest request, StreamObserver<DescribeQuorumResponse> observer) {
+        answer(
+                observer,
+                () -> CompletableFuture.completedFuture(ServedLeaders.quorumOf(voterOf(request.getClusterId()))));
+    }
+
+    @Override
+    public void handOver(HandOverRequest request, StreamObserver<HandOverResponse> observer) {
+        answer(observer, () -> opened(leaders).handOver(request));
     }
 
     private ServedPeerChanges peerChanges() {
@@ -295,12 +307,11 @@ public final class InternalEndpoint extends InternalServiceImplBase {
         });
     }
 
-    private ServedReplicas replicas() {
-        ServedReplicas exported = replicas;
-        if (exported == null) {
+    private static <T> T opened(@Nullable T served) {
+        if (served == null) {
             throw new Refused(ErrorCode.BROKER_NOT_AVAILABLE, "this broker has not opened its replicas yet");
         }
-        return exported;
+        return served;
     }
 
     private <T> void answer(StreamObserver<T> observer, Supplier<CompletableFuture<T>> call) {

@@ -85,7 +85,8 @@ public final class ServedReplicas implements AutoCloseable {
                     .forEach(known -> response.addSegments(SegmentDigest.newBuilder()
                             .setBaseOffset(known.baseOffset())
                             .setBytes(known.bytes())
-                            .setCrc(known.crc())));
+                            .setCrc(known.crc())
+                            .setCompaction(known.compaction())));
         } catch (ReplicaSource.Gone gone) {
             throw new Refused(ErrorCode.BROKER_NOT_AVAILABLE, String.valueOf(gone.getMessage()), Map.of(), gone);
         }

@@ -53,7 +53,7 @@ public final class ProduceService {
                 return CompletableFuture.failedFuture(refused.get());
             }
             RecordBatch valid =
-                    BatchValidator.validate(batch, partition.settings().batchBytesMax());
+                    BatchValidator.validate(batch, partition.settings().batchBytesMax(), replicas.isCompacted(name));
             return partition.append(valid.buffer()); // which may be a corrected copy
         } catch (RuntimeException failure) { // a LogException or a bug: the caller counts on the future either way
             return CompletableFuture.failedFuture(failure);

@@ -67,6 +67,11 @@ public final class ReplicaLookup {
         return present(topic, assignment).orElseThrow(() -> notLeader(name, assignment, Leadership.UNKNOWN));
     }
 
+    /** @throws Refused UNKNOWN_TOPIC */
+    public boolean isCompacted(PartitionName name) {
+        return name.topicIn(metadata.image()).isCompacted();
+    }
+
     /** A replica of another incarnation of the partition may have a leader, but none that counts. */
     private Optional<Partition> present(Topic topic, PartitionAssignment assignment) {
         return replicas.apply(topic.partitionId(assignment.partition()))

@@ -3,6 +3,7 @@ package io.flotilla.broker.topic;
 import io.flotilla.broker.config.BrokerConfig.TopicDefaults;
 import io.flotilla.broker.metadata.ImageAwaiter;
 import io.flotilla.manager.ClusterMetadata;
+import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataCommand;
 import io.flotilla.metadata.MetadataCommand.AlterTopicConfig;
 import io.flotilla.metadata.MetadataCommand.CreateTopic;
@@ -10,6 +11,7 @@ import io.flotilla.metadata.MetadataCommand.DeleteTopic;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome;
 import io.flotilla.metadata.Result;
+import io.flotilla.metadata.TextSetting;
 import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.TopicConfig;
 import io.flotilla.metadata.core.Transition;
@@ -82,6 +84,7 @@ public final class TopicAdmin {
         Map<String, String> numbers = new HashMap<>(written);
         numbers.replaceAll((key, value) -> TopicConfig.ofKey(key)
                 .map(setting -> Long.toString(numberIn(setting, value)))
+                .or(() -> TextSetting.ofKey(key).map(setting -> setting.tidied(value)))
                 .orElse(value));
         return numbers;
     }
@@ -105,7 +108,11 @@ public final class TopicAdmin {
         values.put(TopicConfig.MAX_MESSAGE_BYTES, (long) defaults.partition().batchBytesMax());
         values.put(TopicConfig.RETENTION_MS, defaults.retention().retentionMillis());
         values.put(TopicConfig.RETENTION_BYTES, defaults.retention().retentionBytes());
-        Map<String, String> different = new HashMap<>();
+        Map<String, String> different = new HashMap<>(defaults.cleanup());
+        if (metadata.image().featureLevel()
+                < FeatureLevels.THIRD) { // the others did nothing in earlier releases, and must not fail now
+            different.keySet().retainAll(Set.of(TextSetting.CLEANUP_POLICY.key()));
+        }
         values.forEach((setting, value) -> {
             if (value != setting.defaultValue()) {
                 different.put(setting.key(), Long.toString(value));
@@ -129,6 +136,19 @@ public final class TopicAdmin {
             }
         });
         return new AlterTopicConfig(topic, set, remove);
+    }
+
+    /** Leaves out settings that change nothing, while the cluster's feature level is too low to keep them. */
+    public Map<String, String> storable(Map<String, String> wanted, int replicationFactor) {
+        Map<String, String> left = new HashMap<>(wanted);
+        if (metadata.image().featureLevel() < FeatureLevels.THIRD) {
+            wanted.forEach((key, value) -> TextSetting.ofKey(key)
+                    .filter(setting -> setting.effect() == TextSetting.Effect.IN_FORCE
+                            ? value.equals(setting.defaultValue())
+                            : setting.faultOf(value, replicationFactor).isEmpty())
+                    .ifPresent(setting -> left.remove(key)));
+        }
+        return left;
     }
 
     /** The command that deletes a topic, for good at once if {@code now}. */

@@ -222,7 +222,7 @@ class BrokerConfigTest {
                 "node.id | 99999999999999999999 | whole number from 0",
                 "data.dir | /a,/b | one data folder",
                 "num.partitions | 0 | from 1 to 10000",
-                "message.max.bytes | 2000000 | from 1024 to 1048588",
+                "message.max.bytes | 20000000 | from 1024 to 16777216",
                 "listeners | GRPC://h:9094 | lacks INTERNAL; write GRPC://",
                 "listeners | GRPC://h:1,INTERNAL://h:2,HTTP://h:2 | its own port",
                 "listeners | PLAINTEXT://h:9092,INTERNAL://h:1 | is no listener",

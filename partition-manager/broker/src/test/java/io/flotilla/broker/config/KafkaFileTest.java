@@ -249,8 +249,7 @@ class KafkaFileTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "log.cleanup.policy=compact | no compaction | log.retention.ms=-1",
-                "log.cleanup.policy=compact,delete | no compaction | log.retention.ms=-1",
+                "log.cleanup.policy=squeeze | unknown | compact,delete",
                 "delete.topic.enable=false | can be deleted | topic.delete.grace.ms",
                 "unclean.leader.election.enable=true | never elected | remove",
                 "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer | no access control |"
@@ -270,9 +269,9 @@ class KafkaFileTest {
 
     @Test
     void shouldLetAFlagCorrectWhatTheFileMustNotSay() throws IOException {
-        Path file = Files.writeString(folder.resolve("server.properties"), SERVER + "log.cleanup.policy=compact\n");
+        Path file = Files.writeString(folder.resolve("server.properties"), SERVER + "delete.topic.enable=false\n");
 
-        assertThat(ConfigSources.load(Optional.of(file), Map.of(), Map.of("log.cleanup.policy", "delete"))
+        assertThat(ConfigSources.load(Optional.of(file), Map.of(), Map.of("delete.topic.enable", "true"))
                         .config()
                         .nodeId())
                 .isEqualTo(1);
@@ -296,5 +295,14 @@ class KafkaFileTest {
     private Loaded load(String content) throws IOException {
         Path file = Files.writeString(folder.resolve("server.properties"), content);
         return ConfigSources.load(Optional.of(file), Map.of(), Map.of());
+    }
+
+    @Test
+    void shouldGiveTopicsWhatTheFileSaysOfCompaction() throws IOException {
+        assertThat(load(SERVER + "log.cleanup.policy=Compact, delete\nlog.roll.hours=2\n")
+                        .config()
+                        .topicDefaults()
+                        .cleanup())
+                .isEqualTo(Map.of("cleanup.policy", "compact,delete", "segment.ms", "7200000"));
     }
 }

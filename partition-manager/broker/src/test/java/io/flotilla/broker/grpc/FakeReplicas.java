@@ -6,6 +6,7 @@ import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome;
 import io.flotilla.metadata.PartitionAssignment;
 import io.flotilla.metadata.Topic;
+import io.flotilla.protocol.record.LogRecord;
 import io.flotilla.raftlog.partition.AppendResult;
 import io.flotilla.raftlog.partition.FetchedBatches;
 import io.flotilla.raftlog.partition.LocatedBatches;
@@ -200,6 +201,11 @@ public final class FakeReplicas implements ClusterMetadata {
 
         @Override
         public Optional<TimestampedOffset> firstAtOrAfter(long timestampMillis) {
+            return Optional.empty();
+        }
+
+        @Override
+        public Optional<LogRecord> newestOf(byte[] key) {
             return Optional.empty();
         }
 

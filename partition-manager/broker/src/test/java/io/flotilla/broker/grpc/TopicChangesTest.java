@@ -47,7 +47,8 @@ class TopicChangesTest {
             1,
             PartitionSettings.DEFAULT.withBatchBytesMax(5_000),
             RetentionSettings.DEFAULT,
-            Duration.ofMillis(700));
+            Duration.ofMillis(700),
+            Map.of());
 
     private static final String REQUEST = "0123456789abcdef0123456789abcdef";
 

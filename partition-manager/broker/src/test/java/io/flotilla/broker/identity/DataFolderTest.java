@@ -129,13 +129,13 @@ class DataFolderTest {
 
     @Test
     void shouldLeaveTheFolderOfALaterReleaseAlone() throws IOException {
-        byte[] later = MetaProperties.encode(new Identity(3, 1, "aa", Optional.empty(), false, false, List.of()));
+        byte[] later = MetaProperties.encode(new Identity(99, 1, "aa", Optional.empty(), false, false, List.of()));
         Files.createDirectories(path());
         Files.write(path().resolve("meta.properties"), later);
 
         assertThatThrownBy(() -> DataFolder.open(path(), 1))
                 .isInstanceOf(IOException.class)
-                .hasMessageContainingAll("format.version 3", "start a newer release");
+                .hasMessageContainingAll("format.version 99", "start a newer release");
         assertThat(path().resolve("meta.properties")).hasBinaryContent(later);
     }
 

@@ -123,7 +123,9 @@ class KafkaAdminTest {
 
         assertThat(configOf(settingsOf("careful")).get("cleanup.policy"))
                 .returns("delete", ConfigEntry::value)
-                .returns(true, ConfigEntry::isReadOnly);
+                .returns(false, ConfigEntry::isDefault);
+        assertThat(configOf(settingsOf("careful")).get("flush.messages").value())
+                .isEqualTo("1");
     }
 
     @Test
@@ -136,9 +138,9 @@ class KafkaAdminTest {
                 .hasCauseInstanceOf(InvalidPartitionsException.class);
         assertThatThrownBy(() -> create(new NewTopic("copies", 1, (short) 3)))
                 .hasCauseInstanceOf(InvalidReplicationFactorException.class);
-        assertThatThrownBy(() -> create(topic("keys").configs(Map.of("cleanup.policy", "compact"))))
+        assertThatThrownBy(() -> create(topic("keys").configs(Map.of("min.insync.replicas", "2"))))
                 .hasCauseInstanceOf(InvalidConfigurationException.class)
-                .hasMessageContaining("retention.ms=-1");
+                .hasMessageContaining("majority");
     }
 
     @Test

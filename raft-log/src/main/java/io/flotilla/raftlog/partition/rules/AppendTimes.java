@@ -4,6 +4,7 @@ import io.flotilla.raftlog.clock.SteadyClock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * By when the records of a log had been appended, by the steady time of its entries. What records tell of themselves is a
@@ -104,6 +105,21 @@ public record AppendTimes(List<Mark> marks, Mark newest) {
         }
         boolean known = endOffset <= newest.endOffset && canBe(newest, nowMillis);
         return OptionalLong.of(known ? Math.max(latest, newest.millis) : nowMillis);
+    }
+
+    /** Returns how many milliseconds ago a record was appended, at least; 0 if nothing is known. */
+    public long ageOf(long offset, long nowMillis) {
+        long beforeAll = marks.isEmpty() || !canBe(marks.get(0), nowMillis) ? nowMillis : marks.get(0).millis;
+        return nowMillis - of(offset + 1, nowMillis).orElse(beforeAll);
+    }
+
+    /** Returns an offset before which all records are older than so many milliseconds. */
+    public long olderThan(long ageMillis, long nowMillis) {
+        return Stream.concat(marks.stream(), Stream.of(newest))
+                .mapToLong(Mark::endOffset)
+                .takeWhile(end -> ageOf(end - 1, nowMillis) > ageMillis)
+                .max()
+                .orElse(0);
     }
 
     private static boolean canBe(Mark mark, long nowMillis) {

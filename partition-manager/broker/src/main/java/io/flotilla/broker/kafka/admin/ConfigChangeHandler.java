@@ -9,11 +9,14 @@ import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.metadata.MetadataCommand.AlterTopicConfig;
 import io.flotilla.metadata.Outcome;
 import io.flotilla.metadata.Result;
+import io.flotilla.metadata.TextSetting;
 import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.TopicConfig;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.Refused;
+import io.flotilla.thirdparty.kafka.common.message.AlterConfigsRequestData;
+import io.flotilla.thirdparty.kafka.common.message.AlterConfigsResponseData;
 import io.flotilla.thirdparty.kafka.common.message.IncrementalAlterConfigsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
 import io.flotilla.thirdparty.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
@@ -22,6 +25,7 @@ import io.flotilla.thirdparty.kafka.common.message.IncrementalAlterConfigsRespon
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,6 +36,8 @@ import org.jspecify.annotations.Nullable;
 public final class ConfigChangeHandler implements Handler<IncrementalAlterConfigsRequestData> {
     private static final byte SET = 0;
     private static final byte DELETE = 1;
+    private static final byte APPEND = 2;
+    private static final byte SUBTRACT = 3;
 
     private final ClusterMetadata metadata;
     private final TopicAdmin topics;
@@ -56,8 +62,48 @@ public final class ConfigChangeHandler implements Handler<IncrementalAlterConfig
                 .thenApply(done -> Answer.of(answer));
     }
 
-    private CompletableFuture<Topic> alter(AlterConfigsResource resource, boolean onlyPlanned) {
+    /** Answers the older request, which names all settings that a topic shall have. */
+    public CompletableFuture<Answer> replace(AlterConfigsRequestData request, Caller caller) {
+        AlterConfigsResponseData answer = new AlterConfigsResponseData();
+        List<CompletableFuture<?>> changes = new ArrayList<>();
+        for (AlterConfigsRequestData.AlterConfigsResource whole : request.resources()) {
+            var result = new AlterConfigsResponseData.AlterConfigsResourceResponse()
+                    .setResourceType(whole.resourceType())
+                    .setResourceName(whole.resourceName());
+            answer.responses().add(result);
+            changes.add(alter(differences(whole), request.validateOnly())
+                    .handle((changed, failure) -> failure == null
+                            ? result
+                            : result.setErrorCode(AdminErrors.of(failure).code())
+                                    .setErrorMessage(AdminErrors.messageOf(failure))));
+        }
+        return CompletableFuture.allOf(changes.toArray(CompletableFuture[]::new))
+                .thenApply(done -> Answer.of(answer));
+    }
+
+    private AlterConfigsResource differences(AlterConfigsRequestData.AlterConfigsResource whole) {
+        AlterConfigsResource changes =
+                new AlterConfigsResource().setResourceType(whole.resourceType()).setResourceName(whole.resourceName());
+        whole.configs().forEach(setting -> changes.configs()
+                .add(new AlterableConfig()
+                        .setName(setting.name())
+                        .setConfigOperation(SET)
+                        .setValue(setting.value())));
+        metadata.image().topic(whole.resourceName()).stream()
+                .flatMap(topic -> topic.config().keySet().stream())
+                .filter(name -> whole.configs().find(name) == null && !name.equals(TopicConfig.SEGMENT_BYTES.key()))
+                .forEach(name -> changes.configs()
+                        .add(new AlterableConfig().setName(name).setConfigOperation(DELETE)));
+        return changes;
+    }
+
+    private CompletableFuture<?> alter(AlterConfigsResource resource, boolean onlyPlanned) {
         try {
+            if (resource.resourceType() == Resource.BROKER
+                    && resource.configs().stream().allMatch(change -> change.configOperation() == DELETE)) {
+                return CompletableFuture.completedFuture(
+                        resource); // there is nothing to remove; Kafka's tool does so after each reassignment
+            }
             if (resource.resourceType() != Resource.TOPIC) {
                 throw new Refused(
                         ErrorCode.INVALID_REQUEST,
@@ -85,13 +131,26 @@ public final class ConfigChangeHandler implements Handler<IncrementalAlterConfig
             } else if (change.configOperation() == DELETE) {
                 unset.add(change.name());
             } else {
-                throw new Refused(
-                        ErrorCode.INVALID_CONFIG,
-                        change.name() + " is no list to add to or to take from; set or delete it");
+                set.put(change.name(), changedList(topic, set, change));
             }
         }
-        unset.removeIf(name -> TopicConfig.ofKey(name).isEmpty());
-        return topics.alteration(topic.name(), FixedSettings.without(set, topic.replicationFactor()), unset);
+        unset.removeIf(name -> !TopicConfig.exists(name, metadata.image().featureLevel()));
+        return topics.alteration(topic.name(), topics.storable(set, topic.replicationFactor()), unset);
+    }
+
+    private static String changedList(Topic topic, Map<String, String> set, AlterableConfig change) {
+        byte operation = change.configOperation();
+        TextSetting list = TextSetting.ofKey(change.name())
+                .filter(setting -> setting.type() == TextSetting.Type.LIST
+                        && change.value() != null
+                        && (operation == APPEND || operation == SUBTRACT))
+                .orElseThrow(() -> new Refused(
+                        ErrorCode.INVALID_CONFIG,
+                        change.name() + " is no list to add to or to take from, or has no value; set or delete it"));
+        Set<String> items =
+                new LinkedHashSet<>(TextSetting.itemsOf(set.getOrDefault(list.key(), list.in(topic.config()))));
+        TextSetting.itemsOf(list.tidied(change.value())).forEach(operation == APPEND ? items::add : items::remove);
+        return String.join(",", items);
     }
 
     private static Topic altered(Outcome outcome) {

@@ -14,6 +14,9 @@ import io.flotilla.thirdparty.kafka.common.message.DescribeConfigsResponseData;
 import io.flotilla.thirdparty.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
 import io.flotilla.thirdparty.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
 import io.flotilla.thirdparty.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsSynonym;
+import io.flotilla.thirdparty.kafka.common.message.ListConfigResourcesRequestData;
+import io.flotilla.thirdparty.kafka.common.message.ListConfigResourcesResponseData;
+import io.flotilla.thirdparty.kafka.common.message.ListConfigResourcesResponseData.ConfigResource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -54,6 +57,21 @@ public final class ConfigHandler implements Handler<DescribeConfigsRequestData> 
                 result.setErrorCode(AdminErrors.of(refused).code()).setErrorMessage(refused.getMessage());
             }
             answer.results().add(result);
+        }
+        return CompletableFuture.completedFuture(Answer.of(answer));
+    }
+
+    /** Lists what has settings. The first version asks for clients' metrics only, of which there are none. */
+    public CompletableFuture<Answer> list(ListConfigResourcesRequestData request, Caller caller) {
+        ListConfigResourcesResponseData answer = new ListConfigResourcesResponseData();
+        boolean all = caller.version() > 0 && request.resourceTypes().isEmpty();
+        if (all || request.resourceTypes().contains(Resource.BROKER)) {
+            metadata.image().brokers().keySet().forEach(id -> answer.configResources()
+                    .add(new ConfigResource().setResourceType(Resource.BROKER).setResourceName(id.toString())));
+        }
+        if (all || request.resourceTypes().contains(Resource.TOPIC)) {
+            metadata.image().topics().values().forEach(topic -> answer.configResources()
+                    .add(new ConfigResource().setResourceType(Resource.TOPIC).setResourceName(topic.name())));
         }
         return CompletableFuture.completedFuture(Answer.of(answer));
     }

@@ -93,7 +93,7 @@ public final class TopicCreationHandler implements Handler<CreateTopicsRequestDa
                 wish.name(),
                 chosen(wish.numPartitions(), ErrorCode.INVALID_PARTITION_COUNT, "partitions", wish.name()),
                 replicas,
-                FixedSettings.without(config, replicas == 0 ? replicationFactorByDefault : replicas));
+                topics.storable(config, replicas == 0 ? replicationFactorByDefault : replicas));
     }
 
     /** Returns 0 for the broker's choice. */

@@ -1,5 +1,6 @@
 package io.flotilla.broker.kafka.admin;
 
+import io.flotilla.metadata.TextSetting;
 import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.TopicConfig;
 import java.util.ArrayList;
@@ -21,36 +22,48 @@ record TopicSetting(String name, String value, boolean readOnly, byte source, by
     private static final byte NUMBER = 5;
     private static final byte LIST = 7;
 
-    /** Those that Kafka writes otherwise than others of their kind. */
-    private static final Map<String, Byte> TYPES = Map.of(
-            TopicConfig.SEGMENT_BYTES.key(),
-            SHORT_NUMBER,
-            TopicConfig.MAX_MESSAGE_BYTES.key(),
-            SHORT_NUMBER,
-            "min.insync.replicas",
-            SHORT_NUMBER,
-            "cleanup.policy",
-            LIST,
-            "unclean.leader.election.enable",
-            YES_OR_NO);
+    private static final byte FRACTION = 6;
 
-    /** All that the topic has, and what is always so here. */
+    /** Returns all settings that a topic can have. */
     static List<TopicSetting> of(Topic topic) {
         List<TopicSetting> settings = new ArrayList<>();
         Map<String, String> defaults = TopicConfig.defaultsBeside(topic.config());
         for (TopicConfig setting : TopicConfig.values()) {
-            String own = topic.config().get(setting.key());
             boolean fixed = setting == TopicConfig.SEGMENT_BYTES; // the replicas' files are divided by it
-            byte type = TYPES.getOrDefault(setting.key(), NUMBER);
-            settings.add(
-                    own == null
-                            ? new TopicSetting(
-                                    setting.key(), defaults.getOrDefault(setting.key(), ""), fixed, DEFAULT, type)
-                            : new TopicSetting(setting.key(), own, fixed, SET_FOR_TOPIC, type));
+            String otherwise = defaults.getOrDefault(setting.key(), Long.toString(setting.defaultValue()));
+            settings.add(in(
+                    topic,
+                    setting.key(),
+                    otherwise,
+                    fixed,
+                    setting.max() <= Integer.MAX_VALUE ? SHORT_NUMBER : NUMBER));
         }
-        FixedSettings.of(topic)
-                .forEach((name, value) ->
-                        settings.add(new TopicSetting(name, value, true, DEFAULT, TYPES.getOrDefault(name, TEXT))));
+        for (TextSetting setting : TextSetting.ALL) {
+            String otherwise = setting.equals(TextSetting.COPIES)
+                    ? Integer.toString(TextSetting.majorityOf(topic.replicationFactor()))
+                    : setting.defaultValue();
+            settings.add(in(topic, setting.key(), otherwise, false, typeOf(setting)));
+        }
         return settings;
+    }
+
+    private static TopicSetting in(Topic topic, String name, String otherwise, boolean readOnly, byte type) {
+        return new TopicSetting(
+                name,
+                topic.config().getOrDefault(name, otherwise),
+                readOnly,
+                topic.config().containsKey(name) ? SET_FOR_TOPIC : DEFAULT,
+                type);
+    }
+
+    private static byte typeOf(TextSetting setting) {
+        return switch (setting.type()) {
+            case BOOLEAN -> YES_OR_NO;
+            case INT -> SHORT_NUMBER;
+            case LONG -> NUMBER;
+            case FRACTION -> FRACTION;
+            case TEXT -> TEXT;
+            case LIST -> LIST;
+        };
     }
 }

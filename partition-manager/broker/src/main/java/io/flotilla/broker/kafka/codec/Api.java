@@ -40,7 +40,17 @@ public enum Api {
     INCREMENTAL_ALTER_CONFIGS(ApiMessageType.INCREMENTAL_ALTER_CONFIGS, 0, 0, 1),
     OFFSET_DELETE(ApiMessageType.OFFSET_DELETE, 0, 0, 0),
     CONSUMER_GROUP_HEARTBEAT(ApiMessageType.CONSUMER_GROUP_HEARTBEAT, 0, 0, 1),
-    CONSUMER_GROUP_DESCRIBE(ApiMessageType.CONSUMER_GROUP_DESCRIBE, 0, 0, 1);
+    CONSUMER_GROUP_DESCRIBE(ApiMessageType.CONSUMER_GROUP_DESCRIBE, 0, 0, 1),
+    ALTER_CONFIGS(ApiMessageType.ALTER_CONFIGS, 0, 0, 2),
+    LIST_CONFIG_RESOURCES(ApiMessageType.LIST_CONFIG_RESOURCES, 0, 0, 1),
+    ELECT_LEADERS(ApiMessageType.ELECT_LEADERS, 0, 0, 2),
+    ALTER_PARTITION_REASSIGNMENTS(ApiMessageType.ALTER_PARTITION_REASSIGNMENTS, 0, 0, 1),
+    LIST_PARTITION_REASSIGNMENTS(ApiMessageType.LIST_PARTITION_REASSIGNMENTS, 0, 0, 0),
+    DESCRIBE_LOG_DIRS(ApiMessageType.DESCRIBE_LOG_DIRS, 1, 1, 5),
+    DESCRIBE_QUORUM(ApiMessageType.DESCRIBE_QUORUM, 0, 0, 2),
+    DESCRIBE_ACLS(ApiMessageType.DESCRIBE_ACLS, 1, 1, 3),
+    CREATE_ACLS(ApiMessageType.CREATE_ACLS, 1, 1, 3),
+    DELETE_ACLS(ApiMessageType.DELETE_ACLS, 1, 1, 3);
 
     private static final Map<Short, Api> BY_KEY =
             Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(Api::key, Function.identity()));

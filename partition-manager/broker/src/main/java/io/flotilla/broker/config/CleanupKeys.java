@@ -1,0 +1,83 @@
+package io.flotilla.broker.config;
+
+import io.flotilla.metadata.TextSetting;
+import io.flotilla.metadata.TopicConfig;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** These settings of a broker say when segments end and logs are compacted. Their names are Kafka's. */
+final class CleanupKeys {
+    static final ConfigKey BACKOFF = ConfigKey.integer(
+            "log.cleaner.backoff.ms",
+            0,
+            Long.MAX_VALUE,
+            "15000",
+            "Pause in milliseconds between two looks for segments to end and partitions to compact; less than 100 counts as 100.");
+
+    static final ConfigKey ROLL = defaultOf("log.roll.ms", TopicConfig.SEGMENT_MS);
+
+    private static final long BACKOFF_MILLIS_MIN = 100;
+
+    /** Each is the default of the topic setting beside it. */
+    private static final List<Map.Entry<ConfigKey, String>> DEFAULTS = List.of(
+            Map.entry(ROLL, TopicConfig.SEGMENT_MS.key()),
+            text("log.cleanup.policy", TextSetting.CLEANUP_POLICY),
+            text("log.cleaner.min.cleanable.ratio", TextSetting.DIRTY_RATIO),
+            ofCleaner(TopicConfig.DELETE_RETENTION_MS),
+            ofCleaner(TopicConfig.MIN_COMPACTION_LAG_MS),
+            ofCleaner(TopicConfig.MAX_COMPACTION_LAG_MS));
+
+    static final List<ConfigKey> ALL = Stream.concat(
+                    Stream.of(BACKOFF), DEFAULTS.stream().map(Map.Entry::getKey))
+            .toList();
+
+    private CleanupKeys() {}
+
+    private static ConfigKey defaultOf(String name, TopicConfig setting) {
+        return ConfigKey.integer(
+                name,
+                setting.min(),
+                setting.max(),
+                Long.toString(setting.defaultValue()),
+                "For topics that do not set " + setting.key() + ".");
+    }
+
+    private static Map.Entry<ConfigKey, String> ofCleaner(TopicConfig setting) {
+        return Map.entry(defaultOf("log.cleaner." + setting.key(), setting), setting.key());
+    }
+
+    private static Map.Entry<ConfigKey, String> text(String name, TextSetting setting) {
+        return Map.entry(
+                ConfigKey.text(name, setting.defaultValue(), "For topics that do not set " + setting.key() + "."),
+                setting.key());
+    }
+
+    static Duration interval(Settings settings) {
+        return Duration.ofMillis(Math.max(BACKOFF_MILLIS_MIN, settings.number(BACKOFF)));
+    }
+
+    /** Returns the defaults that are not the cluster's, by the names that topics have for them. */
+    static Map<String, String> topicDefaults(Settings settings) {
+        Map<String, String> others = new HashMap<>();
+        for (Map.Entry<ConfigKey, String> entry : DEFAULTS) {
+            ConfigKey key = entry.getKey();
+            String value = TextSetting.ofKey(entry.getValue())
+                    .map(setting -> settings.parsed(key, text -> checked(setting, setting.tidied(text))))
+                    .orElseGet(() -> Long.toString(settings.number(key)));
+            if (!value.equals(key.defaultValue())) {
+                others.put(entry.getValue(), value);
+            }
+        }
+        return Map.copyOf(others);
+    }
+
+    private static String checked(TextSetting setting, String value) {
+        setting.faultOf(value, 1).ifPresent(fault -> {
+            throw new IllegalArgumentException(fault);
+        });
+        return value;
+    }
+}

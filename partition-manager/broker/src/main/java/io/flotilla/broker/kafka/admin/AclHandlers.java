@@ -1,0 +1,42 @@
+package io.flotilla.broker.kafka.admin;
+
+import io.flotilla.broker.kafka.Answer;
+import io.flotilla.broker.kafka.Caller;
+import io.flotilla.thirdparty.kafka.common.message.CreateAclsRequestData;
+import io.flotilla.thirdparty.kafka.common.message.CreateAclsResponseData;
+import io.flotilla.thirdparty.kafka.common.message.CreateAclsResponseData.AclCreationResult;
+import io.flotilla.thirdparty.kafka.common.message.DeleteAclsRequestData;
+import io.flotilla.thirdparty.kafka.common.message.DeleteAclsResponseData;
+import io.flotilla.thirdparty.kafka.common.message.DeleteAclsResponseData.DeleteAclsFilterResult;
+import io.flotilla.thirdparty.kafka.common.message.DescribeAclsRequestData;
+import io.flotilla.thirdparty.kafka.common.message.DescribeAclsResponseData;
+import io.flotilla.thirdparty.kafka.common.protocol.Errors;
+import java.util.Collections;
+import java.util.concurrent.CompletableFuture;
+
+/** These handlers answer requests about access rules as a Kafka broker without an authorizer does; tools go on after that. */
+public final class AclHandlers {
+    private static final short DISABLED = Errors.SECURITY_DISABLED.code();
+    private static final String WHY = "there are no access rules: whoever reaches a broker may do everything";
+
+    private AclHandlers() {}
+
+    public static CompletableFuture<Answer> describe(DescribeAclsRequestData request, Caller caller) {
+        return CompletableFuture.completedFuture(
+                Answer.of(new DescribeAclsResponseData().setErrorCode(DISABLED).setErrorMessage(WHY)));
+    }
+
+    public static CompletableFuture<Answer> create(CreateAclsRequestData request, Caller caller) {
+        return CompletableFuture.completedFuture(Answer.of(new CreateAclsResponseData()
+                .setResults(Collections.nCopies(
+                        request.creations().size(),
+                        new AclCreationResult().setErrorCode(DISABLED).setErrorMessage(WHY)))));
+    }
+
+    public static CompletableFuture<Answer> delete(DeleteAclsRequestData request, Caller caller) {
+        return CompletableFuture.completedFuture(Answer.of(new DeleteAclsResponseData()
+                .setFilterResults(Collections.nCopies(
+                        request.filters().size(),
+                        new DeleteAclsFilterResult().setErrorCode(DISABLED).setErrorMessage(WHY)))));
+    }
+}

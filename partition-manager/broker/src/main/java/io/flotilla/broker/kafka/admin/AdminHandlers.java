@@ -1,0 +1,79 @@
+package io.flotilla.broker.kafka.admin;
+
+import io.flotilla.broker.config.BrokerConfig;
+import io.flotilla.broker.internal.BrokerLinks;
+import io.flotilla.broker.kafka.Handlers;
+import io.flotilla.broker.kafka.codec.Api;
+import io.flotilla.broker.metadata.BrokerMetadata;
+import io.flotilla.broker.topic.TopicAdmin;
+import io.flotilla.manager.ClusterMetadata;
+import io.flotilla.raftlog.partition.PartitionHost;
+import io.flotilla.thirdparty.kafka.common.message.AlterConfigsRequestData;
+import io.flotilla.thirdparty.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import io.flotilla.thirdparty.kafka.common.message.CreateAclsRequestData;
+import io.flotilla.thirdparty.kafka.common.message.CreatePartitionsRequestData;
+import io.flotilla.thirdparty.kafka.common.message.CreateTopicsRequestData;
+import io.flotilla.thirdparty.kafka.common.message.DeleteAclsRequestData;
+import io.flotilla.thirdparty.kafka.common.message.DeleteTopicsRequestData;
+import io.flotilla.thirdparty.kafka.common.message.DescribeAclsRequestData;
+import io.flotilla.thirdparty.kafka.common.message.DescribeClusterRequestData;
+import io.flotilla.thirdparty.kafka.common.message.DescribeConfigsRequestData;
+import io.flotilla.thirdparty.kafka.common.message.DescribeLogDirsRequestData;
+import io.flotilla.thirdparty.kafka.common.message.DescribeQuorumRequestData;
+import io.flotilla.thirdparty.kafka.common.message.ElectLeadersRequestData;
+import io.flotilla.thirdparty.kafka.common.message.IncrementalAlterConfigsRequestData;
+import io.flotilla.thirdparty.kafka.common.message.ListConfigResourcesRequestData;
+import io.flotilla.thirdparty.kafka.common.message.ListPartitionReassignmentsRequestData;
+import java.time.Clock;
+
+/** This class says who answers which of the requests that operators and their tools send. */
+public final class AdminHandlers {
+    private AdminHandlers() {}
+
+    public static void addTopics(Handlers handlers, BrokerConfig config, ClusterMetadata metadata, TopicAdmin topics) {
+        ConfigHandler settings = new ConfigHandler(config.nodeId(), metadata, config.topicDefaultsByName());
+        ConfigChangeHandler changes = new ConfigChangeHandler(metadata, topics);
+        handlers.with(
+                        Api.CREATE_TOPICS,
+                        CreateTopicsRequestData.class,
+                        new TopicCreationHandler(topics, config.topicDefaults().replicationFactor()))
+                .with(Api.DELETE_TOPICS, DeleteTopicsRequestData.class, new TopicDeletionHandler(metadata, topics))
+                .with(Api.CREATE_PARTITIONS, CreatePartitionsRequestData.class, new PartitionCreationHandler(topics))
+                .with(Api.DESCRIBE_CONFIGS, DescribeConfigsRequestData.class, settings)
+                .with(Api.LIST_CONFIG_RESOURCES, ListConfigResourcesRequestData.class, settings::list)
+                .with(Api.INCREMENTAL_ALTER_CONFIGS, IncrementalAlterConfigsRequestData.class, changes)
+                .with(Api.ALTER_CONFIGS, AlterConfigsRequestData.class, changes::replace);
+    }
+
+    public static void addCluster(
+            Handlers handlers,
+            BrokerConfig config,
+            BrokerMetadata metadata,
+            PartitionHost partitions,
+            BrokerLinks links) {
+        handlers.with(
+                        Api.DESCRIBE_CLUSTER,
+                        DescribeClusterRequestData.class,
+                        new ClusterHandler(config.nodeId(), metadata))
+                .with(Api.ELECT_LEADERS, ElectLeadersRequestData.class, new ElectionHandler(metadata, links))
+                .with(
+                        Api.ALTER_PARTITION_REASSIGNMENTS,
+                        AlterPartitionReassignmentsRequestData.class,
+                        new ReassignmentHandler(metadata))
+                .with(
+                        Api.LIST_PARTITION_REASSIGNMENTS,
+                        ListPartitionReassignmentsRequestData.class,
+                        new ReassignmentListHandler(metadata))
+                .with(
+                        Api.DESCRIBE_LOG_DIRS,
+                        DescribeLogDirsRequestData.class,
+                        new LogFolderHandler(config.dataDirectory(), metadata, partitions::statistics))
+                .with(
+                        Api.DESCRIBE_QUORUM,
+                        DescribeQuorumRequestData.class,
+                        new QuorumHandler(metadata, links, Clock.systemUTC()))
+                .with(Api.DESCRIBE_ACLS, DescribeAclsRequestData.class, AclHandlers::describe)
+                .with(Api.CREATE_ACLS, CreateAclsRequestData.class, AclHandlers::create)
+                .with(Api.DELETE_ACLS, DeleteAclsRequestData.class, AclHandlers::delete);
+    }
+}

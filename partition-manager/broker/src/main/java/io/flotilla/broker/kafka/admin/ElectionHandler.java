@@ -1,0 +1,128 @@
+package io.flotilla.broker.kafka.admin;
+
+import io.flotilla.broker.internal.BrokerLinks;
+import io.flotilla.broker.kafka.Answer;
+import io.flotilla.broker.kafka.Caller;
+import io.flotilla.broker.kafka.Handler;
+import io.flotilla.broker.replica.PartitionName;
+import io.flotilla.manager.ClusterMetadata;
+import io.flotilla.metadata.BrokerRegistration;
+import io.flotilla.metadata.MetadataImage;
+import io.flotilla.metadata.PartitionAssignment;
+import io.flotilla.protocol.error.LogException;
+import io.flotilla.raftlog.raft.PeerId;
+import io.flotilla.thirdparty.kafka.common.message.ElectLeadersRequestData;
+import io.flotilla.thirdparty.kafka.common.message.ElectLeadersResponseData;
+import io.flotilla.thirdparty.kafka.common.message.ElectLeadersResponseData.PartitionResult;
+import io.flotilla.thirdparty.kafka.common.message.ElectLeadersResponseData.ReplicaElectionResult;
+import io.flotilla.thirdparty.kafka.common.protocol.Errors;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** This handler has leaders hand partitions to their preferred replicas now. It never elects a replica that lacks records. */
+public final class ElectionHandler implements Handler<ElectLeadersRequestData> {
+    private static final byte PREFERRED = 0;
+    private static final int HAND_OVERS_MAX = 16;
+
+    private final ClusterMetadata metadata;
+    private final BrokerLinks links;
+
+    public ElectionHandler(ClusterMetadata metadata, BrokerLinks links) {
+        this.metadata = metadata;
+        this.links = links;
+    }
+
+    @Override
+    public CompletableFuture<Answer> answer(ElectLeadersRequestData request, Caller caller) {
+        MetadataImage image = metadata.image();
+        Map<String, ReplicaElectionResult> topics = new LinkedHashMap<>();
+        CompletableFuture<?>[] lanes = new CompletableFuture<?>[HAND_OVERS_MAX];
+        Arrays.fill(lanes, CompletableFuture.completedFuture(image));
+        int lane = 0;
+        for (PartitionName name : asked(request, image)) {
+            PartitionResult result = judged(image, name, request.electionType()).setPartitionId(name.partition());
+            ReplicaElectionResult topic = topics.computeIfAbsent(name.topic(), new ReplicaElectionResult()::setTopic);
+            if (request.topicPartitions() != null || result.errorCode() != Errors.ELECTION_NOT_NEEDED.code()) {
+                topic.partitionResult().add(result);
+            }
+            if (result.errorCode() == Errors.NONE.code()) {
+                lane = (lane + 1) % lanes.length;
+                lanes[lane] = lanes[lane].thenCompose(before -> handOver(image, name, result));
+            }
+        }
+        return CompletableFuture.allOf(lanes)
+                .thenApply(done -> Answer.of(
+                        new ElectLeadersResponseData().setReplicaElectionResults(List.copyOf(topics.values()))));
+    }
+
+    private static Set<PartitionName> asked(ElectLeadersRequestData request, MetadataImage image) {
+        Set<PartitionName> names = new LinkedHashSet<>();
+        if (request.topicPartitions() == null) {
+            image.topics().values().forEach(topic -> topic.partitions()
+                    .forEach(partition -> names.add(new PartitionName(topic.name(), partition.partition()))));
+        } else {
+            request.topicPartitions().forEach(topic -> topic.partitions()
+                    .forEach(number -> names.add(new PartitionName(topic.topic(), number))));
+        }
+        return names;
+    }
+
+    /** Returns a result without an error if the leadership is to be handed over. */
+    private static PartitionResult judged(MetadataImage image, PartitionName name, byte electionType) {
+        PartitionAssignment partition;
+        try {
+            partition = name.assignmentIn(name.topicIn(image));
+        } catch (LogException unknown) {
+            return result(AdminErrors.of(unknown), unknown.getMessage());
+        }
+        Optional<Integer> leader = partition
+                .leader()
+                .flatMap(image::broker)
+                .filter(broker -> !broker.status().isFenced())
+                .map(BrokerRegistration::id);
+        if (leader.isEmpty()) {
+            return result(
+                    electionType == PREFERRED
+                            ? Errors.PREFERRED_LEADER_NOT_AVAILABLE
+                            : Errors.ELIGIBLE_LEADERS_NOT_AVAILABLE,
+                    name
+                            + " elects a leader as soon as a majority of its replicas is there; if they are lost, see 'flotilla partition recover'");
+        }
+        PeerId preferred = partition.wanted().get(0);
+        if (electionType != PREFERRED || leader.get() == preferred.nodeId()) {
+            return result(Errors.ELECTION_NOT_NEEDED, Errors.ELECTION_NOT_NEEDED.message());
+        }
+        return image.brokerOf(preferred)
+                        .filter(broker -> broker.status().isInService())
+                        .isPresent()
+                ? result(Errors.NONE, null)
+                : result(
+                        Errors.PREFERRED_LEADER_NOT_AVAILABLE,
+                        "broker " + preferred.nodeId() + " is away or drained; start or undrain it");
+    }
+
+    private static PartitionResult result(Errors error, @Nullable String message) {
+        return new PartitionResult().setErrorCode(error.code()).setErrorMessage(message);
+    }
+
+    private CompletableFuture<PartitionResult> handOver(
+            MetadataImage image, PartitionName name, PartitionResult result) {
+        PartitionAssignment partition = name.assignmentIn(name.topicIn(image));
+        return links.handOver(
+                        partition.leader().orElseThrow(),
+                        image,
+                        name.idIn(image),
+                        partition.wanted().get(0))
+                .handle((done, failure) -> failure == null
+                        ? result
+                        : result.setErrorCode(Errors.PREFERRED_LEADER_NOT_AVAILABLE.code())
+                                .setErrorMessage(AdminErrors.messageOf(failure)));
+    }
+}

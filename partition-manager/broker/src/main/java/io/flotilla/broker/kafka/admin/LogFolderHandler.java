@@ -1,0 +1,64 @@
+package io.flotilla.broker.kafka.admin;
+
+import io.flotilla.broker.kafka.Answer;
+import io.flotilla.broker.kafka.Caller;
+import io.flotilla.broker.kafka.Handler;
+import io.flotilla.broker.replica.PartitionName;
+import io.flotilla.manager.ClusterMetadata;
+import io.flotilla.metadata.MetadataImage;
+import io.flotilla.metadata.Topic;
+import io.flotilla.raftlog.partition.ReplicaStatistics;
+import io.flotilla.thirdparty.kafka.common.message.DescribeLogDirsRequestData;
+import io.flotilla.thirdparty.kafka.common.message.DescribeLogDirsResponseData;
+import io.flotilla.thirdparty.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDirsPartition;
+import io.flotilla.thirdparty.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDirsResult;
+import io.flotilla.thirdparty.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDirsTopic;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** This handler tells how much room each replica takes in this broker's one data folder. */
+public final class LogFolderHandler implements Handler<DescribeLogDirsRequestData> {
+    private final Path folder;
+    private final ClusterMetadata metadata;
+    private final Supplier<List<ReplicaStatistics>> replicas;
+
+    public LogFolderHandler(Path folder, ClusterMetadata metadata, Supplier<List<ReplicaStatistics>> replicas) {
+        this.folder = folder.toAbsolutePath();
+        this.metadata = metadata;
+        this.replicas = replicas;
+    }
+
+    @Override
+    public CompletableFuture<Answer> answer(DescribeLogDirsRequestData request, Caller caller) {
+        Set<PartitionName> asked = new HashSet<>();
+        if (request.topics() != null) {
+            request.topics().forEach(topic -> topic.partitions()
+                    .forEach(number -> asked.add(new PartitionName(topic.topic(), number))));
+        }
+        MetadataImage image = metadata.image();
+        Map<String, DescribeLogDirsTopic> topics = new TreeMap<>();
+        for (ReplicaStatistics replica : replicas.get()) {
+            int number = replica.id().partition();
+            image.topic(replica.id().topicId())
+                    .map(Topic::name)
+                    .filter(name -> request.topics() == null || asked.contains(new PartitionName(name, number)))
+                    .ifPresent(name -> topics.computeIfAbsent(name, new DescribeLogDirsTopic()::setName)
+                            .partitions()
+                            .add(new DescribeLogDirsPartition()
+                                    .setPartitionIndex(number)
+                                    .setPartitionSize(replica.logBytes())));
+        }
+        return CompletableFuture.completedFuture(Answer.of(new DescribeLogDirsResponseData()
+                .setResults(List.of(new DescribeLogDirsResult()
+                        .setLogDir(folder.toString())
+                        .setTopics(List.copyOf(topics.values()))
+                        .setTotalBytes(folder.toFile().getTotalSpace())
+                        .setUsableBytes(folder.toFile().getUsableSpace())))));
+    }
+}

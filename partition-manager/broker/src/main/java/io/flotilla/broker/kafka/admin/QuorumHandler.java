@@ -1,0 +1,103 @@
+package io.flotilla.broker.kafka.admin;
+
+import io.flotilla.broker.internal.BrokerLinks;
+import io.flotilla.broker.kafka.Answer;
+import io.flotilla.broker.kafka.Caller;
+import io.flotilla.broker.kafka.Handler;
+import io.flotilla.broker.metadata.BrokerMetadata;
+import io.flotilla.metadata.BrokerRegistration;
+import io.flotilla.metadata.MetadataImage;
+import io.flotilla.raftlog.raft.GroupProgress;
+import io.flotilla.thirdparty.kafka.common.message.DescribeQuorumRequestData;
+import io.flotilla.thirdparty.kafka.common.message.DescribeQuorumResponseData;
+import io.flotilla.thirdparty.kafka.common.message.DescribeQuorumResponseData.Listener;
+import io.flotilla.thirdparty.kafka.common.message.DescribeQuorumResponseData.Node;
+import io.flotilla.thirdparty.kafka.common.message.DescribeQuorumResponseData.PartitionData;
+import io.flotilla.thirdparty.kafka.common.message.DescribeQuorumResponseData.ReplicaState;
+import io.flotilla.thirdparty.kafka.common.message.DescribeQuorumResponseData.TopicData;
+import io.flotilla.thirdparty.kafka.common.protocol.Errors;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** This handler describes the metadata's Raft group as its leader sees it. Kafka's offsets count entries here. */
+public final class QuorumHandler implements Handler<DescribeQuorumRequestData> {
+    private static final String METADATA_TOPIC = "__cluster_metadata";
+    private static final short WITH_NODES = 2;
+
+    private final BrokerMetadata metadata;
+    private final BrokerLinks links;
+    private final Clock clock;
+
+    public QuorumHandler(BrokerMetadata metadata, BrokerLinks links, Clock clock) {
+        this.metadata = metadata;
+        this.links = links;
+        this.clock = clock;
+    }
+
+    @Override
+    public CompletableFuture<Answer> answer(DescribeQuorumRequestData request, Caller caller) {
+        Optional<Integer> leader = metadata.quorum().leader();
+        if (leader.isEmpty()) {
+            return CompletableFuture.completedFuture(unknown("no leader of the metadata is known; try again"));
+        }
+        MetadataImage image = metadata.image();
+        return links.describeQuorum(leader.get(), image)
+                .thenApply(progress -> {
+                    PartitionData quorum = described(leader.get(), progress);
+                    var answer = new DescribeQuorumResponseData()
+                            .setTopics(List.of(
+                                    new TopicData().setTopicName(METADATA_TOPIC).setPartitions(List.of(quorum))));
+                    if (caller.version() >= WITH_NODES) {
+                        quorum.currentVoters().forEach(voter -> image.broker(voter.replicaId())
+                                .ifPresent(broker -> answer.nodes().add(node(broker))));
+                    }
+                    return Answer.of(answer);
+                })
+                .exceptionally(failure -> unknown(AdminErrors.messageOf(failure)));
+    }
+
+    private static Answer unknown(String why) {
+        return Answer.of(new DescribeQuorumResponseData()
+                .setErrorCode(Errors.NOT_LEADER_OR_FOLLOWER.code())
+                .setErrorMessage(why));
+    }
+
+    private PartitionData described(int leader, GroupProgress progress) {
+        long nowMillis = clock.millis();
+        List<ReplicaState> voters = new ArrayList<>(List.of(voter(leader, progress.lastIndex(), nowMillis, progress)));
+        progress.followers()
+                .forEach(follower -> voters.add(voter(
+                        follower.peer().nodeId(),
+                        follower.matchIndex(),
+                        nowMillis - follower.silence().toMillis(),
+                        progress)));
+        voters.sort(Comparator.comparingInt(ReplicaState::replicaId));
+        return new PartitionData()
+                .setLeaderId(leader)
+                .setLeaderEpoch(Math.toIntExact(progress.lastTerm()))
+                .setHighWatermark(progress.committedIndex() + 1)
+                .setCurrentVoters(voters);
+    }
+
+    private static ReplicaState voter(int id, long lastIndex, long heardMillis, GroupProgress progress) {
+        return new ReplicaState()
+                .setReplicaId(id)
+                .setLogEndOffset(lastIndex + 1)
+                .setLastFetchTimestamp(heardMillis)
+                .setLastCaughtUpTimestamp(lastIndex >= progress.committedIndex() ? heardMillis : -1);
+    }
+
+    private static Node node(BrokerRegistration broker) {
+        Node node = new Node().setNodeId(broker.id());
+        node.listeners()
+                .add(new Listener()
+                        .setName("INTERNAL")
+                        .setHost(broker.raft().host())
+                        .setPort(broker.raft().port()));
+        return node;
+    }
+}

@@ -1,0 +1,124 @@
+package io.flotilla.raftlog.compaction;
+
+import io.flotilla.protocol.record.Compression;
+import io.flotilla.protocol.record.RecordBatch;
+import io.flotilla.protocol.record.StoredRecord;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * This class carries out one compaction. If the keys do not fit into its memory, it reads the log once for each share of them.
+ * Besides that memory it takes one bit for each record. Records without a key stay.
+ *
+ * <p>Threading: confined to one thread.
+ */
+public final class Compactor {
+    /** This reads a log. */
+    public interface Source {
+        /** Returns the batch that holds an offset, with its checksum checked. */
+        RecordBatch batchAt(long offset) throws IOException;
+    }
+
+    /** This gets the batches of the result, in order. */
+    public interface Sink {
+        void add(RecordBatch batch) throws IOException;
+    }
+
+    private static final int SHARE_BITS = 16;
+    private static final int SHARES = 1 << SHARE_BITS;
+
+    private final Compaction order;
+    private final Source source;
+    private final long keyBytesMax;
+    private final long salt;
+    private final Dropped dropped = new Dropped();
+
+    /** The next record has this number among all that are read. */
+    private long number;
+
+    /**
+     * @param keyBytesMax of the heap for keys; half as much again is taken for a moment
+     * @param salt any number that producers cannot guess, so that they cannot choose keys that are slow; the result is the same for all
+     */
+    public Compactor(Compaction order, Source source, long keyBytesMax, long salt) {
+        this.order = order;
+        this.source = source;
+        this.keyBytesMax = keyBytesMax;
+        this.salt = salt;
+    }
+
+    public void writeTo(Sink sink) throws IOException {
+        int width = SHARES;
+        for (int first = 0; first < SHARES; ) {
+            if (mark(first, first + width)) {
+                first += width;
+            } else if (width > 1) {
+                width /= 2;
+            } else {
+                throw new IOException("the keys of " + order + " do not fit into " + keyBytesMax
+                        + " bytes; give the broker more heap");
+            }
+        }
+        pack(new Packer(order.from(), sink));
+    }
+
+    /** Marks what goes of the keys of some shares; returns false if they are too many. What is marked until then is right. */
+    private boolean mark(int firstShare, int endShare) throws IOException {
+        NewestValues newest = new NewestValues(dropped, salt);
+        number = 0;
+        for (long offset = order.from(); offset < order.upTo() && newest.bytes() <= keyBytesMax; ) {
+            RecordBatch batch = source.batchAt(offset);
+            StoredRecord.forEachIn(batch, record -> {
+                byte[] key = record.key();
+                if (record.offset() < order.from()) {
+                    dropped.add(number);
+                } else if (key != null && newest.bytes() <= keyBytesMax) {
+                    KeyPrint print = KeyPrint.of(key);
+                    long share = print.spread(salt) >>> (Long.SIZE - SHARE_BITS);
+                    if (share >= firstShare && share < endShare) {
+                        follow(record, print, newest);
+                    }
+                }
+                number++;
+            });
+            offset = batch.lastOffset() + 1;
+        }
+        return newest.bytes() <= keyBytesMax;
+    }
+
+    private void follow(StoredRecord record, KeyPrint key, NewestValues newest) {
+        Optional<ValuePart> part = ValuePart.of(record);
+        if (part.isPresent()) {
+            newest.take(key, number, part.get());
+            return;
+        }
+        newest.take(key, number);
+        if (record.isTombstone() && record.offset() < order.tombstonesUpTo()) {
+            dropped.add(number);
+        }
+    }
+
+    private void pack(Packer packer) throws IOException {
+        number = 0;
+        int lastEpoch = 0;
+        for (long offset = order.from(); offset < order.upTo(); ) {
+            RecordBatch batch = source.batchAt(offset);
+            int going = dropped.countAmong(number, batch.recordCount());
+            if (going == batch.recordCount()) {
+                number += going;
+            } else if (going == 0 && batch.compression() != Compression.NONE) {
+                packer.addWhole(batch);
+                number += batch.recordCount();
+            } else {
+                StoredRecord.forEachIn(batch, record -> {
+                    if (!dropped.contains(number++)) {
+                        packer.add(record, batch.partitionLeaderEpoch());
+                    }
+                });
+            }
+            lastEpoch = batch.partitionLeaderEpoch();
+            offset = batch.lastOffset() + 1;
+        }
+        packer.fillUpTo(order.upTo(), lastEpoch);
+    }
+}

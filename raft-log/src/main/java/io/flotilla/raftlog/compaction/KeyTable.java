@@ -1,0 +1,64 @@
+package io.flotilla.raftlog.compaction;
+
+/** This table holds a number for each key, in 24 bytes a slot. It doubles when three quarters of its slots are taken. */
+final class KeyTable {
+    static final long ABSENT = -1;
+
+    private static final int SLOT_LONGS = 3;
+    private static final int SLOTS_MIN = 16;
+
+    private final long salt;
+    private long[] slots = new long[SLOTS_MIN * SLOT_LONGS];
+    private int size;
+
+    KeyTable(long salt) {
+        this.salt = salt;
+    }
+
+    long get(KeyPrint key) {
+        return slots[slotOf(key) + 2] - 1;
+    }
+
+    /** Sets a number of 0 or more, and returns the one before. */
+    long put(KeyPrint key, long number) {
+        if (isFull()) {
+            grow();
+        }
+        int slot = slotOf(key);
+        long before = slots[slot + 2] - 1;
+        slots[slot] = key.high();
+        slots[slot + 1] = key.low();
+        slots[slot + 2] = number + 1;
+        size += before == ABSENT ? 1 : 0;
+        return before;
+    }
+
+    /** Returns the bytes that the table takes after the next {@link #put}. */
+    long bytes() {
+        return (isFull() ? 2L : 1L) * slots.length * Long.BYTES;
+    }
+
+    private boolean isFull() {
+        return size >= slots.length / 4;
+    }
+
+    private int slotOf(KeyPrint key) {
+        int mask = slots.length / SLOT_LONGS - 1;
+        for (int tried = (int) key.spread(salt); ; tried++) { // some slot is always free
+            int slot = (tried & mask) * SLOT_LONGS;
+            if (slots[slot + 2] == 0 || (slots[slot] == key.high() && slots[slot + 1] == key.low())) {
+                return slot;
+            }
+        }
+    }
+
+    private void grow() {
+        long[] old = slots;
+        slots = new long[2 * old.length];
+        for (int slot = 0; slot < old.length; slot += SLOT_LONGS) {
+            if (old[slot + 2] != 0) {
+                System.arraycopy(old, slot, slots, slotOf(new KeyPrint(old[slot], old[slot + 1])), SLOT_LONGS);
+            }
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package io.flotilla.raftlog.index;
+
+import io.flotilla.raftlog.compaction.KeyPrint;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatch;
+
+/** These are one log's rows of keys; {@link RocksIndexStore} has the table of their form. */
+final class RocksKeyIndex implements KeyIndex {
+    private final RocksIndexStore store;
+    private final byte[] prefix;
+
+    RocksKeyIndex(RocksIndexStore store, byte[] prefix) {
+        this.store = store;
+        this.prefix = prefix;
+    }
+
+    @Override
+    public Found find(KeyPrint key) throws IOException {
+        return store.call(() -> new Found(numberAt(prefix, 0), numberAt(rowOf(key), ABSENT)));
+    }
+
+    @Override
+    public void extend(long from, long upTo, Map<KeyPrint, Long> newest) throws IOException {
+        store.run(() -> {
+            if (numberAt(prefix, 0) != from) {
+                return;
+            }
+            try (WriteBatch rows = new WriteBatch()) {
+                for (Map.Entry<KeyPrint, Long> key : newest.entrySet()) {
+                    if (key.getValue() == ABSENT) {
+                        rows.delete(store.plain, rowOf(key.getKey()));
+                    } else {
+                        rows.put(store.plain, rowOf(key.getKey()), bytesOf(key.getValue()));
+                    }
+                }
+                rows.put(store.plain, prefix, bytesOf(upTo));
+                store.db.write(store.unsynced, rows);
+            }
+        });
+    }
+
+    private long numberAt(byte[] row, long otherwise) throws RocksDBException {
+        byte @Nullable [] value = store.db.get(store.plain, row);
+        return value == null ? otherwise : ByteBuffer.wrap(value).getLong();
+    }
+
+    private byte[] rowOf(KeyPrint key) {
+        return ByteBuffer.allocate(prefix.length + 2 * Long.BYTES)
+                .put(prefix)
+                .putLong(key.high())
+                .putLong(key.low())
+                .array();
+    }
+
+    private static byte[] bytesOf(long number) {
+        return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
+    }
+}

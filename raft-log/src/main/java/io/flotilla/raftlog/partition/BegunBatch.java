@@ -1,0 +1,55 @@
+package io.flotilla.raftlog.partition;
+
+import io.flotilla.protocol.record.RecordBatch;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This holds the {@link BatchPart}s that a partition has applied while the last one is missing. Checkpoints keep them.
+ *
+ * <p>Threading: none; the owner's lock.
+ */
+final class BegunBatch {
+    static final ByteBuffer NOTHING = ByteBuffer.allocate(0).asReadOnlyBuffer();
+
+    private static final int LENGTH_AT = 8;
+    private static final int CRC_AT = 17;
+
+    private @Nullable ByteBuffer batch;
+
+    /** @param begun what {@link #bytes} returned */
+    BegunBatch(ByteBuffer begun) {
+        batch = begun.hasRemaining() ? roomFor(begun).put(begun.duplicate()) : null;
+    }
+
+    private static ByteBuffer roomFor(ByteBuffer beginning) {
+        return ByteBuffer.allocate(LENGTH_AT + Integer.BYTES + beginning.getInt(LENGTH_AT));
+    }
+
+    /** Returns the batch if this part completes it. A part that does not follow the others drops them. */
+    Optional<RecordBatch> add(BatchPart part) {
+        ByteBuffer filled = part.position() == 0 ? roomFor(part.bytes()) : batch;
+        batch = null;
+        if (filled == null
+                || filled.position() != part.position()
+                || filled.remaining() < part.bytes().remaining()
+                || filled.put(part.bytes().duplicate()).getInt(CRC_AT) != part.batchCrc()) {
+            return Optional.empty();
+        }
+        if (filled.hasRemaining()) {
+            batch = filled;
+            return Optional.empty();
+        }
+        return Optional.of(RecordBatch.at(filled, 0));
+    }
+
+    void drop() {
+        batch = null;
+    }
+
+    /** Returns the bytes so far, which later parts do not change. */
+    ByteBuffer bytes() {
+        return batch == null ? NOTHING : batch.asReadOnlyBuffer().flip();
+    }
+}

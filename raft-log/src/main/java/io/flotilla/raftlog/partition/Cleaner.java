@@ -1,0 +1,152 @@
+package io.flotilla.raftlog.partition;
+
+import io.flotilla.raftlog.compaction.Compaction;
+import io.flotilla.raftlog.compaction.Compactor;
+import io.flotilla.raftlog.segment.CheckedBatches;
+import io.flotilla.raftlog.segment.CleanedFiles;
+import io.flotilla.raftlog.segment.CleanedPart;
+import io.flotilla.raftlog.segment.SegmentedLog;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This class carries out the newest compaction that one replica's log has ordered. Damage that it finds fails the replica. Any other
+ * failure to write the new files, as of a full disk, leaves the replica as it is, and is tried again.
+ *
+ * <p>Threading: safe for all threads; the work is done on those of the {@link Flusher}.
+ */
+final class Cleaner {
+    private static final Logger LOG = LoggerFactory.getLogger(Cleaner.class);
+    private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMinutes(1);
+    private static final long KEY_BYTES_MAX = Math.min(Runtime.getRuntime().maxMemory() / 8, 1L << 30);
+
+    private final Path folder;
+    private final int segmentBytesMax;
+    private final SegmentedLog log;
+    private final Checkpointer checkpointer;
+    private final Flusher flusher;
+    private final LongSupplier nanoTime;
+    private final PartitionState.Owner owner;
+    private final AtomicBoolean busy = new AtomicBoolean();
+    private volatile long done;
+    private volatile long notBeforeNanos;
+    private volatile boolean stopped;
+
+    Cleaner(
+            Path folder,
+            int segmentBytesMax,
+            SegmentedLog log,
+            Checkpointer checkpointer,
+            Flusher flusher,
+            LongSupplier nanoTime,
+            PartitionState.Owner owner) {
+        this.folder = folder;
+        this.segmentBytesMax = segmentBytesMax;
+        this.log = log;
+        this.checkpointer = checkpointer;
+        this.flusher = flusher;
+        this.nanoTime = nanoTime;
+        this.owner = owner;
+        this.done = log.cleaned().number();
+        this.notBeforeNanos = nanoTime.getAsLong();
+    }
+
+    /** Begins a compaction unless it is done, or one is under way. It is called again and again, and returns at once. */
+    void pursue(Compaction order) {
+        if (order.number() > done && nanoTime.getAsLong() - notBeforeNanos >= 0 && busy.compareAndSet(false, true)) {
+            flusher.aside(() -> prepare(order));
+        }
+    }
+
+    private synchronized void prepare(Compaction order) {
+        if (stopped || order.number() <= done) {
+            busy.set(false);
+            return;
+        }
+        long beganNanos = nanoTime.getAsLong();
+        try {
+            CleanedPart written = write(order);
+            flusher.soon(() -> adopt(written, beganNanos));
+        } catch (Throwable failure) { // nobody waits for this thread
+            giveUp(order, failure);
+        }
+    }
+
+    private CleanedPart write(Compaction order) throws IOException {
+        CheckedBatches batches = new CheckedBatches(log);
+        Compactor.Source source = offset -> {
+            if (stopped || owner.hasFailed()) {
+                throw new InterruptedIOException("the replica has stopped");
+            }
+            return batches.at(offset);
+        };
+        try (CleanedFiles files = new CleanedFiles(folder, order.number(), segmentBytesMax, flusher.roomIn(folder))) {
+            new Compactor(
+                            order,
+                            source,
+                            KEY_BYTES_MAX,
+                            ThreadLocalRandom.current().nextLong())
+                    .writeTo(files::add);
+            return files.finish();
+        }
+    }
+
+    private void giveUp(Compaction order, Throwable failure) {
+        if (Damage.of(Optional.of(failure)) == Damage.FILES) {
+            owner.failed(failure);
+        } else if (!(failure instanceof InterruptedIOException)) {
+            LOG.error(
+                    "could not compact, trying again in {} s folder={} order={}",
+                    PAUSE_AFTER_FAILURE.toSeconds(),
+                    folder,
+                    order,
+                    failure);
+        }
+        try {
+            CleanedFiles.discard(folder);
+        } catch (Throwable broken) {
+            owner.failed(broken);
+        }
+        notBeforeNanos = nanoTime.getAsLong() + PAUSE_AFTER_FAILURE.toNanos();
+        busy.set(false);
+    }
+
+    private synchronized void adopt(CleanedPart written, long beganNanos) {
+        if (stopped || owner.hasFailed()) {
+            return;
+        }
+        try {
+            checkpointer.adopt(written);
+            done = written.number();
+            busy.set(false);
+            LOG.info(
+                    "compacted folder={} number={} upTo={} bytes={} millis={}",
+                    folder,
+                    written.number(),
+                    written.upTo(),
+                    written.fileBytes().values().stream()
+                            .mapToLong(Integer::longValue)
+                            .sum(),
+                    TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - beganNanos));
+        } catch (Throwable failure) {
+            owner.failed(failure);
+        }
+    }
+
+    /** Breaks off what is under way; no file is touched after it returns. */
+    void stop() {
+        stopped = true;
+        synchronized (this) {
+            busy.set(true);
+        }
+    }
+}

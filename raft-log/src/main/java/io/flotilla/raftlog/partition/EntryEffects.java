@@ -1,0 +1,126 @@
+package io.flotilla.raftlog.partition;
+
+import io.flotilla.protocol.record.RecordBatch;
+import io.flotilla.raftlog.compaction.CompactionOrders;
+import io.flotilla.raftlog.partition.rules.BatchFacts;
+import io.flotilla.raftlog.partition.rules.PartitionRules;
+import io.flotilla.raftlog.partition.rules.Verdict;
+import io.flotilla.raftlog.raft.LogPosition;
+import io.flotilla.raftlog.segment.SegmentedLog;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * This class does what each kind of entry says, to one open replica.
+ *
+ * <p>Threading: under the state's lock, but for {@link #orders}.
+ */
+final class EntryEffects implements PartitionEntry.Cases<ByteBuffer> {
+    private static final ByteBuffer NO_ANSWER = ByteBuffer.allocate(0);
+
+    private final PartitionId partition;
+    private final PartitionSettings settings;
+    private final SegmentedLog log;
+    private final PartitionState.Owner owner;
+    private final PartitionRules rules;
+    private final BegunBatch begun;
+    private volatile CompactionOrders orders;
+    private int leaderEpoch;
+
+    EntryEffects(Checkpoint base, SegmentedLog log, PartitionState.Owner owner) {
+        this.partition = base.partition();
+        this.settings = base.settings();
+        this.log = log;
+        this.owner = owner;
+        this.rules = PartitionRules.from(base.memory());
+        this.begun = new BegunBatch(base.begunBatch());
+        this.orders = base.orders();
+    }
+
+    /** Returns the answer for the proposer. */
+    ByteBuffer apply(PartitionEntry entry, long term) throws IOException {
+        leaderEpoch = Math.toIntExact(term);
+        ByteBuffer answer = entry.match(this);
+        tellOwner();
+        return answer;
+    }
+
+    void tellOwner() {
+        owner.epochs(rules.epochs());
+        owner.appendTimes(rules.appendTimes());
+        owner.orders(orders);
+    }
+
+    CompactionOrders orders() {
+        return orders;
+    }
+
+    Checkpoint capture(LogPosition applied) {
+        return new Checkpoint(
+                partition, settings, applied, log.end(), rules.memory(), orders, log.cleaned(), begun.bytes());
+    }
+
+    @Override
+    public ByteBuffer append(AppendEntry entry) throws IOException {
+        begun.drop();
+        if (entry.countsTime()) {
+            rules.countTime(entry.proposedAtMillis());
+        }
+        return appendAll(entry.batches(), entry.proposedAtMillis());
+    }
+
+    private ByteBuffer appendAll(List<RecordBatch> batches, long atMillis) throws IOException {
+        List<BatchReply> replies = new ArrayList<>(batches.size());
+        boolean appended = false;
+        for (RecordBatch batch : batches) {
+            Verdict verdict = rules.apply(factsOf(batch), leaderEpoch, atMillis);
+            if (verdict instanceof Verdict.Accepted) {
+                log.append(batch, leaderEpoch);
+                appended = true;
+            }
+            replies.add(BatchReply.of(verdict, leaderEpoch, atMillis));
+        }
+        if (appended) {
+            owner.appendTimes(rules.appendTimes()); // before retention can see the records
+            log.publish();
+        }
+        return BatchReply.encode(replies);
+    }
+
+    private static BatchFacts factsOf(RecordBatch batch) {
+        return new BatchFacts(
+                batch.producerId(), batch.producerEpoch(), batch.baseSequence(), batch.lastOffsetDelta() + 1);
+    }
+
+    @Override
+    public ByteBuffer batchPart(BatchPart entry) throws IOException {
+        rules.countTime(entry.proposedAtMillis());
+        Optional<RecordBatch> whole = begun.add(entry);
+        return whole.isPresent() ? appendAll(List.of(whole.get()), entry.proposedAtMillis()) : NO_ANSWER;
+    }
+
+    @Override
+    public ByteBuffer advanceLogStart(AdvanceLogStart entry) throws IOException {
+        long logStartOffset = rules.advanceLogStart(entry.offset(), entry.proposedAtMillis());
+        log.advanceStart(logStartOffset);
+        return AdvanceLogStart.answer(logStartOffset);
+    }
+
+    @Override
+    public ByteBuffer rollSegment(RollSegment entry) throws IOException {
+        if (log.end().activeBase() == entry.baseOffset()) {
+            log.roll();
+        }
+        return NO_ANSWER;
+    }
+
+    @Override
+    public ByteBuffer compact(Compact entry) {
+        rules.countTime(entry.proposedAtMillis());
+        orders = orders.with(rules.logStartOffset(), entry.upTo(), entry.tombstonesUpTo(), entry.proposedAtMillis());
+        return NO_ANSWER;
+    }
+}

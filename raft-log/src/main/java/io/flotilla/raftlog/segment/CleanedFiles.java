@@ -1,0 +1,121 @@
+package io.flotilla.raftlog.segment;
+
+import static java.nio.file.StandardOpenOption.CREATE_NEW;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import io.flotilla.protocol.record.RecordBatch;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This class writes the result of a compaction beside the segments, as {@code <segment's name>.cleaned-<number>}. The files count once a
+ * checkpoint names them; {@link #moveIn} then puts them in place, and does so again after a crash.
+ *
+ * <p>Threading: confined to one thread.
+ */
+public final class CleanedFiles implements Closeable {
+    private static final String MARK = ".cleaned-";
+
+    private final Path folder;
+    private final long number;
+    private final int segmentBytesMax;
+    private final long roomBytes;
+    private final NavigableMap<Long, Integer> fileBytes = new TreeMap<>();
+    private @Nullable DiskFile file;
+    private long base;
+    private long end;
+    private long totalBytes;
+    private int bytes;
+
+    /** @param roomBytes all files together take no more */
+    public CleanedFiles(Path folder, long number, int segmentBytesMax, long roomBytes) {
+        this.roomBytes = roomBytes;
+        this.folder = folder;
+        this.number = number;
+        this.segmentBytesMax = segmentBytesMax;
+    }
+
+    /** Appends a batch, to a new file if the last one would grow too large. */
+    public void add(RecordBatch batch) throws IOException {
+        totalBytes += batch.sizeInBytes();
+        if (totalBytes > roomBytes) {
+            throw new IOException("compaction needs more than the " + roomBytes + " bytes that the disk of " + folder
+                    + " can spare; make room there");
+        }
+        DiskFile target = file;
+        if (target == null || bytes + (long) batch.sizeInBytes() > segmentBytesMax) {
+            endFile();
+            base = batch.baseOffset();
+            bytes = 0;
+            target = DiskFile.open(folder.resolve(Segment.nameOf(base) + MARK + number), CREATE_NEW, WRITE);
+            file = target;
+        }
+        target.write(batch.buffer(), bytes);
+        bytes += batch.sizeInBytes();
+        end = batch.lastOffset() + 1;
+    }
+
+    private void endFile() throws IOException {
+        if (file != null) {
+            file.force();
+            fileBytes.put(base, bytes);
+            close();
+        }
+    }
+
+    /** Makes all files durable. */
+    public CleanedPart finish() throws IOException {
+        endFile();
+        DurableFiles.syncFolder(folder);
+        return new CleanedPart(number, end, fileBytes);
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (file != null) {
+            file.close();
+            file = null;
+        }
+    }
+
+    /** Deletes what compactions have written and not put in place. */
+    public static void discard(Path folder) throws IOException {
+        moveIn(folder, CleanedPart.NONE);
+    }
+
+    /** Puts the files of a compaction in the place of the segments before its end, and deletes those of other compactions. */
+    static void moveIn(Path folder, CleanedPart part) throws IOException {
+        List<Path> all;
+        try (Stream<Path> listed = Files.list(folder)) {
+            all = listed.sorted().toList();
+        }
+        boolean changed = false;
+        for (Path path : all) {
+            String name = String.valueOf(path.getFileName());
+            long base = Segment.baseOffsetOf(path).orElse(Long.MAX_VALUE);
+            if (name.endsWith(MARK + part.number())) {
+                Files.move(
+                        path,
+                        folder.resolve(name.substring(0, name.indexOf(MARK))),
+                        StandardCopyOption.ATOMIC_MOVE,
+                        StandardCopyOption.REPLACE_EXISTING);
+                changed = true;
+            } else if (name.contains(MARK)
+                    || (base < part.upTo() && !part.fileBytes().containsKey(base))) {
+                Files.delete(path);
+                changed = true;
+            }
+        }
+        if (changed) {
+            DurableFiles.syncFolder(folder);
+        }
+    }
+}

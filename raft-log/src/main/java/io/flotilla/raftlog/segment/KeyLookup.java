@@ -1,0 +1,110 @@
+package io.flotilla.raftlog.segment;
+
+import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.protocol.error.OffsetOutOfRange;
+import io.flotilla.protocol.error.Refused;
+import io.flotilla.protocol.record.LogRecord;
+import io.flotilla.protocol.record.RecordBatch;
+import io.flotilla.protocol.record.StoredRecord;
+import io.flotilla.raftlog.compaction.KeyPrint;
+import io.flotilla.raftlog.compaction.ValuePart;
+import io.flotilla.raftlog.index.KeyIndex;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * This class finds the newest record of a key. Each call first adds to the index what was appended since the last one, so a log in
+ * which nobody looks keys up pays nothing.
+ *
+ * <p>Threading: safe for all threads, which take turns.
+ */
+public final class KeyLookup {
+    private static final Duration CALL_MAX = Duration.ofSeconds(1);
+    private static final int STEP_RECORDS = 50_000;
+    private static final int STEP_BYTES = 8 << 20;
+
+    private final SegmentedLog log;
+
+    public KeyLookup(SegmentedLog log) {
+        this.log = log;
+    }
+
+    /** @throws Refused LEADER_NOT_READY if the index is too far behind; the next call goes on */
+    public Optional<LogRecord> newestOf(byte[] key) throws IOException {
+        long beganNanos = System.nanoTime();
+        KeyPrint print = KeyPrint.of(key);
+        do {
+            long compaction = log.cleaned().number();
+            long start = log.startOffset();
+            long end = log.end().endOffset();
+            try {
+                KeyIndex.Found found = findAfterStep(print, end);
+                if (found.coveredUpTo() >= end) {
+                    Optional<LogRecord> record = recordAt(found.offset());
+                    // A record that is gone may have given way to one behind the end that was looked up to.
+                    if (record.isPresent() || (log.cleaned().number() == compaction && log.startOffset() == start)) {
+                        record.ifPresent(KeyLookup::requireWhole);
+                        return record;
+                    }
+                }
+            } catch (OffsetOutOfRange trimmed) {
+                throw new Refused(
+                        ErrorCode.LEADER_NOT_READY,
+                        "the log was trimmed while a key was looked up; try again",
+                        Map.of(),
+                        trimmed);
+            }
+        } while (System.nanoTime() - beganNanos < CALL_MAX.toNanos());
+        throw new Refused(
+                ErrorCode.LEADER_NOT_READY,
+                "keys are indexed up to offset " + log.findKey(print).coveredUpTo() + " of "
+                        + log.end().endOffset() + "; try again, which goes on from there");
+    }
+
+    private synchronized KeyIndex.Found findAfterStep(KeyPrint key, long end) throws IOException {
+        KeyIndex.Found found = log.findKey(key);
+        if (found.coveredUpTo() >= end) {
+            return found;
+        }
+        CheckedBatches batches = new CheckedBatches(log);
+        Map<KeyPrint, Long> newest = new HashMap<>();
+        long offset = Math.max(found.coveredUpTo(), log.startOffset());
+        for (int records = 0, bytes = 0; offset < end && records < STEP_RECORDS && bytes < STEP_BYTES; ) {
+            RecordBatch batch = batches.at(offset);
+            StoredRecord.forEachIn(batch, record -> note(record, newest));
+            offset = batch.lastOffset() + 1;
+            records += batch.recordCount();
+            bytes += batch.sizeInBytes();
+        }
+        log.extendKeys(found.coveredUpTo(), offset, newest);
+        return log.findKey(key);
+    }
+
+    private static void note(StoredRecord record, Map<KeyPrint, Long> newest) {
+        byte[] key = record.key();
+        if (key != null && ValuePart.of(record).map(ValuePart::isLast).orElse(true)) {
+            newest.put(KeyPrint.of(key), record.isTombstone() ? KeyIndex.ABSENT : record.offset());
+        }
+    }
+
+    private Optional<LogRecord> recordAt(long offset) throws IOException {
+        return offset < log.startOffset()
+                ? Optional.empty()
+                : new CheckedBatches(log)
+                        .at(offset).records().stream()
+                                .filter(record -> record.offset() == offset)
+                                .findFirst();
+    }
+
+    private static void requireWhole(LogRecord record) {
+        if (record.headers().stream().anyMatch(header -> header.key().equals(ValuePart.HEADER))) {
+            throw new Refused(
+                    ErrorCode.RECORD_TOO_LARGE,
+                    "the key's newest value was sent in parts, the last one at offset " + record.offset()
+                            + "; read it with a consumer");
+        }
+    }
+}

@@ -1,0 +1,157 @@
+package io.flotilla.raftlog.partition;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.flotilla.protocol.record.BatchBuilder;
+import io.flotilla.protocol.record.Compression;
+import io.flotilla.protocol.record.LogRecord;
+import io.flotilla.protocol.record.RecordBatch;
+import io.flotilla.raftlog.index.InMemoryIndexStore;
+import io.flotilla.raftlog.raft.LogPosition;
+import io.flotilla.raftlog.segment.LogSpan;
+import io.flotilla.raftlog.segment.SegmentCheck;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CleanerTest {
+    private static final PartitionId ID = new PartitionId(new UUID(26, 2), 0);
+
+    private final Queue<Runnable> asked = new ArrayDeque<>();
+    private final PartitionReplica replica =
+            new PartitionReplica(ID, 0, PartitionSettings.DEFAULT, StorageSettings.DEFAULT, () -> 0, () -> 3);
+    private final Path folder;
+    private final PartitionState state;
+    private Runnable repeated = () -> {};
+    private long roomBytes = Long.MAX_VALUE;
+    private long nowNanos;
+    private long index;
+
+    private final class Background implements Flusher {
+        @Override
+        public Flusher.Repetition repeat(Runnable task, int seed) {
+            repeated = task;
+            return () -> {};
+        }
+
+        @Override
+        public void soon(Runnable task) {
+            asked.add(task);
+        }
+
+        @Override
+        public long roomIn(Path place) {
+            return roomBytes;
+        }
+    }
+
+    /** The log has 200 records of 100 keys, and an order to compact them. */
+    CleanerTest(@TempDir Path folder) throws IOException {
+        this.folder = folder;
+        CheckpointFile.write(folder, Checkpoint.initial(ID, PartitionSettings.DEFAULT));
+        state = new PartitionState(
+                ID,
+                folder,
+                new InMemoryIndexStore().of(ID.groupId()),
+                StorageSettings.DEFAULT,
+                new Background(),
+                () -> nowNanos,
+                replica);
+        state.open();
+        for (int offset = 0; offset < 200; offset++) {
+            BatchBuilder batch = new BatchBuilder(Compression.NONE, 1 << 20);
+            assertThat(batch.tryAppend(offset, new byte[] {(byte) (offset % 100)}, new byte[10_000], List.of()))
+                    .isTrue();
+            apply(SteppedStorage.appendEntry(ID, 0, List.of(batch.build(-1, (short) -1, -1))));
+        }
+        apply(new RollSegment(ID, 0, 0).encode());
+        apply(new Compact(ID, 0, 200, 0).encode());
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        state.close();
+    }
+
+    private void apply(ByteBuffer entry) throws IOException {
+        state.apply(new LogPosition(1, index++), entry);
+    }
+
+    private void work() {
+        repeated.run();
+        while (!asked.isEmpty()) {
+            asked.remove().run();
+        }
+    }
+
+    private long firstFrom(long offset) {
+        return RecordBatch.at(replica.read(offset, 1).batches(), 0).records().stream()
+                .mapToLong(LogRecord::offset)
+                .filter(found -> found >= offset)
+                .min()
+                .orElseThrow();
+    }
+
+    @Test
+    void shouldLeadEveryOffsetToTheNextRecordThatStays() {
+        LongStream.range(0, 200).forEach(this::firstFrom); // where these reads ended must be forgotten
+
+        work();
+
+        new SplittableRandom(1).longs(500, 0, 200).forEach(offset -> assertThat(firstFrom(offset))
+                .isEqualTo(Math.max(100, offset)));
+        assertThat(replica.firstAtOrAfter(7)).contains(new TimestampedOffset(100, 100));
+    }
+
+    @Test
+    void shouldLetAReaderFinishWhoseFileIsReplaced() throws IOException {
+        ByteBuffer before = replica.read(0, 1 << 20).batches();
+        ByteArrayOutputStream sent = new ByteArrayOutputStream();
+
+        try (LogSpan span = replica.locate(0, 1 << 20).span()) {
+            work();
+            span.transferTo(Channels.newChannel(sent), 0);
+        }
+
+        assertThat(ByteBuffer.wrap(sent.toByteArray())).isEqualTo(before);
+    }
+
+    @Test
+    void shouldServeOnWithoutRoomAndCompactOnceThereIsSome() {
+        roomBytes = 100_000;
+        work();
+        assertThat(firstFrom(0)).isZero();
+        assertThat(folder).isDirectoryNotContaining("glob:**.cleaned-*");
+
+        roomBytes = 2_000_000;
+        nowNanos += Duration.ofMinutes(1).toNanos();
+        work();
+
+        assertThat(firstFrom(0)).isEqualTo(100);
+    }
+
+    @Test
+    void shouldNotGiveDamagedRecordsANewChecksum() throws IOException {
+        try (FileChannel file = FileChannel.open(folder.resolve(SegmentCheck.nameOf(0)), StandardOpenOption.WRITE)) {
+            file.write(ByteBuffer.wrap(new byte[] {1}), file.size() - 100);
+        }
+
+        work();
+
+        assertThat(Damage.of(replica.failure())).isEqualTo(Damage.FILES);
+    }
+}
