@@ -19,7 +19,7 @@ from flotilla.descriptions import (
     TopicSummary,
 )
 from flotilla.group_admin import GroupAdmin
-from flotilla.types import BrokerAddress, TopicPartition
+from flotilla.types import BrokerAddress, ConsumerRecord, TopicPartition
 
 
 class Admin:
@@ -102,6 +102,14 @@ class Admin:
         """Turns positions into offsets, asked of each partition's leader: `Position.end` covers every record acknowledged
         before the call. Raises UNKNOWN_TOPIC or UNKNOWN_PARTITION."""
         return self._thread.run(self._admin.list_offsets(positions))
+
+    def get(self, topic: str | TopicPartition, key: bytes | str) -> ConsumerRecord | None:
+        """Returns the newest record of a key in a compacted topic, or `None` if it has none or was deleted. Given a topic's
+        name, it looks in the partition that producers choose for the key today.
+
+        Raises UNKNOWN_TOPIC, INVALID_REQUEST if the topic is not compacted, or RECORD_TOO_LARGE for a value in parts.
+        """
+        return self._thread.run(self._admin.get(topic, key))
 
     def trim(self, partition: TopicPartition, offset: int) -> int:
         """Drops a partition's records before an offset, on every replica and for good; returns the first offset left.

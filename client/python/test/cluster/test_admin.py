@@ -137,3 +137,17 @@ def test_a_cluster_that_does_not_answer_is_a_timeout() -> None:
         assert failure.value.code is ErrorCode.TIMEOUT
         with nobody.producer() as producer:
             producer.close(timeout=0)
+
+
+def test_the_newest_value_of_a_key(client: FlotillaClient) -> None:
+    admin = client.admin()
+    admin.create_topic(NewTopic("prices", 3, 3, {"cleanup.policy": "compact", "max.message.bytes": "16MiB"}))
+    large = bytes(10 << 20)
+    with client.producer() as producer:
+        for key, value in [(b"apple", b"1"), (b"pear", b"2"), (b"apple", large), (b"pear", None)]:
+            producer.send(ProducerRecord("prices", key=key, value=value)).result()
+
+    found = admin.get("prices", "apple")
+    assert found is not None and found.value == large
+    assert admin.get(found.partition, b"apple") == found
+    assert admin.get("prices", "pear") is None

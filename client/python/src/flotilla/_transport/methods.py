@@ -93,3 +93,4 @@ APPEND_STREAM = Method("ProducerService", "AppendStream", producer.AppendStreamR
 
 READ_STREAM = Method("ConsumerService", "ReadStream", consumer.ReadStreamRequest, consumer.ReadStreamResponse)
 LIST_OFFSETS = Method("ConsumerService", "ListOffsets", consumer.ListOffsetsRequest, consumer.ListOffsetsResponse)
+GET = Method("ConsumerService", "Get", consumer.GetRequest, consumer.GetResponse)

@@ -15,6 +15,7 @@ from flotilla._arguments.places import AnyPosition
 from flotilla._metadata.cache import MetadataCache
 from flotilla._metadata.leader_calls import LeaderCalls
 from flotilla._metadata.offset_finder import OffsetFinder
+from flotilla._record.key_hash import partition_of
 from flotilla._transport import methods
 from flotilla._transport.calls import BrokerCalls
 from flotilla._transport.failure import FailedCall
@@ -34,8 +35,9 @@ from flotilla.descriptions import (
 )
 from flotilla.errors import ErrorCode, Refused
 from flotilla.settings import ClientSettings
-from flotilla.types import BrokerAddress, TopicPartition
+from flotilla.types import BrokerAddress, ConsumerRecord, RecordHeader, TopicPartition
 from flotilla.v1 import cluster_service_pb2 as cluster
+from flotilla.v1 import consumer_service_pb2 as consumer
 from flotilla.v1 import operation_service_pb2 as operations
 from flotilla.v1 import partition_service_pb2 as partitions
 from flotilla.v1 import topic_service_pb2 as topics
@@ -164,6 +166,30 @@ class Admin:
             for partition, at in places.by_partition("positions", positions).items()
         }
         return await self._offsets.find(wanted, self._settings.request_timeout)
+
+    async def get(self, topic: str | TopicPartition, key: bytes | str) -> ConsumerRecord | None:
+        """Returns the newest record of a key in a compacted topic, or `None` if it has none or was deleted. Given a topic's
+        name, it looks in the partition that producers choose for the key today.
+
+        Raises UNKNOWN_TOPIC, INVALID_REQUEST if the topic is not compacted, or RECORD_TOO_LARGE for a value in parts.
+        """
+        wanted = checks.content("key", key)
+        if wanted is None:
+            raise checks.wrong_type("key", key, "bytes")
+        if isinstance(topic, str):
+            topic = TopicPartition(topic, partition_of(wanted, len((await self.describe_topic(topic)).partitions)))
+        partition = places.partition(topic)
+        answer = await self._leaders.ask(
+            partition,
+            methods.GET,
+            lambda named: consumer.GetRequest(partition=named, key=wanted),
+            self._settings.request_timeout,
+        )
+        if not answer.HasField("record"):
+            return None
+        found = answer.record
+        headers = tuple(RecordHeader(one.key, one.value if one.HasField("value") else None) for one in found.headers)
+        return ConsumerRecord(partition, found.offset, found.timestamp_millis, found.key, found.value, headers)
 
     async def trim(self, partition: TopicPartition, offset: int) -> int:
         """Drops a partition's records before an offset, on every replica and for good; returns the first offset left.

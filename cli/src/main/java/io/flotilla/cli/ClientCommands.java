@@ -27,6 +27,7 @@ public final class ClientCommands {
                 new TopicUndelete(terminal, connector)));
         root.addSubcommand(new Produce(terminal, connector));
         root.addSubcommand(new Consume(terminal, connector));
+        root.addSubcommand(new Get(terminal, connector));
         root.addSubcommand(Noun.of(
                 "group",
                 "Look at consumer groups, move their offsets, delete them.",

@@ -3,6 +3,7 @@ package io.flotilla.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
+import io.flotilla.client.ConsumerRecord;
 import io.flotilla.client.NewTopic;
 import io.flotilla.client.TopicPartition;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ class EveryCommandTest {
             Map.entry("topic undelete", List.of("gone")),
             Map.entry("produce", List.of("orders")),
             Map.entry("consume", List.of("orders", "--until", "end")),
+            Map.entry("get", List.of("orders", "k")),
             Map.entry("group list", List.of()),
             Map.entry("group show", List.of("billing")),
             Map.entry("group seek", List.of("billing", "--to", "end", "--yes")),
@@ -149,11 +151,18 @@ class EveryCommandTest {
         assertThat(CommandRun.of(cluster, "topic", "creat").err()).contains("did you mean", "create");
     }
 
+    @Test
+    void shouldGetAValueOrExitWithNotFound() {
+        assertThat(succeeded("get", "table").out()).isEqualTo("x\n");
+        assertThat(CommandRun.of(cluster, "get", "orders", "other").exitCode()).isEqualTo(3);
+    }
+
     private CommandRun succeeded(String command, String format) {
         cluster.createTopic(NewTopic.of("gone", 1, 1));
         cluster.deleteTopic("gone");
         cluster.createTopic(NewTopic.of("orders", 1, 1));
-        cluster.append("orders", 0, new byte[] {'x'});
+        TopicPartition only = new TopicPartition("orders", 0);
+        cluster.log(only).add(new ConsumerRecord(only, 0, 1, new byte[] {'k'}, new byte[] {'x'}, List.of()));
         cluster.rebalance();
         cluster.groups().reset("billing", Map.of(new TopicPartition("orders", 0), 1L));
         var run = CommandRun.withInput(cluster, "line\n", with(command, "-o", format));

@@ -33,6 +33,7 @@ import io.flotilla.protocol.error.Refused;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -82,6 +83,13 @@ final class MemoryCluster implements Cluster, Admin {
     @Override
     public GroupConsumer groupConsumer(GroupSettings settings) {
         throw new AssertionError("groups in memory have no members that read: deploy/test/cli-smoke has real ones");
+    }
+
+    @Override
+    public Optional<ConsumerRecord> get(TopicPartition partition, byte[] key) {
+        return log(partition).stream()
+                .filter(record -> Arrays.equals(record.key(), key))
+                .reduce((older, newer) -> newer);
     }
 
     @Override

@@ -75,7 +75,7 @@ final class LineReader {
         if (line.size() + (stop - start) > lineBytesMax) {
             throw new UnreadableInput(
                     "line " + (linesRead + 1) + " is longer than " + lineBytesMax + " bytes",
-                    "split the line: a record is at most 1 MiB");
+                    "split the line: a record is at most 16 MiB");
         }
         line.write(buffer, start, stop - start);
     }

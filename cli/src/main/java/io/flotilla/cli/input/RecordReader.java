@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RecordReader {
     /** Longest line, in bytes: a broker's hard limit for a batch. Topics may allow less. */
-    private static final int LINE_BYTES_MAX = 1 << 20;
+    private static final int LINE_BYTES_MAX = 16 << 20;
 
     private static final Oddity BLANK_AROUND_KEY = new Oddity(
             "has a blank before or behind its key, which stays: such a key is another one than without",

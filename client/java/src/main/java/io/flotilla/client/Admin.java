@@ -1,8 +1,10 @@
 package io.flotilla.client;
 
+import io.flotilla.protocol.record.KeyHash;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
@@ -152,6 +154,28 @@ public interface Admin {
      * @throws io.flotilla.protocol.error.LogException UNKNOWN_TOPIC, UNKNOWN_PARTITION or OFFSET_OUT_OF_RANGE
      */
     long trim(TopicPartition partition, long offset);
+
+    /**
+     * Returns the newest record of a key in a compacted topic, among all that were acknowledged before the call. It looks in the partition
+     * that producers choose for the key today.
+     *
+     * @return empty if the key has no record, or a tombstone is its newest
+     * @throws io.flotilla.protocol.error.LogException UNKNOWN_TOPIC; INVALID_REQUEST if the topic is not compacted; RECORD_TOO_LARGE for a
+     *     value in parts
+     */
+    default Optional<ConsumerRecord> get(String topic, byte[] key) {
+        return get(
+                new TopicPartition(
+                        topic,
+                        KeyHash.partitionOf(
+                                key, describeTopic(topic).partitions().size())),
+                key);
+    }
+
+    /** Does what {@link #get(String, byte[])} does, in a partition of the caller's choice. */
+    default Optional<ConsumerRecord> get(TopicPartition partition, byte[] key) {
+        throw new UnsupportedOperationException("this Admin looks up no keys");
+    }
 
     /**
      * Has leaderships taken away from a broker and no new replicas put there; those it has stay. For maintenance: wait

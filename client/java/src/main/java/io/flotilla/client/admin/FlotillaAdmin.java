@@ -6,6 +6,7 @@ import io.flotilla.client.BrokerDescription;
 import io.flotilla.client.BrokerStatus;
 import io.flotilla.client.ClientSettings;
 import io.flotilla.client.ClusterDescription;
+import io.flotilla.client.ConsumerRecord;
 import io.flotilla.client.DeletedTopic;
 import io.flotilla.client.GroupAdmin;
 import io.flotilla.client.NewTopic;
@@ -41,6 +42,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 
@@ -293,6 +295,11 @@ public final class FlotillaAdmin implements Admin {
     @Override
     public Map<TopicPartition, Long> listOffsets(Map<TopicPartition, Position> positions) {
         return Answers.await(offsets.find(positions, settings.requestTimeout()));
+    }
+
+    @Override
+    public Optional<ConsumerRecord> get(TopicPartition partition, byte[] key) {
+        return KeyCalls.get(leaders, partition, key, settings.requestTimeout());
     }
 
     @Override

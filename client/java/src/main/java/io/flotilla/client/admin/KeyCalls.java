@@ -1,0 +1,44 @@
+package io.flotilla.client.admin;
+
+import com.google.protobuf.ByteString;
+import io.flotilla.client.ConsumerRecord;
+import io.flotilla.client.TopicPartition;
+import io.flotilla.client.transport.Answers;
+import io.flotilla.protocol.record.RecordHeader;
+import io.flotilla.protocol.v1.ConsumerServiceGrpc;
+import io.flotilla.protocol.v1.GetRequest;
+import io.flotilla.protocol.v1.GetResponse;
+import io.flotilla.protocol.v1.PositionedRecord;
+import java.time.Duration;
+import java.util.Optional;
+
+/** This class asks a partition's leader for the newest record of a key. */
+final class KeyCalls {
+    private KeyCalls() {}
+
+    static Optional<ConsumerRecord> get(LeaderCalls leaders, TopicPartition partition, byte[] key, Duration timeout) {
+        GetResponse answer = Answers.await(leaders.ask(
+                partition,
+                ConsumerServiceGrpc.getGetMethod(),
+                named -> GetRequest.newBuilder()
+                        .setPartition(named)
+                        .setKey(ByteString.copyFrom(key))
+                        .build(),
+                timeout));
+        if (!answer.hasRecord()) {
+            return Optional.empty();
+        }
+        PositionedRecord found = answer.getRecord();
+        return Optional.of(new ConsumerRecord(
+                partition,
+                found.getOffset(),
+                found.getTimestampMillis(),
+                found.getKey().toByteArray(),
+                found.getValue().toByteArray(),
+                found.getHeadersList().stream()
+                        .map(header -> new RecordHeader(
+                                header.getKey(),
+                                header.hasValue() ? header.getValue().toByteArray() : null))
+                        .toList()));
+    }
+}
