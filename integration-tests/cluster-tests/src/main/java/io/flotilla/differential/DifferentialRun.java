@@ -45,7 +45,8 @@ final class DifferentialRun {
             OffsetScenes::play,
             GroupAdminScenes::administer,
             GroupAdminScenes::beat,
-            ReadScenes::delete);
+            ReadScenes::delete,
+            OperatorScenes::play);
 
     private final Path directory;
 

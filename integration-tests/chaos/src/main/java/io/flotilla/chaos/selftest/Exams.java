@@ -71,7 +71,7 @@ final class Exams {
             case P14 -> Exam.of(Strike.of(FaultId.KILL, ALL, 0, 500)).times(3);
             // Some segments are full before the jump: the one that is written to is as young as its last append.
             case P16 ->
-                Exam.of(Strike.of(FaultId.CLOCK, ALL, 2_000, 5_000).with("by.ms", THIRTY_DAYS_MILLIS))
+                Exam.of(Strike.of(FaultId.CLOCK, ALL, 4_000, 5_000).with("by.ms", THIRTY_DAYS_MILLIS))
                         .with("log.segment.bytes", SMALL_SEGMENT)
                         .with("message.max.bytes", SMALL_MESSAGE)
                         .with("log.retention.check.interval.ms", "500");

@@ -1,0 +1,36 @@
+import java.util.List;
+import java.util.Properties;
+import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.streams.KafkaStreams;
+import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.kstream.Materialized;
+
+/** Kafka Streams counts the words of a topic. The counts live in a folder, and in a compacted topic that restores it. */
+public final class WordCount {
+    public static void main(String[] arguments) {
+        if (arguments.length != 4) {
+            throw new IllegalArgumentException("give SERVERS INPUT OUTPUT FOLDER");
+        }
+        Properties settings = new Properties();
+        settings.put("bootstrap.servers", arguments[0]);
+        settings.put("state.dir", arguments[3]);
+        settings.put("application.id", "word-count");
+        settings.put("default.key.serde", Serdes.StringSerde.class);
+        settings.put("default.value.serde", Serdes.StringSerde.class);
+        settings.put("commit.interval.ms", 500);
+        settings.put("session.timeout.ms", 10_000);
+
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.<String, String>stream(arguments[1])
+                .flatMapValues(line -> List.of(line.split("\\s+")))
+                .groupBy((key, word) -> word)
+                .count(Materialized.as("counts"))
+                .toStream()
+                .mapValues((word, count) -> word + " " + count)
+                .to(arguments[2]);
+
+        KafkaStreams streams = new KafkaStreams(builder.build(), settings);
+        Runtime.getRuntime().addShutdownHook(new Thread(streams::close));
+        streams.start();
+    }
+}
