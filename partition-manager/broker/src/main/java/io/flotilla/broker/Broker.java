@@ -16,7 +16,6 @@ import io.flotilla.broker.metrics.Metric;
 import io.flotilla.broker.network.BrokerNetwork;
 import io.flotilla.broker.produce.ByteBudget;
 import io.flotilla.broker.service.DataServices;
-import io.flotilla.metadata.BrokerRegistration;
 import io.flotilla.protocol.address.HostPort;
 import io.flotilla.protocol.v1.BrokerEndpoint;
 import io.flotilla.raftlog.partition.Partition;
@@ -232,11 +231,7 @@ public final class Broker implements AutoCloseable {
                     joined.clusterId(),
                     config.advertised().grpc(),
                     config.advertised().internal(),
-                    joined.metadata()
-                            .image()
-                            .broker(config.nodeId())
-                            .map(BrokerRegistration::replicasMax)
-                            .orElse(0));
+                    config.capacity().replicasMax());
             observability.health().serving();
             ready.complete(null);
         } catch (InterruptedException stopped) {

@@ -36,7 +36,6 @@ final class Registration {
     Registration(
             BrokerConfig config,
             String directoryId,
-            int replicasMax,
             ClusterMetadata metadata,
             long nowMillis,
             ScheduledExecutorService timer) {
@@ -49,7 +48,7 @@ final class Registration {
                 endpoint(config.advertised().internal()),
                 config.rack(),
                 nowMillis,
-                replicasMax,
+                config.capacity().replicasMax(),
                 FeatureLevels.SUPPORTED,
                 config.advertised().kafka().map(Registration::endpoint));
     }
