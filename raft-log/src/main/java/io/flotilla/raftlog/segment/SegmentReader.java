@@ -193,9 +193,11 @@ final class SegmentReader {
         }
         int first = view.segmentOf(view.startOffset());
         long latest = latestFrom(view, first);
-        for (int number = first + 1; number < view.segments().size(); number++) {
-            OptionalLong known = view.segments().get(number).maxTimestamp();
-            latest = Math.max(latest, known.isPresent() ? known.getAsLong() : maxTimestamp(view, number));
+        for (int number = view.segments().size() - 1; number > first; number--) {
+            // What is known is only a bound: after an index was built again, it may be the time of a record that is gone.
+            if (view.segments().get(number).maxTimestamp().orElse(Long.MAX_VALUE) > latest) {
+                latest = Math.max(latest, maxTimestamp(view, number));
+            }
         }
         return firstAtOrAfter(view, latest);
     }

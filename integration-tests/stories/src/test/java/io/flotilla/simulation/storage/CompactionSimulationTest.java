@@ -12,7 +12,7 @@ class CompactionSimulationTest {
     private static final int STEPS = 40;
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @ValueSource(longs = {1, 14})
     void shouldComeToTheSameFilesWheneverThePowerGoes(long seed) {
         assertThat(CompactionSimulation.run(seed, STEPS, SyncRule.HONEST)).isGreaterThan(STEPS);
     }
