@@ -40,6 +40,7 @@ PLACE = TopicPartition("orders", 0)
 # By parameter: what goes with the one that is tried. A call that is let through fails otherwise than by a TypeError, as
 # nobody answers.
 GOOD: dict[str, Any] = {
+    "key": b"k",
     "accept_loss": "orders-0",
     "bootstrap": "127.0.0.1:1",
     "broker_id": 1,
