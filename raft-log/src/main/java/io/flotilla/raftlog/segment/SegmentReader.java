@@ -194,7 +194,8 @@ final class SegmentReader {
         int first = view.segmentOf(view.startOffset());
         long latest = latestFrom(view, first);
         for (int number = view.segments().size() - 1; number > first; number--) {
-            // What is known is only a bound: after an index was built again, it may be the time of a record that is gone.
+            // What is known is only a bound: after an index was built again, it may be the time of a record that is
+            // gone.
             if (view.segments().get(number).maxTimestamp().orElse(Long.MAX_VALUE) > latest) {
                 latest = Math.max(latest, maxTimestamp(view, number));
             }
