@@ -178,7 +178,7 @@ class Admin:
             raise checks.wrong_type("key", key, "bytes")
         if isinstance(topic, str):
             topic = TopicPartition(topic, partition_of(wanted, len((await self.describe_topic(topic)).partitions)))
-        partition = places.partition(topic)
+        partition = places.partition(checks.of_type("topic", topic, TopicPartition, "a name or a TopicPartition"))
         answer = await self._leaders.ask(
             partition,
             methods.GET,
