@@ -16,6 +16,7 @@ import io.flotilla.broker.metrics.Metric;
 import io.flotilla.broker.network.BrokerNetwork;
 import io.flotilla.broker.produce.ByteBudget;
 import io.flotilla.broker.service.DataServices;
+import io.flotilla.metadata.BrokerRegistration;
 import io.flotilla.protocol.address.HostPort;
 import io.flotilla.protocol.v1.BrokerEndpoint;
 import io.flotilla.raftlog.partition.Partition;
@@ -231,7 +232,11 @@ public final class Broker implements AutoCloseable {
                     joined.clusterId(),
                     config.advertised().grpc(),
                     config.advertised().internal(),
-                    config.capacity().replicasMax());
+                    joined.metadata()
+                            .image()
+                            .broker(config.nodeId())
+                            .map(BrokerRegistration::replicasMax)
+                            .orElse(0));
             observability.health().serving();
             ready.complete(null);
         } catch (InterruptedException stopped) {

@@ -30,6 +30,7 @@ import io.flotilla.manager.ReconcilerSettings;
 import io.flotilla.manager.ReplicaSet;
 import io.flotilla.manager.TopicPurger;
 import io.flotilla.manager.TopicPurgerSettings;
+import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.MetadataReplica;
 import io.flotilla.metadata.Topic;
@@ -287,10 +288,14 @@ final class ClusterMember implements AutoCloseable {
      * @throws IOException if the cluster refuses this broker
      */
     void takePart(Runnable requireOwnCluster) throws IOException, InterruptedException {
-        Registration registration =
-                new Registration(config, self.directoryId(), metadata, clock.millis(), threads.timer());
+        Registration registration = registration(config.capacity().replicasMax());
         long registeredAt = registration.make(stop, requireOwnCluster);
         awaitImage(registeredAt);
+        if (metadata.image().featureLevel()
+                < FeatureLevels.SECOND) { // replicas cannot share a log yet, and take more memory
+            registration = registration(config.capacity().unsharedReplicasMax());
+            awaitImage(registration.make(stop, requireOwnCluster));
+        }
         own(metadata.listen(new LevelFollower(folder, partitions, threads.requests())::follow));
         own(metadata.listen(registration::follow));
         ReplicaSet replicas = ReplicaSet.of(partitions);
@@ -310,6 +315,10 @@ final class ClusterMember implements AutoCloseable {
         if (config.listeners().http().isPresent()) { // else nobody sees what it finds
             lag.look(threads.timer());
         }
+    }
+
+    private Registration registration(int replicasMax) {
+        return new Registration(config, self.directoryId(), replicasMax, metadata, clock.millis(), threads.timer());
     }
 
     /** An image from before the last stop would make this broker deny topics that exist. */

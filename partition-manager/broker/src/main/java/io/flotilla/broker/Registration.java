@@ -36,6 +36,7 @@ final class Registration {
     Registration(
             BrokerConfig config,
             String directoryId,
+            int replicasMax,
             ClusterMetadata metadata,
             long nowMillis,
             ScheduledExecutorService timer) {
@@ -48,7 +49,7 @@ final class Registration {
                 endpoint(config.advertised().internal()),
                 config.rack(),
                 nowMillis,
-                config.capacity().replicasMax(),
+                replicasMax,
                 FeatureLevels.SUPPORTED,
                 config.advertised().kafka().map(Registration::endpoint));
     }

@@ -40,7 +40,7 @@ class RegistrationTest {
 
     private final Rules metadata = new Rules();
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
-    private final Registration registration = new Registration(CONFIG, "d2", metadata, 0, timer);
+    private final Registration registration = new Registration(CONFIG, "d2", 0, metadata, 0, timer);
 
     /** Its first broker is of the first release, and so is the cluster's level. */
     @BeforeEach

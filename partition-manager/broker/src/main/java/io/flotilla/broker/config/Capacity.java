@@ -8,10 +8,11 @@ import java.lang.management.ManagementFactory;
  * How many replicas a broker has room for, from what each of them can come to take.
  *
  * @param replicasMax      1 or more
+ * @param unsharedReplicasMax the same while the feature level gives each replica a Raft log of its own
  * @param raftSegmentBytes size of a file of a Raft log, whose entries are on the heap while it is open
  * @param sharedLogBytes   size of the Raft log that partitions share; 0 if each has its own
  */
-public record Capacity(int replicasMax, int raftSegmentBytes, long sharedLogBytes) {
+public record Capacity(int replicasMax, int unsharedReplicasMax, int raftSegmentBytes, long sharedLogBytes) {
     private static final int MIB = 1 << 20;
 
     /** Part of the heap that open files of Raft logs may fill. */
@@ -60,11 +61,16 @@ public record Capacity(int replicasMax, int raftSegmentBytes, long sharedLogByte
     static Capacity of(Machine machine, int configured, long sharedLogBytes) {
         if (configured == 0) {
             // Few replicas are the rule, and small files cost a busy one a third of its throughput.
-            return new Capacity(replicasOn(machine, sharedLogBytes > 0), RAFT_SEGMENT_BYTES_MAX, sharedLogBytes);
+            return new Capacity(
+                    replicasOn(machine, sharedLogBytes > 0),
+                    replicasOn(machine, false),
+                    RAFT_SEGMENT_BYTES_MAX,
+                    sharedLogBytes);
         }
         int replicas = configured;
         long share = machine.heapBytes() / HEAP_DIVISOR / replicas;
         return new Capacity(
+                replicas,
                 replicas,
                 (int) Math.max(RAFT_SEGMENT_BYTES_MIN, Math.min(RAFT_SEGMENT_BYTES_MAX, share)),
                 sharedLogBytes);
