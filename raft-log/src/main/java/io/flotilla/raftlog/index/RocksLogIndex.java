@@ -7,10 +7,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
+import org.rocksdb.Slice;
 import org.rocksdb.WriteBatch;
 
 /** One log's rows; {@link RocksIndexStore} has the table of their form. */
@@ -48,35 +52,41 @@ final class RocksLogIndex implements LogIndex {
 
     @Override
     public Optional<IndexPoint> atOrBefore(long offset) throws IOException {
-        return store.call(() -> {
-            try (RocksIterator rows = store.db.newIterator(store.offsets)) {
-                return seekAtOrBefore(rows, offsetKey(offset))
-                        ? Optional.of(pointOf(ByteBuffer.wrap(rows.key()), ByteBuffer.wrap(rows.value())))
-                        : Optional.empty();
-            }
-        });
+        return store.call(() -> find(
+                store.offsets,
+                rows -> rows.seekForPrev(offsetKey(offset)),
+                rows -> pointOf(ByteBuffer.wrap(rows.key()), ByteBuffer.wrap(rows.value()))));
     }
 
     @Override
     public OptionalLong lastBeforeTime(long timestampMillis) throws IOException {
-        return store.call(() -> {
-            try (RocksIterator rows = store.db.newIterator(store.times)) {
-                // Offset 0 is never behind an older record, so this key lies behind all points of smaller timestamps.
-                return seekAtOrBefore(rows, timeKey(timestampMillis, 0))
-                        ? OptionalLong.of(ByteBuffer.wrap(rows.key()).getLong(PREFIX_BYTES + Long.BYTES))
-                        : OptionalLong.empty();
-            }
-        });
+        // Offset 0 is never behind an older record, so this key lies behind all points of smaller timestamps.
+        return store.call(() -> find(
+                        store.times,
+                        rows -> rows.seekForPrev(timeKey(timestampMillis, 0)),
+                        rows -> OptionalLong.of(ByteBuffer.wrap(rows.key()).getLong(PREFIX_BYTES + Long.BYTES)))
+                .orElse(OptionalLong.empty()));
     }
 
-    private boolean seekAtOrBefore(RocksIterator rows, byte[] key) throws RocksDBException {
-        rows.seekForPrev(key);
-        rows.status();
-        return rows.isValid() && isOurs(rows.key());
+    /** Reads the row of this log at which a seek ends. Without bounds a seek would step over all deleted rows of other logs. */
+    private <T> Optional<T> find(
+            ColumnFamilyHandle family, Consumer<RocksIterator> seek, Function<RocksIterator, T> read)
+            throws RocksDBException {
+        try (Slice lower = new Slice(prefix);
+                Slice upper = new Slice(behindAllKeys());
+                ReadOptions bounds =
+                        new ReadOptions().setIterateLowerBound(lower).setIterateUpperBound(upper);
+                RocksIterator rows = store.db.newIterator(family, bounds)) {
+            seek.accept(rows);
+            rows.status();
+            return rows.isValid() ? Optional.of(read.apply(rows)) : Optional.empty();
+        }
     }
 
-    private boolean isOurs(byte[] key) {
-        return key.length >= PREFIX_BYTES && Arrays.equals(prefix, 0, PREFIX_BYTES, key, 0, PREFIX_BYTES);
+    private byte[] behindAllKeys() {
+        byte[] last = Arrays.copyOf(prefix, PREFIX_BYTES + 2 * Long.BYTES + 1);
+        Arrays.fill(last, PREFIX_BYTES, last.length, (byte) 0xFF); // longer than any key
+        return last;
     }
 
     @Override
@@ -89,16 +99,9 @@ final class RocksLogIndex implements LogIndex {
 
     /** Deletes this log's rows from a key on, leaving no tombstone where there is none. */
     private void deleteFrom(ColumnFamilyHandle family, byte[] from) throws RocksDBException {
-        byte[] last = Arrays.copyOf(prefix, PREFIX_BYTES + 2 * Long.BYTES + 1);
-        Arrays.fill(last, PREFIX_BYTES, last.length, (byte) 0xFF); // longer than any key, so behind all of them
-        try (RocksIterator rows = store.db.newIterator(family)) {
-            rows.seek(from);
-            rows.status();
-            if (!rows.isValid() || !isOurs(rows.key())) {
-                return;
-            }
+        if (find(family, rows -> rows.seek(from), RocksIterator::key).isPresent()) {
+            store.db.deleteRange(family, store.unsynced, from, behindAllKeys());
         }
-        store.db.deleteRange(family, store.unsynced, from, last);
     }
 
     @Override
@@ -117,14 +120,10 @@ final class RocksLogIndex implements LogIndex {
 
     /** Deletes this log's rows before a key, leaving no tombstone where there is none. */
     private void deleteBefore(ColumnFamilyHandle family, byte[] to) throws RocksDBException {
-        try (RocksIterator rows = store.db.newIterator(family)) {
-            rows.seek(prefix);
-            rows.status();
-            if (!rows.isValid() || Arrays.compareUnsigned(rows.key(), to) >= 0) {
-                return;
-            }
+        Optional<byte[]> first = find(family, rows -> rows.seek(prefix), RocksIterator::key);
+        if (first.isPresent() && Arrays.compareUnsigned(first.get(), to) < 0) {
+            store.db.deleteRange(family, store.unsynced, prefix, to);
         }
-        store.db.deleteRange(family, store.unsynced, prefix, to);
     }
 
     @Override
@@ -149,7 +148,9 @@ final class RocksLogIndex implements LogIndex {
     public void clear() throws IOException {
         store.run(() -> {
             deleteFrom(store.plain, prefix);
-            store.db.delete(store.marks, store.synced, prefix); // first: rows without a mark are not trusted
+            if (store.db.get(store.marks, prefix) != null) { // a new log has none, and needs no sync
+                store.db.delete(store.marks, store.synced, prefix); // first: rows without a mark are not trusted
+            }
             deleteFrom(store.offsets, prefix);
             deleteFrom(store.times, prefix);
         });
