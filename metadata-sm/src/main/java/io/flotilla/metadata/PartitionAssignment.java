@@ -2,7 +2,6 @@ package io.flotilla.metadata;
 
 import com.google.errorprone.annotations.CheckReturnValue;
 import io.flotilla.raftlog.raft.PeerId;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +55,7 @@ public record PartitionAssignment(
     }
 
     public static boolean sameMembers(List<PeerId> one, List<PeerId> other) {
-        return one.size() == other.size() && new HashSet<>(one).equals(new HashSet<>(other));
+        return one.size() == other.size() && one.containsAll(other) && other.containsAll(one);
     }
 
     public PartitionAssignment ledBy(int brokerId, int epoch) {
@@ -135,6 +134,15 @@ public record PartitionAssignment(
 
     /** Whether the broker may have a voter of the partition's group. */
     public boolean isOn(int brokerId) {
-        return holders().stream().anyMatch(peer -> peer.nodeId() == brokerId);
+        return hasPeerOn(replicas, brokerId) || hasPeerOn(voters, brokerId) || hasPeerOn(target, brokerId);
+    }
+
+    private static boolean hasPeerOn(List<PeerId> peers, int brokerId) {
+        for (PeerId peer : peers) {
+            if (peer.nodeId() == brokerId) {
+                return true;
+            }
+        }
+        return false;
     }
 }

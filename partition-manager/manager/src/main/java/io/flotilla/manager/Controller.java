@@ -52,7 +52,7 @@ public final class Controller implements AutoCloseable {
                 settings.interval().toMillis(),
                 (nowMillis, wake) -> voterSteps.step(metadata.image(), nowMillis, wake));
         Listening listening = metadata.listen(image -> {
-            loop.wake();
+            loop.wakeFor(image);
             voters.wake();
         });
         return new Controller(loop, voters, listening);

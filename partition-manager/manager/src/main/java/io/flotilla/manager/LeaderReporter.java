@@ -21,7 +21,7 @@ public final class LeaderReporter implements AutoCloseable {
             ClusterMetadata metadata, ReplicaSet replicas, int brokerId, LeaderReporterSettings settings) {
         LeaderReporting reporting = new LeaderReporting(metadata, replicas, brokerId, settings);
         StepLoop loop = StepLoop.start("leader-reporter", settings.interval().toMillis(), reporting::step);
-        Listening listening = metadata.listen(image -> loop.wake());
+        Listening listening = metadata.listen(loop::wakeFor);
         loop.wake(); // for an image that came between the first step and the listener
         return new LeaderReporter(loop, listening);
     }

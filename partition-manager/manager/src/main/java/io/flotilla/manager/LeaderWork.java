@@ -31,7 +31,7 @@ public final class LeaderWork implements AutoCloseable {
                 "leader-work",
                 settings.interval().toMillis(),
                 (nowMillis, wake) -> steps.step(metadata.image(), nowMillis, wake));
-        Listening listening = metadata.listen(image -> loop.wake());
+        Listening listening = metadata.listen(loop::wakeFor);
         return new LeaderWork(loop, listening);
     }
 

@@ -62,7 +62,7 @@ public final class Reconciler implements AutoCloseable {
                         : intervalMillis);
         Listening listening = metadata.listen(image -> {
             loop.wake();
-            cleanup.wake();
+            cleanup.wakeFor(image);
         });
         loop.wake(); // for an image that came between the first step and the listener
         cleanup.wake();

@@ -1,5 +1,6 @@
 package io.flotilla.manager;
 
+import io.flotilla.metadata.MetadataImage;
 import io.flotilla.protocol.time.LeaseClock;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -16,6 +17,9 @@ import org.slf4j.LoggerFactory;
  */
 final class StepLoop implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StepLoop.class);
+    private static final int GATHERING_PARTITIONS_MIN = 200;
+    private static final int PARTITIONS_PER_MILLI = 2;
+    private static final long GATHERING_MILLIS_MAX = 1_000;
 
     private final Step step;
     private final long pauseAfterBugMillis;
@@ -66,6 +70,21 @@ final class StepLoop implements AutoCloseable {
     /** Has a step taken as soon as the present one, if any, is done. Does nothing once closed. */
     void wake() {
         schedule(0);
+    }
+
+    /**
+     * Has a step taken for a new image, together with those that follow shortly. A step looks at all partitions, and while many are made
+     * each new leader is another image.
+     */
+    void wakeFor(MetadataImage image) {
+        schedule(gatheringMillis(image.partitionCount()));
+    }
+
+    /** Returns how long images are gathered: not at all in small clusters, and in large ones long enough to keep a loop at 1 or 2 % of a core. */
+    static long gatheringMillis(int partitions) {
+        return partitions < GATHERING_PARTITIONS_MIN
+                ? 0
+                : Math.min(GATHERING_MILLIS_MAX, partitions / PARTITIONS_PER_MILLI);
     }
 
     private synchronized void schedule(long delayMillis) {

@@ -19,4 +19,11 @@ class StepLoopTest {
             assertThat(steps.await(20, TimeUnit.SECONDS)).isTrue();
         }
     }
+
+    @Test
+    void shouldGatherImagesOfLargeClustersOnlyAndForASecondAtMost() {
+        assertThat(StepLoop.gatheringMillis(199)).isZero();
+        assertThat(StepLoop.gatheringMillis(1_000)).isEqualTo(500);
+        assertThat(StepLoop.gatheringMillis(100_000)).isEqualTo(1_000);
+    }
 }

@@ -29,7 +29,7 @@ public record PeerId(String value) {
     }
 
     public int nodeId() {
-        return Integer.parseInt(value.substring(0, value.indexOf('-')));
+        return Integer.parseInt(value, 0, value.indexOf('-'), 10);
     }
 
     public String directoryId() {

@@ -66,7 +66,19 @@ final class ElectionTimer implements ElectionGate.Candidate {
             timeoutMillis += member.getMaxTimeoutMs();
         }
         due = Timestamp.currentTime().addTimeMs(timeoutMillis);
-        host.later(seat::ask, timeoutMillis);
+        host.later(this::timeIsUp, timeoutMillis);
+    }
+
+    /** A follower that has heard from its leader needs no turn to find that out; a turn would wake two more threads. */
+    private void timeIsUp() {
+        if (heard.elapsedTimeMs() >= timeoutMillis || !seat.tryNow(this::waitAgain)) {
+            seat.ask();
+        }
+    }
+
+    private void waitAgain() {
+        lateLooks = 0;
+        startUnlessEnded();
     }
 
     CompletableFuture<@Nullable Void> stopRunning() {
@@ -98,6 +110,10 @@ final class ElectionTimer implements ElectionGate.Candidate {
             host.elections().enter(this);
             return;
         }
+        startUnlessEnded();
+    }
+
+    private void startUnlessEnded() {
         if (!stopped && member.getInfo().isAlive()) {
             start();
         }

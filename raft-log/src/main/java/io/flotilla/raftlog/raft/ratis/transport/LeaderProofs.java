@@ -1,8 +1,6 @@
 package io.flotilla.raftlog.raft.ratis.transport;
 
 import java.lang.ref.WeakReference;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -11,8 +9,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.apache.ratis.conf.Parameters;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
@@ -32,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeaderProofs {
     private static final String PARAMETER = LeaderProofs.class.getName();
-    private static final String REPLY = "onAppendEntriesReply";
 
     private final Map<UUID, Map<RaftPeerId, Follower>> followers = new ConcurrentHashMap<>();
 
@@ -53,31 +48,11 @@ public final class LeaderProofs {
      */
     public LogAppender watch(LeaderState state, Function<LeaderState, LogAppender> appender) {
         AtomicLong newestAnswered = new AtomicLong(ReadProof.NOTHING_ANSWERED);
-        LogAppender watched = appender.apply(watching(state, newestAnswered));
+        LogAppender watched = appender.apply(new WatchedLeaderState(state, newestAnswered));
         followers
                 .computeIfAbsent(groupOf(watched.getServer()), unused -> new ConcurrentHashMap<>())
                 .put(watched.getFollowerId(), new Follower(new WeakReference<>(watched), newestAnswered));
         return watched;
-    }
-
-    private static LeaderState watching(LeaderState state, AtomicLong newestAnswered) {
-        return (LeaderState) Proxy.newProxyInstance(
-                LeaderProofs.class.getClassLoader(), new Class<?>[] {LeaderState.class}, (proxy, method, arguments) -> {
-                    if (method.getName().equals(REPLY)
-                            && arguments[1] instanceof AppendEntriesReplyProto reply
-                            && isOfFollower(reply)) {
-                        newestAnswered.accumulateAndGet(reply.getServerReply().getCallId(), Math::max);
-                    }
-                    try {
-                        return method.invoke(state, arguments);
-                    } catch (InvocationTargetException failure) {
-                        throw failure.getCause();
-                    }
-                });
-    }
-
-    private static boolean isOfFollower(AppendEntriesReplyProto reply) {
-        return reply.getResult() == AppendResult.SUCCESS || reply.getResult() == AppendResult.INCONSISTENCY;
     }
 
     /** A group has no member here any more. */
