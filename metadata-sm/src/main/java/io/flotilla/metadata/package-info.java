@@ -10,6 +10,12 @@
  * led on to.
  *
  * <p>Threading: every value here is immutable; {@code MetadataReplica} says for itself.
+ *
+ * <h2>Time</h2>
+ *
+ * <p>Commands carry the time at which they were made. The leader of the metadata sets it by its {@code SteadyClock} as it
+ * proposes them, whoever made them ({@code MetadataReplica.propose}), and tells its time to other brokers in the answers to their
+ * heartbeats.
  */
 @NullMarked
 package io.flotilla.metadata;

@@ -19,6 +19,13 @@
  * </ul>
  *
  * Pure: no clock, randomness, thread, file or logger, so that replay repeats history exactly.
+ *
+ * <p>A member acknowledges by the {@code version} of its assignment. An assignment tells everything, not what has changed, so
+ * that one that is lost or told twice does no harm. {@code GroupSimulationTest} holds that no partition ever has two readers.
+ *
+ * <p>A commit names the member's epoch ({@code GroupMember.mayCommit}), and is decided where it is applied, in the order of the
+ * log. {@code GroupLimits} bounds groups, members, the metadata of offsets and, in bytes, all of it, since the metadata's
+ * snapshot carries it in a section of its own.
  */
 @CheckReturnValue
 @NullMarked

@@ -18,6 +18,89 @@
  *
  * <p>The way back: {@code ReplicaRepairs} sorts a replica's failure by {@code Damage} and has its files fetched, the index
  * built anew, or its Raft member leave the group and join it again.
+ *
+ * <h2>Retention and compaction</h2>
+ *
+ * <p>A user asks for a later start by {@code TrimPartition} ({@code flotilla topic trim}); {@code RetentionLoop} does so on the
+ * leader, by the pure rules in {@code Retention}. {@code PartitionRules} moves the start and forgets the leader epochs that end
+ * before it. A read below the start is answered with {@code OFFSET_OUT_OF_RANGE} and the range that is left. When nothing is
+ * left, the last segment ends and the next one begins empty; offsets go on.
+ *
+ * <p>In a compacted topic a record also ends when a newer one has its key. The leader's {@code CleanupLoop} proposes
+ * {@code RollSegment} and {@code Compact}; each replica's {@code Cleaner} runs the pure {@code Compactor} and has the
+ * {@code Checkpointer} put the new files in place (ADR 0023).
+ *
+ * <h2>Failures and repairs</h2>
+ *
+ * <p>A replica whose log or segments cannot be written or read stops at once: {@code PartitionReplica.failed} has its Raft member
+ * closed, so that it neither votes nor acknowledges on what may not be there. {@code ReplicaRepairs} is looked at every second,
+ * and needs no operator:
+ *
+ * <ul>
+ *   <li>Damaged segments or a damaged checkpoint ({@code DamagedState}, {@code CorruptLog}) are fetched before the member opens.
+ *   <li>A replica that stopped without damage ({@code StoppedMember}, {@code FailedIndex}, memory that was short) is opened
+ *       again, ten times at most ({@code Reopenings}), and its files are checked as at a start. If its Raft log has failed
+ *       meanwhile, it stays closed until the broker starts again ({@code MemberTrust.logFailed}).
+ *   <li>A member that has lost log, vote or peers ({@code DamagedMember}) may have acknowledged or voted what it forgot.
+ *       {@code PeerChanges.remove} has the group's leader commit a configuration without it. {@code RaftHost.rejoin} puts its
+ *       files aside and opens it with nothing to remember, on the state it has or, if that is damaged too, on a fetched one.
+ *       {@code PeerChanges.add} has the leader let it catch up and make it a voter. {@code RaftHost.rejoined} lifts the mark that
+ *       would have kept the next start from opening it. A crash on the way begins again at the first step. The two changes go
+ *       over the call {@code ChangePeer} ({@code RemotePeerChanges}, {@code ServedPeerChanges}).
+ * </ul>
+ *
+ * <p>A repair needs a majority of the group's voters without the damaged one's help: of two replicas both are needed, and a lone
+ * one can only be restored.
+ *
+ * <p>The {@code Scrubber} asks the other replicas for their segments' digests by the call {@code DescribeSegments}. Where most of
+ * them agree on other bytes ({@code DigestVote}), the replica fails and is repaired. Where no majority tells who is right, both
+ * stay and the log says so.
+ *
+ * <h2>The data folder</h2>
+ *
+ * <table>
+ * <caption>Files of a broker</caption>
+ * <tr><th>Path below the data folder</th><th>What</th><th>Durable when</th></tr>
+ * <tr><td>{@code meta.properties} and its copy, {@code lock}</td><td>identity: cluster id, node id, directory id</td>
+ *     <td>before it is used</td></tr>
+ * <tr><td>{@code clock}</td><td>empty; its time of modification is where the cluster's steady time stood ({@code ClockFile})</td>
+ *     <td>when the system writes it</td></tr>
+ * <tr><td>{@code raft/<group id>/}</td><td>Raft's log, term and vote</td><td>before an acknowledgement</td></tr>
+ * <tr><td>{@code raft/shared/}</td>
+ *     <td>the newest entries of all partitions, unless each has a log of its own; gone after an orderly stop</td>
+ *     <td>before an acknowledgement</td></tr>
+ * <tr><td>{@code raft/<group id>/current/shared-*}</td><td>mark of a member whose log goes on there</td>
+ *     <td>before its first entry there</td></tr>
+ * <tr><td>{@code raft/<group id>/guard}</td><td>what these must hold at the next start, a lower bound</td>
+ *     <td>when the system writes it</td></tr>
+ * <tr><td>{@code raft/<group id>/rejoining}</td><td>mark of a member that is no voter again yet</td>
+ *     <td>before the member opens</td></tr>
+ * <tr><td>{@code raft/<group id>/removing}</td>
+ *     <td>mark of a member whose replica is being deleted; without it a member that has no replica goes to the quarantine</td>
+ *     <td>before the replica's own mark, {@code deleted}</td></tr>
+ * <tr><td>{@code raft/<group id>.gone/}</td><td>Raft files being deleted; a start deletes what is left</td>
+ *     <td>renamed before the first of them goes</td></tr>
+ * <tr><td>{@code raft/<group id>.founding/}</td><td>Raft files of a group that goes on from another one, unfinished</td>
+ *     <td>renamed to {@code raft/<group id>} once complete</td></tr>
+ * <tr><td>{@code partitions/<topic id>-<partition>/<base offset>.log}</td><td>committed batches</td>
+ *     <td>at the next checkpoint; before, Raft replays</td></tr>
+ * <tr><td>{@code partitions/<topic id>-<partition>/checkpoint}</td><td>where replay begins, producers' memory, epochs</td>
+ *     <td>written behind the segments</td></tr>
+ * <tr><td>{@code partitions/<topic id>-<partition>/incoming/}, {@code fetched/}</td><td>segments fetched from another broker</td>
+ *     <td>{@code fetched} once complete: a start changes over to it</td></tr>
+ * <tr><td>{@code partitions/<topic id>-<partition>/installed}</td><td>position of the checkpoint that was fetched last</td>
+ *     <td>before that checkpoint</td></tr>
+ * <tr><td>{@code partitions/<topic id>-<partition>/incarnation}</td>
+ *     <td>which of the partition's Raft groups the replica belongs to; none for the first</td>
+ *     <td>before the member of another one is given up</td></tr>
+ * <tr><td>{@code quarantine/partitions/}, {@code quarantine/raft/}, {@code quarantine/metadata/}</td>
+ *     <td>files that a repair has replaced or a recovery has given up; for a person to delete</td><td>at once</td></tr>
+ * <tr><td>{@code index/}</td><td>one RocksDB: sparse index of offsets and times</td>
+ *     <td>marked before each checkpoint; built again if it is not</td></tr>
+ * <tr><td>{@code metadata/metadata.snapshot}</td><td>the cluster's metadata</td><td>written by rename</td></tr>
+ * <tr><td>{@code metadata/metadata.snapshot.fetched}</td><td>the same, fetched from another voter and not in use yet</td>
+ *     <td>a start changes over to it</td></tr>
+ * </table>
  */
 @NullMarked
 package io.flotilla.raftlog.partition;

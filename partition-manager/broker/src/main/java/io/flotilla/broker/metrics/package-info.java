@@ -9,6 +9,20 @@
  * through {@link io.flotilla.broker.metrics.Samples}; Micrometer brings the JVM's metrics and the text.
  *
  * <p>The only package that knows Micrometer and Prometheus.
+ *
+ * <pre>{@code
+ * ClientMetrics < BatchIntake, FetchService, CallTimes, ErrorAnswers        events, counted where they happen
+ * RaftMetrics   < RaftObserver: leaderships, refusals, LogFlushes out of Ratis           broker.metrics
+ *       v
+ * BrokerMetrics > scrape <- Samples <- MemberSamples, ReplicaSamples, GrpcEdge      states, asked at each scrape
+ *       v                              ^ PartitionHost.statistics > ReplicatedGroup.progress (MemberProgress: Ratis)
+ * HttpEdge: /metrics                   |                                                  broker.http
+ *           /healthz, /readyz <- BrokerHealth <- ReplicaHealth: the rules, pure           broker.health
+ * }</pre>
+ *
+ * <p>{@code Observability} holds these together, so that a broker that waits or cannot start tells so. A test holds the catalogue
+ * and what is scraped to each other. {@code raftlog} has two seams for all this: {@code RaftObserver} for events and
+ * {@code GroupProgress} for states.
  */
 @NullMarked
 package io.flotilla.broker.metrics;

@@ -22,6 +22,9 @@
  *
  * <p>What a member has made durable is kept in mind by its guard ({@code GuardKeeper}, {@code MemberGuardFile}), and
  * {@code MemberTrust} holds its files against that before it starts.
+ *
+ * <p>A member that has no entry yet, as one whose topic was made a moment ago, does not count in an election: Ratis takes it for
+ * one whose disk was emptied. Should the leader die in that moment, the partition waits for it or for the first entry.
  */
 @NullMarked
 package io.flotilla.raftlog.raft.ratis;

@@ -9,6 +9,9 @@
  * </ul>
  *
  * Members and offsets of both are in the metadata; see {@link io.flotilla.broker.group.GroupCoordinator}.
+ *
+ * <p>Consumers with {@code group.protocol=consumer} are of the second kind. Nobody can call them, so what such a member names as
+ * its own says that it has given up the rest ({@code KnownMember}). The rounds of the first kind are in memory only (ADR 0019).
  */
 @NullMarked
 package io.flotilla.broker.kafka.group;

@@ -22,6 +22,33 @@
  * raft.tls}; without, its word is taken. Whoever speaks HTTP gets a {@code WrongPortAnswer}.
  *
  * <p>Threading: a wire calls its inbox from any thread, and the inbox never blocks.
+ *
+ * <h2>The way of a message</h2>
+ *
+ * <p>The setting {@code raft.transport} chooses who carries Raft's messages: {@code netty}, this package, or {@code grpc}, the
+ * transport of Ratis (ADR 0007). With either, a follower's acknowledgement leaves only if its log holds what it acknowledges
+ * ({@code KeptEntries}, for gRPC by {@code CheckedGrpc}), and a follower goes by the newest voters in its log
+ * ({@code NewEntries}): Ratis alone sees to neither.
+ *
+ * <pre>{@code
+ * leader                                                                          follower
+ * Ratis: new entries > PipelinedAppender, by turns (FairTurns)                    Ratis: appendEntriesAsync
+ *    | RequestEntries, InFlight, PeerBudget                                          ^          | fsynced
+ *    v                                                                               |          v
+ * Wire.send > PeerLane > Connection == BULK: entries, acknowledgements ==> FrameReader > Reception > DurableVotes > Wire.send
+ * Beats > HEARTBEATS of all groups === URGENT: votes, heartbeats, reads => one GroupQueue a group > HeartbeatAnswers
+ * Ratis: votes > Calls ====================================================> threads of their own: they wait for the disk
+ * }</pre>
+ *
+ * <p>An answer goes to its appender, which deals with it in its next turn. A broken connection, an error and a silence all end
+ * alike: what was on its way is sent again from the oldest entry without an answer, after a pause that doubles.
+ *
+ * <p>Both ends of a connection tell their realm (the cluster's id), their name and whom they look for. A stranger, another
+ * version, a length beyond the largest request and what is no frame end that connection, and are counted ({@code Refusals}). With
+ * TLS the certificate has to prove the realm as well as the name.
+ *
+ * <p>{@code LostLeaders} replaces a leader whose process has died without waiting for the followers' timeouts (ADR 0009).
+ * {@code LeaderProofs} has a leader prove that a majority still follows it before it passes a {@code readBarrier} (ADR 0015).
  */
 @NullMarked
 package io.flotilla.raftlog.raft.ratis.transport;

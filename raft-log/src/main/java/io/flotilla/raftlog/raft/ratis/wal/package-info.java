@@ -18,6 +18,13 @@
  * </ul>
  *
  * <p>Locks, from the outermost: a member's files, the member, the writer's queue or the ring.
+ *
+ * <p>Partitions share this log by default (ADR 0022). With {@code raft.log.shared.bytes=0}, and at feature level 1, each has
+ * Ratis's log in files of its own; the metadata's member always has.
+ *
+ * <pre>{@code
+ * GroupLog > MemberLog > LogWriter: all that waits, one sync > FileRing - Recycler; a stop; Replay -> OwnFiles, in Ratis's format
+ * }</pre>
  */
 @NullMarked
 package io.flotilla.raftlog.raft.ratis.wal;
