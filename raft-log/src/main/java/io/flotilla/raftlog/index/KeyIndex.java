@@ -21,4 +21,7 @@ public interface KeyIndex {
 
     /** Takes in the records between two offsets; does nothing unless the index covers the log up to exactly the first. */
     void extend(long from, long upTo, Map<KeyPrint, Long> newest) throws IOException;
+
+    /** Drops all keys, and covers nothing afterwards. */
+    void forget() throws IOException;
 }

@@ -110,6 +110,11 @@ final class RenewableLogIndex implements LogIndex {
             public void extend(long from, long upTo, Map<KeyPrint, Long> newest) throws IOException {
                 change(part -> part.keys().orElseThrow().extend(from, upTo, newest));
             }
+
+            @Override
+            public void forget() throws IOException {
+                change(part -> part.keys().orElseThrow().forget());
+            }
         });
     }
 }

@@ -43,6 +43,11 @@ final class RocksKeyIndex implements KeyIndex {
         });
     }
 
+    @Override
+    public void forget() throws IOException {
+        store.run(() -> store.db.deleteRange(store.plain, store.unsynced, prefix, RocksLogIndex.behindAllKeys(prefix)));
+    }
+
     private long numberAt(byte[] row, long otherwise) throws RocksDBException {
         byte @Nullable [] value = store.db.get(store.plain, row);
         return value == null ? otherwise : ByteBuffer.wrap(value).getLong();

@@ -73,7 +73,7 @@ final class RocksLogIndex implements LogIndex {
             ColumnFamilyHandle family, Consumer<RocksIterator> seek, Function<RocksIterator, T> read)
             throws RocksDBException {
         try (Slice lower = new Slice(prefix);
-                Slice upper = new Slice(behindAllKeys());
+                Slice upper = new Slice(behindAllKeys(prefix));
                 ReadOptions bounds =
                         new ReadOptions().setIterateLowerBound(lower).setIterateUpperBound(upper);
                 RocksIterator rows = store.db.newIterator(family, bounds)) {
@@ -83,7 +83,7 @@ final class RocksLogIndex implements LogIndex {
         }
     }
 
-    private byte[] behindAllKeys() {
+    static byte[] behindAllKeys(byte[] prefix) {
         byte[] last = Arrays.copyOf(prefix, PREFIX_BYTES + 2 * Long.BYTES + 1);
         Arrays.fill(last, PREFIX_BYTES, last.length, (byte) 0xFF); // longer than any key
         return last;
@@ -100,7 +100,7 @@ final class RocksLogIndex implements LogIndex {
     /** Deletes this log's rows from a key on, leaving no tombstone where there is none. */
     private void deleteFrom(ColumnFamilyHandle family, byte[] from) throws RocksDBException {
         if (find(family, rows -> rows.seek(from), RocksIterator::key).isPresent()) {
-            store.db.deleteRange(family, store.unsynced, from, behindAllKeys());
+            store.db.deleteRange(family, store.unsynced, from, behindAllKeys(prefix));
         }
     }
 

@@ -11,6 +11,7 @@ import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -82,6 +83,10 @@ final class Cleaner {
     }
 
     private CleanedPart write(Compaction order) throws IOException {
+        if (log.startOffset() >= order.upTo()) {
+            // The result would be deleted at once. Without room for it the order would wait for ever, and the files with it.
+            return new CleanedPart(order.number(), order.upTo(), new TreeMap<>());
+        }
         CheckedBatches batches = new CheckedBatches(log);
         Compactor.Source source = offset -> {
             if (stopped || owner.hasFailed()) {

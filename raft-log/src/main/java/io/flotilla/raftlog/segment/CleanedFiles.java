@@ -48,7 +48,7 @@ public final class CleanedFiles implements Closeable {
         totalBytes += batch.sizeInBytes();
         if (totalBytes > roomBytes) {
             throw new IOException("compaction needs more than the " + roomBytes + " bytes that the disk of " + folder
-                    + " can spare; make room there");
+                    + " can spare; make room there, or trim the partition to its end");
         }
         DiskFile target = file;
         if (target == null || bytes + (long) batch.sizeInBytes() > segmentBytesMax) {

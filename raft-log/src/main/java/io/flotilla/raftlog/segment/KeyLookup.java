@@ -28,6 +28,9 @@ public final class KeyLookup {
 
     private final SegmentedLog log;
 
+    /** The index has no key of a record before this offset. */
+    private long indexedFrom;
+
     public KeyLookup(SegmentedLog log) {
         this.log = log;
     }
@@ -65,6 +68,7 @@ public final class KeyLookup {
     }
 
     private synchronized KeyIndex.Found findAfterStep(KeyPrint key, long end) throws IOException {
+        forgetIfMostlyGone();
         KeyIndex.Found found = log.findKey(key);
         if (found.coveredUpTo() >= end) {
             return found;
@@ -81,6 +85,15 @@ public final class KeyLookup {
         }
         log.extendKeys(found.coveredUpTo(), offset, newest);
         return log.findKey(key);
+    }
+
+    /** Keys that retention has dropped would stay for ever. To begin anew reads no more than was dropped since the last time. */
+    private void forgetIfMostlyGone() throws IOException {
+        long start = log.startOffset();
+        if (start - indexedFrom > log.end().endOffset() - start) {
+            log.forgetKeys();
+            indexedFrom = start;
+        }
     }
 
     private static void note(StoredRecord record, Map<KeyPrint, Long> newest) {

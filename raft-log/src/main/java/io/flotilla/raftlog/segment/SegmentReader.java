@@ -77,6 +77,27 @@ final class SegmentReader {
         }
     }
 
+    /**
+     * Returns the offset itself, or if compaction has left no record from there to its batch's end, the beginning of the next batch
+     * that has one. The log's last batch is never passed over, since a reader learns by it that it has reached the end.
+     */
+    long behindGaps(LogView view, long offset) throws IOException {
+        long at = offset;
+        while (view.segments().get(view.segmentOf(at)).isCleaned()) {
+            BatchSlice first = read(view, at, 1);
+            if (first.nextOffset() == view.end().endOffset() || hasRecordFrom(RecordBatch.at(first.bytes(), 0), at)) {
+                break;
+            }
+            at = first.nextOffset();
+        }
+        return at;
+    }
+
+    private static boolean hasRecordFrom(RecordBatch batch, long offset) {
+        boolean withoutGaps = batch.recordCount() == batch.lastOffsetDelta() + 1L;
+        return withoutGaps || batch.records().stream().anyMatch(record -> record.offset() >= offset);
+    }
+
     private StoredBatch lastWithin(LogView view, int number, int position, long offset, int maxBytes)
             throws IOException {
         Segment segment = view.segments().get(number);

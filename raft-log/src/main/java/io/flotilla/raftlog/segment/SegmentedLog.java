@@ -178,7 +178,8 @@ public final class SegmentedLog implements AutoCloseable {
     }
 
     /**
-     * Finds what {@link #read} would read, for somebody who only passes it on. The caller closes the span.
+     * Finds what {@link #read} would read, for somebody who only passes it on. The caller closes the span. Batches in which compaction has
+     * left nothing to read are passed over: some of Kafka's clients would ask for them again and again.
      *
      * @param offset   from the log's start to its published end inclusive; there the span is empty
      * @param maxBytes soft limit, 1 or more; the first batch comes even if larger
@@ -189,7 +190,7 @@ public final class SegmentedLog implements AutoCloseable {
         return whileOpen(
                 now -> isAtEnd(now, offset, maxBytes)
                         ? LogSpan.of(new BatchSlice(NOTHING, offset))
-                        : reader.locate(now, offset, maxBytes),
+                        : reader.locate(now, reader.behindGaps(now, offset), maxBytes),
                 LogSpan::close);
     }
 
@@ -375,6 +376,12 @@ public final class SegmentedLog implements AutoCloseable {
     synchronized void extendKeys(long from, long upTo, Map<KeyPrint, Long> newest) throws IOException {
         requireOpen();
         index.keys().orElseThrow().extend(from, upTo, newest);
+    }
+
+    /** Empties the index of keys, under the same lock as it is extended. */
+    synchronized void forgetKeys() throws IOException {
+        requireOpen();
+        index.keys().orElseThrow().forget();
     }
 
     KeyIndex.Found findKey(KeyPrint key) throws IOException {

@@ -145,6 +145,44 @@ class CleanerTest {
     }
 
     @Test
+    void shouldFreeTheFilesOfAnOrderWithoutRoomOnceAllItsRecordsAreTrimmed() throws IOException {
+        roomBytes = 100_000;
+        work();
+
+        apply(new AdvanceLogStart(ID, 0, 200).encode());
+        nowNanos += Duration.ofMinutes(1).toNanos();
+        work();
+
+        assertThat(folder.resolve(SegmentCheck.nameOf(0))).doesNotExist();
+        state.close();
+        state.open();
+        assertThat(replica.logStartOffset()).isEqualTo(200);
+        assertThat(replica.failure()).isEmpty();
+    }
+
+    @Test
+    void shouldLocateARecordBehindEveryGapThatCompressedBatchesLeave() throws IOException {
+        for (int offset = 200; offset < 220; offset++) {
+            BatchBuilder batch = new BatchBuilder(Compression.GZIP, 1 << 20);
+            byte[] key = {1, (byte) (offset % 2 == 0 ? 0 : offset)};
+            assertThat(batch.tryAppend(offset, key, new byte[1_000], List.of())).isTrue();
+            apply(SteppedStorage.appendEntry(ID, 0, List.of(batch.build(-1, (short) -1, -1))));
+        }
+        apply(new RollSegment(ID, 0, 200).encode());
+        apply(new Compact(ID, 0, 220, 0).encode());
+        work();
+        work();
+
+        for (long offset = 200; offset < 218; offset++) {
+            try (LogSpan span = replica.locate(offset, 1).span()) {
+                assertThat(RecordBatch.at(span.bytes().orElseThrow(), 0).records())
+                        .extracting(LogRecord::offset)
+                        .containsExactly(offset | 1);
+            }
+        }
+    }
+
+    @Test
     void shouldNotGiveDamagedRecordsANewChecksum() throws IOException {
         try (FileChannel file = FileChannel.open(folder.resolve(SegmentCheck.nameOf(0)), StandardOpenOption.WRITE)) {
             file.write(ByteBuffer.wrap(new byte[] {1}), file.size() - 100);
