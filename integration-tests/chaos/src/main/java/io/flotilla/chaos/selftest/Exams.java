@@ -69,9 +69,10 @@ final class Exams {
             case P13 -> Exam.of(Strike.of(FaultId.BIT_ROT, ANY, 0, 6_000));
             // Another election in a term that was had before must have another outcome, which takes a few.
             case P14 -> Exam.of(Strike.of(FaultId.KILL, ALL, 0, 500)).times(3);
-            // Some segments are full before the jump: the one that is written to is as young as its last append.
+            // A segment must be full before the jump, which takes 10 s: one that is written to is as young as its last
+            // append.
             case P16 ->
-                Exam.of(Strike.of(FaultId.CLOCK, ALL, 4_000, 5_000).with("by.ms", THIRTY_DAYS_MILLIS))
+                Exam.of(Strike.of(FaultId.CLOCK, ALL, 14_000, 5_000).with("by.ms", THIRTY_DAYS_MILLIS))
                         .with("log.segment.bytes", SMALL_SEGMENT)
                         .with("message.max.bytes", SMALL_MESSAGE)
                         .with("log.retention.check.interval.ms", "500");
