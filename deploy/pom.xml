@@ -56,13 +56,12 @@
 
   <build>
     <plugins>
-      <!-- target/lib holds exactly what runs; target/build.stamp bears the time at which the build began, so that
-           deploy/flotilla can tell whether a source is newer. -->
+      <!-- src/build/layout.xml tells what target/lib, target/tools and target/share hold. target/build.stamp bears the time at
+           which the build began, so that deploy/flotilla can tell whether a source is newer. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <outputDirectory>${project.build.directory}/lib</outputDirectory>
           <archive>
             <manifest>
               <mainClass>io.flotilla.launcher.Flotilla</mainClass>
@@ -87,32 +86,32 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Behind the plugin that fills target/lib: plugins of one phase run in this order. -->
+      <!-- Plugins of one phase run in this order. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
-            <id>empty-lib</id>
+            <id>empty</id>
             <phase>prepare-package</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
               <target>
-                <delete file="${project.build.directory}/build.stamp"/>
-                <delete dir="${project.build.directory}/lib"/>
+                <ant antfile="src/build/layout.xml" target="empty"/>
               </target>
             </configuration>
           </execution>
           <execution>
-            <id>stamp</id>
+            <id>layout</id>
             <phase>package</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
               <target>
+                <ant antfile="src/build/layout.xml" target="layout"/>
                 <touch file="${project.build.directory}/build.stamp" datetime="${maven.build.timestamp}"
                        pattern="yyyy-MM-dd'T'HH:mm:ssX"/>
               </target>
@@ -122,4 +121,64 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- deploy/flotilla builds with -Darchive.skip, since it runs from target. -->
+      <id>archive</id>
+      <activation>
+        <property>
+          <name>!archive.skip</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>linux-only</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <ant antfile="src/build/layout.xml" target="linux-only"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-assembly-plugin</artifactId>
+            <version>3.8.0</version>
+            <executions>
+              <execution>
+                <phase>package</phase>
+                <goals>
+                  <goal>single</goal>
+                </goals>
+                <configuration>
+                  <descriptors>
+                    <descriptor>src/build/archive.xml</descriptor>
+                  </descriptors>
+                  <finalName>flotilla-${project.version}</finalName>
+                  <appendAssemblyId>false</appendAssemblyId>
+                  <attach>false</attach>
+                  <tarLongFileMode>gnu</tarLongFileMode>
+                  <overrideUid>0</overrideUid>
+                  <overrideUserName>root</overrideUserName>
+                  <overrideGid>0</overrideGid>
+                  <overrideGroupName>root</overrideGroupName>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

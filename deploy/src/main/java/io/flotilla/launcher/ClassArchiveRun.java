@@ -16,8 +16,8 @@ import java.util.List;
 
 /**
  * Does once, in one process, what brokers and commands do when they start, so that a JVM run with
- * {@code -XX:ArchiveClassesAtExit} keeps every class of it. With the archive a process starts in half the time; without
- * it everything works the same. {@code deploy/flotilla} makes it after a build.
+ * {@code -XX:DumpLoadedClassList} names every class of it. With an archive of these a process starts in half the time; without
+ * it everything works the same. The {@code flotilla} script makes it at its first start.
  */
 public final class ClassArchiveRun {
     /** So many that they vote, follow each other and take leaderships over. */
@@ -37,7 +37,7 @@ public final class ClassArchiveRun {
      * @throws IllegalStateException if a command fails
      */
     public static void main(String[] arguments) throws IOException {
-        System.setProperty(LogSetup.DEFAULT_LEVEL_PROPERTY, "error");
+        System.setProperty(LogSetup.DEFAULT_LEVEL_PROPERTY, "error,org.apache.ratis=error");
         Path folder = Path.of(arguments[0]);
         try (EmbeddedCluster cluster =
                 EmbeddedCluster.start(new EmbeddedSettings(BROKERS, folder.resolve("data"), 0))) {

@@ -63,7 +63,7 @@ public final class Flotilla implements Runnable {
     }
 
     /** All commands, ready to execute. */
-    static CommandLine commandLine(Terminal terminal) {
+    public static CommandLine commandLine(Terminal terminal) {
         CommandLine root = new CommandLine(new Flotilla());
         root.getCommandSpec()
                 .addOption(OptionSpec.builder("-V", "--version")
@@ -74,7 +74,6 @@ public final class Flotilla implements Runnable {
         CommandLine start =
                 new CommandLine(new BrokerCommand()).getSubcommands().get("start");
         requireNonNull(root.getSubcommands().get("broker")).addSubcommand(requireNonNull(start));
-        root.addSubcommand(new DevCommand(terminal));
         ServiceLoader.load(CommandProvider.class).forEach(provider -> root.addSubcommand(provider.command(terminal)));
         CommandStyle.applyTo(root, terminal);
         return root;

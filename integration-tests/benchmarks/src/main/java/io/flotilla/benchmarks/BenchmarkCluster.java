@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.Map;
 
 /** Three brokers on a temporary folder, and a new topic for each measurement. */
-final class BenchmarkCluster implements AutoCloseable {
+final class BenchmarkCluster implements MeasuredCluster {
     static final int REPLICAS = 3;
 
     /** Of a few partitions; each further one takes what follows, since all brokers make their replicas on two cores. */
@@ -44,12 +44,14 @@ final class BenchmarkCluster implements AutoCloseable {
         return cluster;
     }
 
-    FlotillaClient client() {
+    @Override
+    public FlotillaClient client() {
         return cluster.client();
     }
 
     /** Makes a topic whose partitions all have leaders, and returns its name. */
-    String newTopic(int partitionCount) {
+    @Override
+    public String newTopic(int partitionCount) {
         String topic = "benchmark-" + ++topics;
         client().admin().createTopic(NewTopic.of(topic, partitionCount, REPLICAS));
         cluster.leaders()
@@ -58,11 +60,6 @@ final class BenchmarkCluster implements AutoCloseable {
                         partitionCount,
                         LEADERS_TIMEOUT.plus(LEADERS_TIMEOUT_PER_PARTITION.multipliedBy(partitionCount)));
         return topic;
-    }
-
-    /** Removes a topic once it is measured, so that it does not take part in the next measurement. */
-    void deleteTopic(String topic) {
-        client().admin().deleteTopicNow(topic);
     }
 
     @Override

@@ -18,6 +18,7 @@ import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Entry point of {@code integration-tests/run latency}: from sending to acknowledgement. */
@@ -43,10 +44,10 @@ public final class Latency implements Callable<Integer> {
     @Option(names = "--seconds", description = "Length of a measurement; default ${DEFAULT-VALUE}.")
     private int seconds = 10;
 
-    @Option(names = "--heap", paramLabel = "MIB", description = "Heap of each broker; default ${DEFAULT-VALUE}.")
-    private int heapMib = 768;
+    @Mixin
+    private MeasuredCluster.Choice choice;
 
-    private Latency() {}
+    Latency() {}
 
     public static void main(String[] arguments) {
         System.exit(new CommandLine(new Latency()).execute(arguments));
@@ -68,9 +69,8 @@ public final class Latency implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        System.out.println(Environment.line());
         List<Row> rows = new ArrayList<>();
-        try (BenchmarkCluster cluster = BenchmarkCluster.start(heapMib)) {
+        try (MeasuredCluster cluster = choice.open()) {
             for (int partitions : PARTITION_COUNTS) {
                 String topic = cluster.newTopic(partitions);
                 try (Producer producer = cluster.client()
@@ -82,8 +82,9 @@ public final class Latency implements Callable<Integer> {
                     rows.add(new Row("one at a time", partitions, oneAtATime(producer, record, seconds)));
                     openLoop(producer, record, warmUpSeconds);
                     rows.add(new Row(rate + "/s", partitions, openLoop(producer, record, seconds)));
+                } finally {
+                    cluster.deleteTopic(topic);
                 }
-                cluster.deleteTopic(topic);
             }
         }
         Table.lines(

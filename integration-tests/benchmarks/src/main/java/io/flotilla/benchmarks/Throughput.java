@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Entry point of {@code integration-tests/run throughput}: one producer, as fast as it can. */
@@ -40,10 +41,10 @@ public final class Throughput implements Callable<Integer> {
     @Option(names = "--repetitions", description = "Default ${DEFAULT-VALUE}.")
     private int repetitions = 3;
 
-    @Option(names = "--heap", paramLabel = "MIB", description = "Heap of each broker; default ${DEFAULT-VALUE}.")
-    private int heapMib = 768;
+    @Mixin
+    private MeasuredCluster.Choice choice;
 
-    private Throughput() {}
+    Throughput() {}
 
     public static void main(String[] arguments) {
         System.exit(new CommandLine(new Throughput()).execute(arguments));
@@ -53,9 +54,8 @@ public final class Throughput implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        System.out.println(Environment.line());
         List<Row> rows = new ArrayList<>();
-        try (BenchmarkCluster cluster = BenchmarkCluster.start(heapMib)) {
+        try (MeasuredCluster cluster = choice.open()) {
             for (int partitions : PARTITION_COUNTS) {
                 for (int batchBytes : BATCH_BYTES) {
                     rows.add(measure(cluster, partitions, batchBytes));
@@ -79,7 +79,7 @@ public final class Throughput implements Callable<Integer> {
         return 0;
     }
 
-    private Row measure(BenchmarkCluster cluster, int partitions, int batchBytes) {
+    private Row measure(MeasuredCluster cluster, int partitions, int batchBytes) {
         String topic = cluster.newTopic(partitions);
         ProducerSettings settings =
                 ProducerSettings.DEFAULT.withCompression(Compression.NONE).withBatchBytes(batchBytes);

@@ -1,0 +1,118 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!--
+  Maven has copied all jars to target/lib. This file sorts them:
+
+    lib/         what a broker and the command line need
+    tools/       chaos, bench and dev, and every class that can inject a fault
+    share/       help, man page, completion
+    linux-only/  the jars with native code, without that of other systems, for the archive
+-->
+<project name="layout">
+  <property name="out" value="${project.build.directory}"/>
+  <property name="version" value="${project.version}"/>
+
+  <!-- A jar keeps local time. With one that has no zone, jars are equal wherever they are built. -->
+  <presetdef name="repack">
+    <zip modificationtime="2026-11-01 00:00:00" filesonly="true" duplicate="fail" createUnicodeExtraFields="never"/>
+  </presetdef>
+
+  <!-- Programs that embed a broker find these classes in the jars of the Maven repository. -->
+  <patternset id="embedding">
+    <include name="io/flotilla/broker/embedded/**"/>
+    <include name="io/flotilla/broker/network/WatchedLoops*"/>
+    <include name="io/flotilla/broker/ports/**"/>
+    <include name="io/flotilla/launcher/ClassArchiveRun*"/>
+    <include name="io/flotilla/launcher/Dev*"/>
+    <include name="io/flotilla/raftlog/link/LinkHandler*"/>
+    <include name="io/flotilla/raftlog/link/WatchedServerChannel*"/>
+    <include name="io/flotilla/raftlog/partition/Stepped*"/>
+    <include name="io/flotilla/raftlog/raft/ratis/simulation/**"/>
+    <include name="META-INF/services/io.flotilla.cli.CommandProvider"/>
+  </patternset>
+
+  <target name="empty">
+    <delete includeemptydirs="true" quiet="true">
+      <fileset dir="${out}" includes="build.stamp flotilla-*.tar.gz lib/** tools/** share/** whole/** linux-only/**"/>
+    </delete>
+  </target>
+
+  <macrodef name="without-embedding">
+    <attribute name="jar"/>
+    <sequential>
+      <repack destfile="${out}/lib/@{jar}-${version}.jar">
+        <zipfileset src="${out}/whole/@{jar}-${version}.jar" filemode="644" excludes="io/flotilla/manuals/**">
+          <patternset>
+            <invert>
+              <patternset refid="embedding"/>
+            </invert>
+          </patternset>
+        </zipfileset>
+      </repack>
+    </sequential>
+  </macrodef>
+
+  <presetdef name="embedding-of">
+    <zipfileset filemode="644">
+      <patternset refid="embedding"/>
+    </zipfileset>
+  </presetdef>
+
+  <target name="layout">
+    <move todir="${out}/tools">
+      <fileset dir="${out}/lib"
+               includes="flotilla-benchmarks-* flotilla-chaos-* flotilla-cluster-tests-* byteman-* kafka-clients-*"/>
+    </move>
+    <copy file="${out}/flotilla-distribution-${version}.jar" todir="${out}/whole"/>
+    <move todir="${out}/whole">
+      <fileset dir="${out}/lib" includes="flotilla-broker-* flotilla-raft-log-*"/>
+    </move>
+    <without-embedding jar="flotilla-broker"/>
+    <without-embedding jar="flotilla-distribution"/>
+    <without-embedding jar="flotilla-raft-log"/>
+    <repack destfile="${out}/tools/flotilla-embedded-${version}.jar">
+      <embedding-of src="${out}/whole/flotilla-broker-${version}.jar"/>
+      <embedding-of src="${out}/whole/flotilla-distribution-${version}.jar"/>
+      <embedding-of src="${out}/whole/flotilla-raft-log-${version}.jar"/>
+    </repack>
+
+    <java classname="io.flotilla.manuals.Manuals" fork="true" failonerror="true">
+      <jvmarg value="-XX:TieredStopAtLevel=1"/>
+      <!-- The order decides that of the commands, and is the one in which the flotilla script has the jars. -->
+      <classpath>
+        <sort>
+          <fileset dir="${out}" includes="lib/*.jar tools/*.jar"/>
+        </sort>
+        <pathelement location="${out}/whole/flotilla-distribution-${version}.jar"/>
+      </classpath>
+      <arg value="${out}/share"/>
+      <arg value="${version}"/>
+    </java>
+    <delete dir="${out}/whole"/>
+  </target>
+
+  <!-- These jars are not compressed: the archive is, and a start need not inflate their libraries. -->
+  <macrodef name="without-foreign">
+    <attribute name="jar"/>
+    <attribute name="foreign"/>
+    <sequential>
+      <local name="name"/>
+      <pathconvert property="name">
+        <fileset dir="${out}/lib" includes="@{jar}-*.jar"/>
+        <flattenmapper/>
+      </pathconvert>
+      <mkdir dir="${out}/linux-only"/>
+      <repack destfile="${out}/linux-only/${name}" compress="false">
+        <zipfileset src="${out}/lib/${name}" filemode="644" excludes="@{foreign}"/>
+      </repack>
+    </sequential>
+  </macrodef>
+
+  <target name="linux-only">
+    <without-foreign jar="rocksdbjni" foreign="*.dll *.jnilib *-musl.so *linux32* *ppc64* *riscv* *s390*"/>
+    <without-foreign jar="ratis-thirdparty-misc" foreign="**/*.dll **/*.jnilib"/>
+    <without-foreign jar="snappy-java"
+                     foreign="**/AIX/** **/FreeBSD/** **/Mac/** **/SunOS/** **/Windows/** **/android*/** **/arm*/** **/loong*/** **/ppc*/** **/riscv*/** **/s390*/** **/x86/**"/>
+    <without-foreign jar="zstd-jni"
+                     foreign="aix/** darwin/** freebsd/** win/** linux/arm/** linux/i386/** linux/loong*/** linux/mips*/** linux/ppc*/** linux/riscv*/** linux/s390*/**"/>
+  </target>
+</project>

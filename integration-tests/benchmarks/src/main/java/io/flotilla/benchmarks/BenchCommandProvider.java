@@ -1,0 +1,22 @@
+package io.flotilla.benchmarks;
+
+import io.flotilla.cli.CommandProvider;
+import io.flotilla.cli.Terminal;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/** This provider brings {@code flotilla bench}. */
+public final class BenchCommandProvider implements CommandProvider {
+    @Override
+    public CommandLine command(Terminal terminal) {
+        return new CommandLine(new Noun())
+                .addSubcommand(new CommandLine(new Throughput()).setCommandName("throughput"))
+                .addSubcommand(new CommandLine(new Latency()).setCommandName("latency"));
+    }
+
+    @Command(
+            name = "bench",
+            synopsisSubcommandLabel = "VERB",
+            description = "Measure a cluster of yours, or three brokers on this machine.")
+    private static final class Noun {}
+}
