@@ -15,6 +15,7 @@
   <packaging>pom</packaging>
 
   <modules>
+    <module>bom</module>
     <module>protocol</module>
     <module>java</module>
     <module>examples/java</module>

@@ -13,6 +13,10 @@
   <artifactId>flotilla-client</artifactId>
   <name>Flotilla :: Client :: Java</name>
 
+  <properties>
+    <module.internal>false</module.internal>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.flotilla</groupId>

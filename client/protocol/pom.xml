@@ -13,6 +13,10 @@
   <artifactId>flotilla-protocol</artifactId>
   <name>Flotilla :: Client :: Protocol</name>
 
+  <properties>
+    <module.internal>false</module.internal>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.google.protobuf</groupId>

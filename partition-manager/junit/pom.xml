@@ -14,6 +14,7 @@
   <name>Flotilla :: Partition manager :: JUnit extension</name>
 
   <properties>
+    <module.internal>false</module.internal>
     <surefire.forkCount>2</surefire.forkCount>
   </properties>
 
