@@ -1,0 +1,23 @@
+# This file makes the image of a broker. Its context is a folder with one flotilla-VERSION.tar.gz, such as deploy/target.
+FROM eclipse-temurin:17-jre-noble
+
+# The first command makes the archive of classes, which the broker's user could not write.
+RUN --mount=type=bind,target=/context \
+    mkdir /opt/flotilla \
+    && tar -xzf /context/flotilla-*.tar.gz -C /opt/flotilla --strip-components 1 \
+    && /opt/flotilla/bin/flotilla --version \
+    && useradd --uid 10001 --user-group --home-dir /var/lib/flotilla --shell /usr/sbin/nologin flotilla \
+    && install -d -o flotilla -g flotilla /var/lib/flotilla
+
+# The data are one folder down, since a new volume has lost+found in it.
+ENV PATH="/opt/flotilla/bin:${PATH}" \
+    FLOTILLA_DATA_DIR="/var/lib/flotilla/data" \
+    FLOTILLA_LISTENERS="KAFKA://0.0.0.0:9092,GRPC://0.0.0.0:9094,INTERNAL://0.0.0.0:9095,HTTP://0.0.0.0:9096"
+
+USER 10001:10001
+VOLUME ["/var/lib/flotilla"]
+EXPOSE 9092 9094 9095 9096
+HEALTHCHECK --interval=10s --start-period=2m \
+    CMD ["bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/9096 && printf 'GET /readyz HTTP/1.0\\r\\n\\r\\n' >&3 && head -n 1 <&3 | grep -q ' 200'"]
+ENTRYPOINT ["flotilla"]
+CMD ["broker", "start"]

@@ -1,0 +1,126 @@
+# These objects run three brokers, in any namespace. deploy/docs/containers.md explains them.
+apiVersion: v1
+kind: Service
+metadata:
+  name: flotilla
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/name: flotilla
+  ports:
+    - {name: kafka, port: 9092}
+    - {name: grpc, port: 9094}
+    - {name: raft, port: 9095}
+    - {name: http, port: 9096}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: flotilla
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: flotilla
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: flotilla
+spec:
+  serviceName: flotilla
+  replicas: 3
+  # No seed is ready before all run. Updates still go one pod at a time.
+  podManagementPolicy: Parallel
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: flotilla
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: flotilla
+    spec:
+      terminationGracePeriodSeconds: 120
+      automountServiceAccountToken: false
+      # The variables of a service would look like a broker's settings.
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: {type: RuntimeDefault}
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels:
+                    app.kubernetes.io/name: flotilla
+      containers:
+        - name: broker
+          image: flotilla:0.1.0-SNAPSHOT # write the name in your registry here
+          env:
+            - name: POD
+              valueFrom:
+                fieldRef: {fieldPath: metadata.name}
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef: {fieldPath: metadata.namespace}
+            - name: DOMAIN
+              value: flotilla.$(NAMESPACE).svc
+            - name: FLOTILLA_NODE_ID
+              valueFrom:
+                fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}
+            - name: FLOTILLA_CLUSTER_SEEDS
+              value: 0@flotilla-0.$(DOMAIN):9094,1@flotilla-1.$(DOMAIN):9094,2@flotilla-2.$(DOMAIN):9094
+            - name: FLOTILLA_ADVERTISED_LISTENERS
+              value: KAFKA://$(POD).$(DOMAIN):9092,GRPC://$(POD).$(DOMAIN):9094,INTERNAL://$(POD).$(DOMAIN):9095
+            # This is the drain before a stop: for so long SIGTERM has the broker hand its leaderships over.
+            - name: FLOTILLA_SHUTDOWN_TIMEOUT_MS
+              value: 100s
+            # A pod comes back with another address, and the JVM would keep the old one for 30 s.
+            - name: FLOTILLA_JAVA_OPTS
+              value: -Dsun.net.inetaddr.ttl=5
+          ports:
+            - {name: kafka, containerPort: 9092}
+            - {name: grpc, containerPort: 9094}
+            - {name: raft, containerPort: 9095}
+            - {name: http, containerPort: 9096}
+          startupProbe:
+            httpGet: {path: /healthz, port: http}
+            periodSeconds: 2
+            failureThreshold: 150
+          livenessProbe:
+            httpGet: {path: /healthz, port: http}
+            timeoutSeconds: 5
+            failureThreshold: 6
+          readinessProbe:
+            httpGet: {path: /readyz, port: http}
+            periodSeconds: 5
+            timeoutSeconds: 5
+          resources:
+            requests: {cpu: "1", memory: 3Gi}
+            limits: {memory: 3Gi}
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop: [ALL]
+          volumeMounts:
+            - {name: data, mountPath: /var/lib/flotilla}
+            # Native libraries are unpacked here.
+            - {name: tmp, mountPath: /tmp}
+      volumes:
+        - name: tmp
+          emptyDir: {}
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests: {storage: 100Gi}
