@@ -91,7 +91,8 @@ final class AcknowledgedRecordsTest {
     @Test
     @Tag("long")
     void shouldSurviveTheKillOfAllBrokersAndDamageToTheSharedLogOfOne(@TempDir Path folder) throws IOException {
-        ClusterSettings settings = ClusterSettings.of(BROKERS, folder).withHeapMib(256);
+        ClusterSettings settings =
+                ClusterSettings.of(BROKERS, folder).withHeapMib(256).with("raft.log.shared.bytes", "512MiB");
         try (ProcessCluster sharing = ProcessCluster.start(settings);
                 Traffic traffic = trafficOn(sharing, "rotten")) {
             sharing.killAll9();
