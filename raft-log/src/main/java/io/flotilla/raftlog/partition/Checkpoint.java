@@ -35,6 +35,10 @@ record Checkpoint(
         if (memory.logEndOffset() != end.endOffset()) {
             throw new IllegalArgumentException("rules end at offset " + memory.logEndOffset() + ", the log at " + end);
         }
+        // A replica that has skipped a compaction of trimmed records must have the same checkpoint as one that has done it.
+        if (keptFrom(memory, orders, cleaned) >= cleaned.upTo()) {
+            cleaned = CleanedPart.trimmed(cleaned.number(), cleaned.upTo());
+        }
     }
 
     long logStartOffset() {
@@ -51,7 +55,11 @@ record Checkpoint(
 
     /** Returns the offset from which on the files are needed: a compaction reads from where the log began at its order. */
     long keptFrom() {
-        return awaitsCompaction() ? orders.newest().from() : logStartOffset();
+        return keptFrom(memory, orders, cleaned);
+    }
+
+    private static long keptFrom(PartitionRules.Memory memory, CompactionOrders orders, CleanedPart cleaned) {
+        return orders.newest().number() > cleaned.number() ? orders.newest().from() : memory.logStartOffset();
     }
 
     Checkpoint with(CleanedPart newer) {

@@ -11,7 +11,6 @@ import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -85,7 +84,7 @@ final class Cleaner {
     private CleanedPart write(Compaction order) throws IOException {
         if (log.startOffset() >= order.upTo()) {
             // The result would be deleted at once. Without room for it the order would wait for ever, and the files with it.
-            return new CleanedPart(order.number(), order.upTo(), new TreeMap<>());
+            return CleanedPart.trimmed(order.number(), order.upTo());
         }
         CheckedBatches batches = new CheckedBatches(log);
         Compactor.Source source = offset -> {

@@ -18,6 +18,11 @@ public record CleanedPart(long number, long upTo, NavigableMap<Long, Integer> fi
         fileBytes = Collections.unmodifiableNavigableMap(new TreeMap<>(fileBytes));
     }
 
+    /** Returns a compaction of which no file is left, since the log begins behind it. */
+    public static CleanedPart trimmed(long number, long upTo) {
+        return new CleanedPart(number, upTo, new TreeMap<>());
+    }
+
     /** Returns the number of the compaction that wrote a segment, 0 if it is as it was appended. */
     public long compactionOf(long baseOffset) {
         return baseOffset < upTo ? number : 0;

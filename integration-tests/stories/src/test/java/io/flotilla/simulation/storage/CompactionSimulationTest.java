@@ -18,6 +18,11 @@ class CompactionSimulationTest {
     }
 
     @Test
+    void shouldHaveTheSameCheckpointWhetherTrimmedRecordsWereCompactedOrNot() {
+        assertThat(CompactionSimulation.run(15, 50, SyncRule.HONEST)).isGreaterThan(50);
+    }
+
+    @Test
     void shouldNoticeThatCompactedFilesAreNotSynced() {
         SyncRule lying = (name, folder) -> name.contains(".cleaned-") ? SyncRule.Fate.DROPPED : SyncRule.Fate.DONE;
 
