@@ -116,7 +116,8 @@ class PagesTest {
         CommandLine root = Flotilla.commandLine(new Terminal(InputStream.nullInputStream(), nowhere, nowhere));
 
         for (MatchResult command : all(COMMAND_IN_TEXT, page)) {
-            Throwable refusal = catchThrowable(() -> root.parseArgs(command.group(1).split("\\s+")));
+            Throwable refusal =
+                    catchThrowable(() -> root.parseArgs(command.group(1).split("\\s+")));
 
             assertThat(refusal == null || refusal instanceof MissingParameterException)
                     .as("%s: %s", command.group(), refusal)

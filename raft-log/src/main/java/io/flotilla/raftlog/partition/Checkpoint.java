@@ -35,7 +35,8 @@ record Checkpoint(
         if (memory.logEndOffset() != end.endOffset()) {
             throw new IllegalArgumentException("rules end at offset " + memory.logEndOffset() + ", the log at " + end);
         }
-        // A replica that has skipped a compaction of trimmed records must have the same checkpoint as one that has done it.
+        // A replica that has skipped a compaction of trimmed records must have the same checkpoint as one that has done
+        // it.
         if (keptFrom(memory, orders, cleaned) >= cleaned.upTo()) {
             cleaned = CleanedPart.trimmed(cleaned.number(), cleaned.upTo());
         }

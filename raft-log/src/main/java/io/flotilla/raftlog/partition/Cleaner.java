@@ -83,7 +83,8 @@ final class Cleaner {
 
     private CleanedPart write(Compaction order) throws IOException {
         if (log.startOffset() >= order.upTo()) {
-            // The result would be deleted at once. Without room for it the order would wait for ever, and the files with it.
+            // The result would be deleted at once. Without room for it the order would wait for ever, and the files
+            // with it.
             return CleanedPart.trimmed(order.number(), order.upTo());
         }
         CheckedBatches batches = new CheckedBatches(log);
