@@ -122,8 +122,8 @@ final class LeadershipHandover {
                     .get(atMost.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException late) {
             LOG.warn("not every leadership was handed over in time limit={} not begun={}", atMost, waiting.size());
-        } catch (ExecutionException impossible) {
-            throw new IllegalStateException("a transfer's failure was handled before", impossible);
+        } catch (ExecutionException | RuntimeException bug) { // the broker has its replicas to close all the same
+            LOG.error("could not hand all leaderships over; the rest is left to elections", bug);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }

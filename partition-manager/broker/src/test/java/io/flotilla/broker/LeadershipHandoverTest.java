@@ -57,6 +57,18 @@ class LeadershipHandoverTest {
     }
 
     @Test
+    void shouldLetTheBrokerGoOnStoppingWhenAHandOverThrows() {
+        handover.add("first", LEADER, () -> List.of(SECOND), this::taken);
+        handover.add("second", LEADER, () -> List.of(THIRD), target -> {
+            throw new IllegalStateException("a bug of this test");
+        });
+
+        handover.run(ENOUGH);
+
+        assertThat(handover.taken()).isEqualTo(1);
+    }
+
+    @Test
     void shouldGiveUpAtOnceWhereNobodyCanTakeIt() {
         handover.add("g", LEADER, List::of, this::taken);
 

@@ -185,7 +185,14 @@ final class TrimmedRecordsTest {
         SegmentDigests.awaitSettled(cluster.client().admin(), topic, PATIENCE);
         cluster.brokerIds().forEach(cluster::stop);
         assertThat(SegmentDigests.of(description, cluster::dataDirectory)).allSatisfy(partition -> {
-            assertThat(partition.identical()).as("%s", partition).isTrue();
+            assertThat(partition.identical())
+                    .as(
+                            "%s, after %s",
+                            partition,
+                            cluster.brokerIds().stream()
+                                    .map(id -> cluster.log(id).tail())
+                                    .toList())
+                    .isTrue();
             assertThat(partition.replicas().values())
                     .allSatisfy(replica -> assertThat(replica.bytes()).isBetween(1L, bytes));
         });

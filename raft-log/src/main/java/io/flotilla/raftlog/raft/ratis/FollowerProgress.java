@@ -30,8 +30,8 @@ final class FollowerProgress {
     static Set<PeerId> inStep(RaftServer.Division leader, Duration silentAfter) {
         List<ServerRpcProto> followers = followers(leader);
         long[] matches = leader.getInfo().getFollowerMatchIndices(); // in the order of the followers
-        if (matches.length != followers.size()) {
-            return Set.of(); // they change just now
+        if (matches == null || matches.length != followers.size()) {
+            return Set.of(); // the leader has just stepped down, or its followers change
         }
         Connections known = leader.getRaftServer().getServerRpc() instanceof Connections kept ? kept : peer -> true;
         long committed = leader.getRaftLog().getLastCommittedIndex();
