@@ -15,6 +15,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +33,7 @@ final class Cleaner {
     private final Path folder;
     private final int segmentBytesMax;
     private final SegmentedLog log;
+    private final Supplier<Compaction> newest;
     private final Checkpointer checkpointer;
     private final Flusher flusher;
     private final LongSupplier nanoTime;
@@ -45,6 +47,7 @@ final class Cleaner {
             Path folder,
             int segmentBytesMax,
             SegmentedLog log,
+            Supplier<Compaction> newest,
             Checkpointer checkpointer,
             Flusher flusher,
             LongSupplier nanoTime,
@@ -52,6 +55,7 @@ final class Cleaner {
         this.folder = folder;
         this.segmentBytesMax = segmentBytesMax;
         this.log = log;
+        this.newest = newest;
         this.checkpointer = checkpointer;
         this.flusher = flusher;
         this.nanoTime = nanoTime;
@@ -61,7 +65,8 @@ final class Cleaner {
     }
 
     /** Begins a compaction unless it is done, or one is under way. It is called again and again, and returns at once. */
-    void pursue(Compaction order) {
+    void pursue() {
+        Compaction order = newest.get();
         if (order.number() > done && nanoTime.getAsLong() - notBeforeNanos >= 0 && busy.compareAndSet(false, true)) {
             flusher.aside(() -> prepare(order));
         }
@@ -82,9 +87,7 @@ final class Cleaner {
     }
 
     private CleanedPart write(Compaction order) throws IOException {
-        if (log.startOffset() >= order.upTo()) {
-            // The result would be deleted at once. Without room for it the order would wait for ever, and the files
-            // with it.
+        if (isTrimmed(order)) {
             return CleanedPart.trimmed(order.number(), order.upTo());
         }
         CheckedBatches batches = new CheckedBatches(log);
@@ -103,6 +106,14 @@ final class Cleaner {
                     .writeTo(files::add);
             return files.finish();
         }
+    }
+
+    /**
+     * Tells whether nobody would read an order's result. Without room for that result the order would wait for ever, and the files with it.
+     * A later order reads from where the log began at its time, so the start is looked at first: an order that comes afterwards begins there.
+     */
+    private boolean isTrimmed(Compaction order) {
+        return log.startOffset() >= order.upTo() && newest.get().number() == order.number();
     }
 
     private void giveUp(Compaction order, Throwable failure) {

@@ -150,11 +150,19 @@ final class PartitionState implements ReplicatedState {
             log.advanceStart(base.logStartOffset());
             EntryEffects effects = new EntryEffects(base, log, owner);
             Checkpointer checkpointer = new Checkpointer(folder, log, base, () -> capture(effects), settings, nanoTime);
-            Cleaner cleaner = new Cleaner(folder, segmentBytesMax, log, checkpointer, flusher, nanoTime, owner);
+            Cleaner cleaner = new Cleaner(
+                    folder,
+                    segmentBytesMax,
+                    log,
+                    () -> effects.orders().newest(),
+                    checkpointer,
+                    flusher,
+                    nanoTime,
+                    owner);
             applied = base.position();
             Work repeated = () -> {
                 checkpointer.flush(applied);
-                cleaner.pursue(effects.orders().newest());
+                cleaner.pursue();
             };
             open = new Open(
                     log,
@@ -199,7 +207,7 @@ final class PartitionState implements ReplicatedState {
                 answer = now.effects.apply(decoded, position.term());
                 applied = position;
             }
-            now.cleaner.pursue(now.effects.orders().newest());
+            now.cleaner.pursue();
             owner.advanced(position);
             return answer;
         } catch (Throwable failure) { // even one that was half applied must not be followed by another

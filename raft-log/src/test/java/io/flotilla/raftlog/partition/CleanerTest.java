@@ -161,6 +161,19 @@ class CleanerTest {
     }
 
     @Test
+    void shouldKeepTheTrimmedRecordsThatALaterOrderReads() throws IOException {
+        apply(new Compact(ID, 0, 200, 200).encode());
+        apply(new AdvanceLogStart(ID, 0, 200).encode());
+
+        asked.remove().run(); // the first order is carried out
+        asked.remove().run(); // and adopted
+        state.close();
+        state.open();
+
+        assertThat(replica.failure()).isEmpty();
+    }
+
+    @Test
     void shouldLocateARecordBehindEveryGapThatCompressedBatchesLeave() throws IOException {
         for (int offset = 200; offset < 220; offset++) {
             BatchBuilder batch = new BatchBuilder(Compression.GZIP, 1 << 20);
