@@ -11,9 +11,9 @@
   <property name="out" value="${project.build.directory}"/>
   <property name="version" value="${project.version}"/>
 
-  <!-- A jar keeps local time. With one that has no zone, jars are equal wherever they are built. -->
+  <!-- A jar keeps local time, and Ant reads this form as local: so jars are equal wherever they are built. -->
   <presetdef name="repack">
-    <zip modificationtime="2026-11-01 00:00:00" filesonly="true" duplicate="fail" createUnicodeExtraFields="never"/>
+    <zip modificationtime="11/01/2026 12:00 PM" filesonly="true" duplicate="fail" createUnicodeExtraFields="never"/>
   </presetdef>
 
   <!-- Programs that embed a broker find these classes in the jars of the Maven repository. -->
