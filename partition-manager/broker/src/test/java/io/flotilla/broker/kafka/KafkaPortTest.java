@@ -57,6 +57,9 @@ class KafkaPortTest {
                 "auto.create.topics.enable", "true",
                 "topic.delete.grace.ms", "0",
                 "group.min.session.timeout.ms", "100",
+                // A join waits for members that are gone until their sessions end, and a damaged one asks for hours.
+                "group.max.session.timeout.ms", "3000",
+                "group.consumer.session.timeout.ms", "3000",
                 "replicas.max", "40");
         cluster = EmbeddedCluster.start(new EmbeddedSettings(1, folder, 0, settings));
         port = cluster.brokers().get(0).kafka().orElseThrow();
