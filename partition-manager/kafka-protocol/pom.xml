@@ -39,7 +39,7 @@
       <id>relocate</id>
       <activation>
         <file>
-          <missing>${basedir}/target/classes/io/flotilla/thirdparty/kafka/common/protocol/ApiKeys.class</missing>
+          <missing>${basedir}/target/classes/io/flotilla/thirdparty/kafka/common/security/ssl/SslPrincipalMapper.class</missing>
         </file>
       </activation>
       <build>
@@ -88,7 +88,7 @@
                       </includes>
                       <excludes>
                         <exclude>org/apache/kafka/common/requests/**</exclude>
-                        <exclude>org/apache/kafka/common/security/**</exclude>
+                        <exclude>%regex[org/apache/kafka/common/security/(?!scram/|ssl/SslPrincipalMapper|token/delegation/internals/DelegationTokenCredentialCallback|auth/SaslExtensions).*]</exclude>
                         <exclude>org/apache/kafka/common/telemetry/**</exclude>
                         <exclude>org/apache/kafka/common/message/*JsonConverter*</exclude>
                       </excludes>

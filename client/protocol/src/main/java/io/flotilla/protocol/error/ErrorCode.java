@@ -40,7 +40,11 @@ public enum ErrorCode {
     GROUP_NOT_EMPTY(53, 68, false),
     GROUP_FULL(54, 81, false),
     INSTANCE_IN_USE(55, 111, false),
-    OFFSET_METADATA_TOO_LARGE(56, 12, false);
+    OFFSET_METADATA_TOO_LARGE(56, 12, false),
+    NOT_AUTHENTICATED(60, 58, false),
+    NOT_AUTHORIZED(61, 31, false),
+    SECURITY_DISABLED(62, 54, false),
+    UNKNOWN_USER(63, 91, false);
 
     private final int number;
     private final int kafkaCode;
