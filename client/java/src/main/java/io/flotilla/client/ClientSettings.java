@@ -1,8 +1,11 @@
 package io.flotilla.client;
 
 import io.flotilla.client.metrics.ClientMetrics;
+import io.flotilla.client.profile.Profile;
 import java.time.Duration;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * How a client finds, reaches and retries brokers.
@@ -26,6 +29,7 @@ import java.util.List;
  * @param messageBytesMax   largest gRPC message accepted, in bytes; 2 MiB to 64 MiB
  * @param metrics           hears what producers and consumers do, such as a {@link
  *     io.flotilla.client.metrics.MicrometerMetrics}
+ * @param security          TLS and the login
  */
 public record ClientSettings(
         List<BrokerAddress> bootstrap,
@@ -40,7 +44,10 @@ public record ClientSettings(
         Duration topicGrace,
         Duration metadataMaxAge,
         int messageBytesMax,
-        ClientMetrics metrics) {
+        ClientMetrics metrics,
+        ClientSecurity security) {
+    private static final Logger LOG = LoggerFactory.getLogger(ClientSettings.class);
+
     public ClientSettings {
         bootstrap = List.copyOf(bootstrap);
         if (bootstrap.isEmpty()) {
@@ -57,6 +64,38 @@ public record ClientSettings(
         SettingRange.atLeast("topicGrace", topicGrace, Duration.ZERO);
         SettingRange.atLeast("metadataMaxAge", metadataMaxAge, Duration.ofMillis(100));
         SettingRange.within("messageBytesMax", messageBytesMax, 2 << 20, 64 << 20);
+    }
+
+    /** Makes settings for plain text. */
+    public ClientSettings(
+            List<BrokerAddress> bootstrap,
+            Duration requestTimeout,
+            Duration attemptTimeout,
+            Duration connectTimeout,
+            Duration keepAliveInterval,
+            Duration keepAliveTimeout,
+            Duration leaderCheckInterval,
+            Duration retryBackoffMin,
+            Duration retryBackoffMax,
+            Duration topicGrace,
+            Duration metadataMaxAge,
+            int messageBytesMax,
+            ClientMetrics metrics) {
+        this(
+                bootstrap,
+                requestTimeout,
+                attemptTimeout,
+                connectTimeout,
+                keepAliveInterval,
+                keepAliveTimeout,
+                leaderCheckInterval,
+                retryBackoffMin,
+                retryBackoffMax,
+                topicGrace,
+                metadataMaxAge,
+                messageBytesMax,
+                metrics,
+                ClientSecurity.NONE);
     }
 
     /** The defaults: 30 s per call, 10 s per attempt, retries after 50 ms to 1 s, metadata a minute old at most. */
@@ -82,6 +121,21 @@ public record ClientSettings(
         return of(BrokerAddress.parseList(bootstrap));
     }
 
+    /**
+     * Takes the defaults, and brokers, TLS and login from {@code ~/.config/flotilla/<name>.properties}. Variables such as
+     * {@code FLOTILLA_PASSWORD} beat that file.
+     *
+     * @param name with a slash it is the path of the file
+     * @throws IllegalArgumentException naming the file, the line and the remedy
+     */
+    public static ClientSettings profile(String name) {
+        Profile profile = Profile.named(name, System.getenv());
+        List<BrokerAddress> bootstrap = profile.bootstrap()
+                .orElseThrow(() -> new IllegalArgumentException("profile " + Profile.fileOf(name, System.getenv())
+                        + " names no broker; add a line such as bootstrap=broker-1:9094"));
+        return of(bootstrap).withSecurity(profile.security(LOG::warn));
+    }
+
     public ClientSettings withRequestTimeout(Duration timeout) {
         return new ClientSettings(
                 bootstrap,
@@ -96,7 +150,8 @@ public record ClientSettings(
                 topicGrace,
                 metadataMaxAge,
                 messageBytesMax,
-                metrics);
+                metrics,
+                security);
     }
 
     public ClientSettings withAttemptTimeout(Duration timeout) {
@@ -113,7 +168,8 @@ public record ClientSettings(
                 topicGrace,
                 metadataMaxAge,
                 messageBytesMax,
-                metrics);
+                metrics,
+                security);
     }
 
     public ClientSettings withLeaderCheckInterval(Duration interval) {
@@ -130,7 +186,8 @@ public record ClientSettings(
                 topicGrace,
                 metadataMaxAge,
                 messageBytesMax,
-                metrics);
+                metrics,
+                security);
     }
 
     public ClientSettings withRetryBackoff(Duration min, Duration max) {
@@ -147,7 +204,8 @@ public record ClientSettings(
                 topicGrace,
                 metadataMaxAge,
                 messageBytesMax,
-                metrics);
+                metrics,
+                security);
     }
 
     public ClientSettings withTopicGrace(Duration grace) {
@@ -164,7 +222,8 @@ public record ClientSettings(
                 grace,
                 metadataMaxAge,
                 messageBytesMax,
-                metrics);
+                metrics,
+                security);
     }
 
     public ClientSettings withMetadataMaxAge(Duration age) {
@@ -181,7 +240,8 @@ public record ClientSettings(
                 topicGrace,
                 age,
                 messageBytesMax,
-                metrics);
+                metrics,
+                security);
     }
 
     public ClientSettings withMetrics(ClientMetrics hearing) {
@@ -198,6 +258,25 @@ public record ClientSettings(
                 topicGrace,
                 metadataMaxAge,
                 messageBytesMax,
-                hearing);
+                hearing,
+                security);
+    }
+
+    public ClientSettings withSecurity(ClientSecurity secured) {
+        return new ClientSettings(
+                bootstrap,
+                requestTimeout,
+                attemptTimeout,
+                connectTimeout,
+                keepAliveInterval,
+                keepAliveTimeout,
+                leaderCheckInterval,
+                retryBackoffMin,
+                retryBackoffMax,
+                topicGrace,
+                metadataMaxAge,
+                messageBytesMax,
+                metrics,
+                secured);
     }
 }

@@ -1,5 +1,6 @@
 package io.flotilla.client;
 
+import io.flotilla.client.admin.FlotillaAccessAdmin;
 import io.flotilla.client.admin.FlotillaAdmin;
 import io.flotilla.client.admin.LeaderCalls;
 import io.flotilla.client.consumer.FlotillaConsumer;
@@ -47,6 +48,7 @@ public final class FlotillaClient implements AutoCloseable {
     private final Coordinator coordinator;
     private final CoordinatorCalls coordinatorCalls;
     private final Admin admin;
+    private final AccessAdmin access;
     private final Set<FlotillaProducer> producers = ConcurrentHashMap.newKeySet();
     private final Set<FlotillaConsumer> consumers = ConcurrentHashMap.newKeySet();
     private final Set<FlotillaGroupConsumer> groupConsumers = ConcurrentHashMap.newKeySet();
@@ -54,8 +56,8 @@ public final class FlotillaClient implements AutoCloseable {
 
     private FlotillaClient(ClientSettings settings) {
         this.settings = settings;
+        this.channels = new Channels(settings); // first: it can fail, and has nothing to close yet
         this.loop = new EventLoop("flotilla-client");
-        this.channels = new Channels(settings);
         this.calls = new BrokerCalls(settings, channels, new BrokerDirectory(settings.bootstrap()), loop);
         this.metadata = new MetadataCache(settings, calls, loop);
         this.offsets = new OffsetFinder(settings, calls, metadata, loop);
@@ -68,6 +70,7 @@ public final class FlotillaClient implements AutoCloseable {
                 offsets,
                 new LeaderCalls(settings, calls, metadata, loop),
                 new FlotillaGroupAdmin(settings, coordinatorCalls));
+        this.access = new FlotillaAccessAdmin(settings, calls);
     }
 
     /**
@@ -78,6 +81,7 @@ public final class FlotillaClient implements AutoCloseable {
         return connect(ClientSettings.of(bootstrap));
     }
 
+    /** @throws IllegalArgumentException if a certificate or key of the settings cannot be read */
     public static FlotillaClient connect(ClientSettings settings) {
         return new FlotillaClient(settings);
     }
@@ -178,6 +182,11 @@ public final class FlotillaClient implements AutoCloseable {
     /** Lives as long as this client. */
     public Admin admin() {
         return admin;
+    }
+
+    /** Manages users, rules and quotas, and lives as long as this client. */
+    public AccessAdmin access() {
+        return access;
     }
 
     private void requireOpen() {

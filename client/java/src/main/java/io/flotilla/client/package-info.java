@@ -22,10 +22,11 @@
  *
  * <p>Those are of bytes; {@link io.flotilla.client.typed} has the same of objects. {@link
  * io.flotilla.client.tracing} carries trace contexts in headers, {@link io.flotilla.client.metrics} tells what a client does.
+ * {@link io.flotilla.client.ClientSecurity} has TLS and logins, {@link io.flotilla.client.AccessAdmin} users and rules.
  *
  * <p>Other sub-packages are the implementation and no public API: {@code metadata} and {@code transport} (connections, leaders,
  * errors, retries), {@code producer}, {@code consumer}, {@code intercept}, {@code parts} (of large
- * values), {@code group} and {@code admin}.
+ * values), {@code group}, {@code profile} and {@code admin}.
  */
 @NullMarked
 package io.flotilla.client;

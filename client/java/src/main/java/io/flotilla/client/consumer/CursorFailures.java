@@ -68,7 +68,9 @@ final class CursorFailures {
 
     /** The broker that should lead the partition cannot serve it. */
     void brokerFailed(Cursor cursor, BrokerAddress broker, Failure failure) {
-        if (failure.code() == ErrorCode.INVALID_REQUEST || failure.code() == ErrorCode.UNSUPPORTED_VERSION) {
+        if (failure.code() == ErrorCode.INVALID_REQUEST
+                || failure.code() == ErrorCode.UNSUPPORTED_VERSION
+                || Failure.isOfAccess(failure.code())) {
             giveUp(cursor, failure.cause());
             return;
         }

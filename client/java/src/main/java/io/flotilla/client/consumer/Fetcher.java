@@ -286,7 +286,8 @@ final class Fetcher implements ConsumerState {
 
     private synchronized void soughtLeader(
             Cursor cursor, long epoch, @Nullable TopicView topic, @Nullable Throwable thrown) {
-        if (thrown instanceof LogException refused && refused.code() == ErrorCode.INVALID_REQUEST) {
+        if (thrown instanceof LogException refused
+                && (refused.code() == ErrorCode.INVALID_REQUEST || Failure.isOfAccess(refused.code()))) {
             if (cursor.epoch() == epoch) { // such as when no address leads to a broker
                 failures.giveUp(cursor, refused);
             }

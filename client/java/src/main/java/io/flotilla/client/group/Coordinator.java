@@ -3,7 +3,9 @@ package io.flotilla.client.group;
 import io.flotilla.client.BrokerAddress;
 import io.flotilla.client.transport.BrokerDirectory;
 import io.flotilla.client.transport.Failure;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 public final class Coordinator {
     private final BrokerDirectory brokers;
     private @Nullable BrokerAddress known;
+
+    /** Brokers whose certificate was refused since a coordinator answered last. */
+    private final Set<BrokerAddress> passedOver = new HashSet<>();
 
     public Coordinator(BrokerDirectory brokers) {
         this.brokers = brokers;
@@ -28,6 +33,7 @@ public final class Coordinator {
     /** It did what only a coordinator does. */
     synchronized void answered(BrokerAddress broker) {
         known = broker;
+        passedOver.clear();
     }
 
     /** A broker said who the coordinator is. */
@@ -38,6 +44,22 @@ public final class Coordinator {
     /** The failure of a stream to a broker, final if no known address leads to one. */
     Failure judged(BrokerAddress broker, Failure failure) {
         return brokers.judged(broker, failure);
+    }
+
+    /**
+     * Whether another attempt can help. After a refused certificate it can while the coordinator is being looked for, until the
+     * search comes round to that broker again.
+     */
+    synchronized boolean isWorthRetrying(BrokerAddress broker, Failure failure) {
+        if (!failure.isOfCertificate()) {
+            return failure.code().retriable();
+        }
+        boolean othersLeft = !broker.equals(known) && brokers.inOrder().size() > 1 && passedOver.add(broker);
+        if (!othersLeft) {
+            passedOver.clear();
+            failed(broker, failure); // the next call begins elsewhere
+        }
+        return othersLeft;
     }
 
     /** Returns whether the failed broker named another one, which is to be asked at once. */

@@ -88,7 +88,7 @@ public final class CoordinatorCalls {
                 }
                 Failure failure = BrokerCalls.failureOf(thrown, broker);
                 last = failure.cause();
-                if (!failure.code().retriable()) {
+                if (!coordinator.isWorthRetrying(broker, failure)) {
                     answer.completeExceptionally(failure.cause());
                     return;
                 }

@@ -428,7 +428,7 @@ final class Membership {
             case UNKNOWN_MEMBER -> lose(String.valueOf(failure.cause().getMessage()));
             case INSTANCE_IN_USE -> awaitInstance(from, failure);
             default -> {
-                if (failure.code().retriable()) {
+                if (coordinator.isWorthRetrying(from.broker, failure)) {
                     LOG.debug(
                             "group stream lost group={} broker={} cause={}",
                             settings.group(),

@@ -46,6 +46,7 @@ final class TopicQuestion {
 
     private int denials;
     private @Nullable LogException denial;
+    private @Nullable LogException untrusted;
 
     /** What a broker said about the topic. */
     record Answer(BrokerAddress from, TopicView topic) {}
@@ -83,7 +84,9 @@ final class TopicQuestion {
 
     private void failed(int asked, Failure failure) {
         boolean denied = failure.code() == ErrorCode.UNKNOWN_TOPIC;
-        if (!denied && !failure.code().retriable()) {
+        if (failure.isOfCertificate()) {
+            untrusted = failure.cause();
+        } else if (!denied && !failure.code().retriable()) {
             answer.completeExceptionally(failure.cause());
             return;
         }
@@ -98,6 +101,8 @@ final class TopicQuestion {
             answer.completeExceptionally(denial);
         } else if (older != null) {
             answer.complete(older);
+        } else if (untrusted != null) {
+            answer.completeExceptionally(untrusted);
         } else {
             answer.completeExceptionally(failure.cause());
         }

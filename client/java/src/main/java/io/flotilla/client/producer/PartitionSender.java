@@ -184,6 +184,8 @@ final class PartitionSender {
             if (granted != null) {
                 hadIdentity = true;
                 window.begin(granted);
+            } else if (thrown != null && thrown.getCause() instanceof LogException refused && Failure.isOfAccess(refused.code())) {
+                outbox.failAll(refused);
             } else {
                 LOG.warn("no producer id yet partition={}", partition, thrown);
                 pause(false);
@@ -235,6 +237,8 @@ final class PartitionSender {
             }
             if (thrown instanceof LogException failure && failure.code() == ErrorCode.UNKNOWN_TOPIC) {
                 denied(failure, Optional.empty());
+            } else if (thrown instanceof LogException refused && Failure.isOfAccess(refused.code())) {
+                outbox.failAll(refused);
             } else if (found != null && found.partitionCount() <= partition.partition()) {
                 denied(
                         Outcome.NOT_APPENDED.error(
@@ -278,7 +282,8 @@ final class PartitionSender {
         public void rejected(long correlationId, Failure failure, BrokerAddress broker) {
             outbox.rejected(correlationId, failure.cause());
             switch (failure.code()) {
-                case NOT_LEADER, BROKER_NOT_AVAILABLE, STORAGE_FAILURE, UNKNOWN_TOPIC -> lost(broker, failure);
+                case NOT_LEADER, BROKER_NOT_AVAILABLE, STORAGE_FAILURE, UNKNOWN_TOPIC, NOT_AUTHENTICATED, NOT_AUTHORIZED ->
+                    lost(broker, failure);
                 default -> {
                     if (failure.code().retriable() && System.nanoTime() - pausedUntilNanos >= 0) {
                         pause(false);
@@ -291,6 +296,9 @@ final class PartitionSender {
         public void lost(BrokerAddress broker, Failure failure) {
             if (isHopeless(failure.code())) {
                 leaveLane();
+                if (failure.isOfCertificate()) { // another broker may lead by the next send
+                    around.metadata().leaderFailed(partition, broker, failure);
+                }
                 outbox.failAll(failure.cause());
                 return;
             }
@@ -318,7 +326,7 @@ final class PartitionSender {
 
     /** Errors of a lane that neither another broker nor time will change. */
     private static boolean isHopeless(ErrorCode code) {
-        return code == ErrorCode.INVALID_REQUEST || code == ErrorCode.UNSUPPORTED_VERSION;
+        return code == ErrorCode.INVALID_REQUEST || code == ErrorCode.UNSUPPORTED_VERSION || Failure.isOfAccess(code);
     }
 
     // ---- leaving brokers and waiting

@@ -106,6 +106,11 @@ public final class BrokerCalls {
         private @Nullable Failure last;
         private int attempts;
 
+        /** The call ends with a refused certificate of this round, unless another broker could be spoken to. */
+        private @Nullable Failure untrusted;
+
+        private boolean reached;
+
         Rotation(MethodDescriptor<Q, R> method, Q request, long deadlineNanos, CompletableFuture<R> answer) {
             this.method = method;
             this.request = request;
@@ -114,6 +119,8 @@ public final class BrokerCalls {
         }
 
         void round() {
+            untrusted = null;
+            reached = false;
             attempt(brokers.inOrder(), 0);
         }
 
@@ -124,7 +131,7 @@ public final class BrokerCalls {
                 return;
             }
             if (next == candidates.size()) {
-                pause(remaining);
+                endRound(remaining);
                 return;
             }
             BrokerAddress broker = candidates.get(next);
@@ -139,7 +146,13 @@ public final class BrokerCalls {
                 Failure failure = failureOf(thrown, broker);
                 // An attempt cut short by the end of the call tells less than what failed before.
                 last = last == null || failure.code() != ErrorCode.TIMEOUT ? failure : last;
-                if (failure.code().retriable()) {
+                if (failure.isOfCertificate()) {
+                    untrusted = failure;
+                    attempts--; // nothing was sent
+                    brokers.failed(broker);
+                    attempt(candidates, next + 1);
+                } else if (failure.code().retriable()) {
+                    reached |= failure.code() != ErrorCode.BROKER_NOT_AVAILABLE && failure.code() != ErrorCode.TIMEOUT;
                     brokers.failed(broker);
                     attempt(candidates, next + 1);
                 } else {
@@ -148,7 +161,12 @@ public final class BrokerCalls {
             });
         }
 
-        private void pause(long remainingNanos) {
+        private void endRound(long remainingNanos) {
+            Failure refusal = untrusted;
+            if (refusal != null && !reached) {
+                answer.completeExceptionally(refusal.cause());
+                return;
+            }
             long delay = Math.min(remainingNanos, schedule.nextDelayNanos(false));
             loop.schedule(this::round, delay);
         }

@@ -9,7 +9,6 @@ import io.flotilla.protocol.error.Refused;
 import io.grpc.Channel;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
-import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.ChannelOption;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,13 +34,16 @@ public final class Channels implements AutoCloseable {
     private static final int STREAMS_PER_CONNECTION_MAX = 100;
 
     private final ClientSettings settings;
+    private final Credentials credentials;
     private final Map<BrokerAddress, ManagedChannel> channels = new HashMap<>();
     private final Map<BrokerAddress, List<StreamConnection>> streamConnections = new HashMap<>();
     private final Map<BrokerAddress, Long> renewedNanos = new HashMap<>();
     private boolean closed;
 
+    /** @throws IllegalArgumentException if a certificate or key cannot be read */
     public Channels(ClientSettings settings) {
         this.settings = settings;
+        this.credentials = new Credentials(settings.security());
     }
 
     /**
@@ -114,8 +116,8 @@ public final class Channels implements AutoCloseable {
     }
 
     private ManagedChannel open(BrokerAddress broker) {
-        return NettyChannelBuilder.forTarget(BrokerTarget.of(new HostPort(broker.host(), broker.port())))
-                .usePlaintext()
+        return credentials
+                .channelTo(BrokerTarget.of(new HostPort(broker.host(), broker.port())))
                 .directExecutor() // our callbacks only hand over to other threads
                 .keepAliveTime(settings.keepAliveInterval().toNanos(), TimeUnit.NANOSECONDS)
                 .keepAliveTimeout(settings.keepAliveTimeout().toNanos(), TimeUnit.NANOSECONDS)

@@ -47,6 +47,10 @@ public record Failure(LogException cause, Optional<LeaderHint> leaderHint) {
         if (detailed != null && detailed.getDetailsCount() > 0) {
             return of(detailed, broker);
         }
+        Optional<LogException> ofTls = Handshakes.explained(thrown, broker);
+        if (ofTls.isPresent()) {
+            return new Failure(ofTls.get(), Optional.empty());
+        }
         Status status = Status.fromThrowable(thrown);
         if (OtherServer.isBehind(thrown)) {
             return new Failure(
@@ -85,6 +89,16 @@ public record Failure(LogException cause, Optional<LeaderHint> leaderHint) {
 
     public ErrorCode code() {
         return cause.code();
+    }
+
+    /** Whether this client is not let in, or lacks a right: only somebody else can change that. */
+    public static boolean isOfAccess(ErrorCode code) {
+        return code == ErrorCode.NOT_AUTHENTICATED || code == ErrorCode.NOT_AUTHORIZED;
+    }
+
+    /** Whether one side has refused the other's certificate; a call that any broker can answer then goes on to the next. */
+    public boolean isOfCertificate() {
+        return cause.details().containsKey(Handshakes.OF_CERTIFICATE);
     }
 
     /** Whether the address leads to something that is no gRPC server, so that only another address can help. */
@@ -151,6 +165,8 @@ public record Failure(LogException cause, Optional<LeaderHint> leaderHint) {
             case DEADLINE_EXCEEDED -> ErrorCode.TIMEOUT;
             case RESOURCE_EXHAUSTED -> ErrorCode.OVERLOADED;
             case UNIMPLEMENTED -> ErrorCode.UNSUPPORTED_VERSION;
+            case UNAUTHENTICATED -> ErrorCode.NOT_AUTHENTICATED;
+            case PERMISSION_DENIED -> ErrorCode.NOT_AUTHORIZED;
             case INVALID_ARGUMENT, FAILED_PRECONDITION, OUT_OF_RANGE -> ErrorCode.INVALID_REQUEST;
             // A connection that breaks in the middle of a call shows as any of the others.
             default -> ErrorCode.BROKER_NOT_AVAILABLE;

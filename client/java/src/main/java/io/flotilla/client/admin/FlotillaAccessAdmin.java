@@ -1,0 +1,182 @@
+package io.flotilla.client.admin;
+
+import io.flotilla.client.AccessAdmin;
+import io.flotilla.client.AccessDecision;
+import io.flotilla.client.AccessOperation;
+import io.flotilla.client.AccessResource;
+import io.flotilla.client.AccessRule;
+import io.flotilla.client.ClientSettings;
+import io.flotilla.client.Quota;
+import io.flotilla.client.QuotaSubject;
+import io.flotilla.client.UserSummary;
+import io.flotilla.client.transport.Answers;
+import io.flotilla.client.transport.BrokerCalls;
+import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.protocol.error.LogException;
+import io.flotilla.protocol.error.Refused;
+import io.flotilla.protocol.v1.AccessServiceGrpc;
+import io.flotilla.protocol.v1.AddRulesRequest;
+import io.flotilla.protocol.v1.AlterQuotaRequest;
+import io.flotilla.protocol.v1.CheckAccessRequest;
+import io.flotilla.protocol.v1.CheckAccessResponse;
+import io.flotilla.protocol.v1.DeleteUserRequest;
+import io.flotilla.protocol.v1.ListQuotasRequest;
+import io.flotilla.protocol.v1.ListRulesRequest;
+import io.flotilla.protocol.v1.ListUsersRequest;
+import io.flotilla.protocol.v1.RemoveRulesRequest;
+import io.flotilla.protocol.v1.SetUserRequest;
+import io.grpc.MethodDescriptor;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * This class makes the calls about users, rules and quotas. It chooses random passwords itself, so that a call that is tried
+ * again sets the same one.
+ *
+ * <p>Threading: safe.
+ */
+public final class FlotillaAccessAdmin implements AccessAdmin {
+    private static final int PASSWORD_BYTES = 18;
+
+    private final ClientSettings settings;
+    private final BrokerCalls calls;
+
+    public FlotillaAccessAdmin(ClientSettings settings, BrokerCalls calls) {
+        this.settings = settings;
+        this.calls = calls;
+    }
+
+    @Override
+    public String createUser(String name) {
+        return setUser(withRandomPassword(name));
+    }
+
+    @Override
+    public void createUser(String name, String password) {
+        setUser(withPassword(name, password));
+    }
+
+    @Override
+    public String resetPassword(String name) {
+        return setUser(withRandomPassword(name).setReplace(true));
+    }
+
+    @Override
+    public void setPassword(String name, String password) {
+        setUser(withPassword(name, password).setReplace(true));
+    }
+
+    private static SetUserRequest.Builder withRandomPassword(String name) {
+        byte[] random = new byte[PASSWORD_BYTES];
+        new SecureRandom().nextBytes(random);
+        return withPassword(name, Base64.getUrlEncoder().encodeToString(random)).setRandom(true);
+    }
+
+    private static SetUserRequest.Builder withPassword(String name, String password) {
+        return SetUserRequest.newBuilder().setName(name).setPassword(password);
+    }
+
+    /** Returns the password. */
+    private String setUser(SetUserRequest.Builder request) {
+        if (!settings.security().encrypted()) {
+            users(); // brokers that take no users, or not from this client, say why
+            throw new Refused(
+                    ErrorCode.NOT_AUTHENTICATED,
+                    "a password is never sent in plain text; connect with TLS: set tls.ca.file");
+        }
+        var unused = ask(AccessServiceGrpc.getSetUserMethod(), request.build());
+        return request.getPassword();
+    }
+
+    @Override
+    public List<UserSummary> users() {
+        return ask(AccessServiceGrpc.getListUsersMethod(), ListUsersRequest.getDefaultInstance())
+                .getUsersList()
+                .stream()
+                .map(user -> new UserSummary(user.getName(), user.getMechanismsList()))
+                .toList();
+    }
+
+    @Override
+    public List<AccessRule> deleteUser(String name) {
+        DeleteUserRequest request = DeleteUserRequest.newBuilder().setName(name).build();
+        try {
+            return WireAccess.rules(
+                    ask(AccessServiceGrpc.getDeleteUserMethod(), request).getRulesList());
+        } catch (LogException failure) {
+            if (failure.code() != ErrorCode.UNKNOWN_USER || !BrokerCalls.wasRetried(failure)) {
+                throw failure;
+            }
+            return List.of();
+        }
+    }
+
+    @Override
+    public void grant(Collection<AccessRule> rules) {
+        AddRulesRequest request = AddRulesRequest.newBuilder()
+                .addAllRules(WireAccess.toProto(rules))
+                .build();
+        var unused = ask(AccessServiceGrpc.getAddRulesMethod(), request);
+    }
+
+    @Override
+    public List<AccessRule> revoke(Collection<AccessRule> rules) {
+        RemoveRulesRequest request = RemoveRulesRequest.newBuilder()
+                .addAllRules(WireAccess.toProto(rules))
+                .build();
+        return WireAccess.rules(
+                ask(AccessServiceGrpc.getRemoveRulesMethod(), request).getRulesList());
+    }
+
+    @Override
+    public List<AccessRule> rules() {
+        return WireAccess.rules(ask(AccessServiceGrpc.getListRulesMethod(), ListRulesRequest.getDefaultInstance())
+                .getRulesList());
+    }
+
+    @Override
+    public AccessDecision check(String user, String host, AccessOperation operation, AccessResource resource) {
+        if (resource.prefixed()) {
+            throw new IllegalArgumentException("'" + resource.name() + "' is a prefix; ask about one whole name");
+        }
+        CheckAccessRequest request = CheckAccessRequest.newBuilder()
+                .setUser(user)
+                .setHost(host.equals(AccessRule.ANY) ? "" : host)
+                .setOperation(WireAccess.toProto(operation))
+                .setResourceType(WireAccess.toProto(resource.type()))
+                .setResourceName(resource.name())
+                .build();
+        CheckAccessResponse answer = ask(AccessServiceGrpc.getCheckAccessMethod(), request);
+        return new AccessDecision(
+                answer.getAllowed(),
+                answer.hasRule() ? Optional.of(WireAccess.rule(answer.getRule())) : Optional.empty());
+    }
+
+    @Override
+    public Quota alterQuota(QuotaSubject subject, Map<String, Long> set, Collection<String> remove) {
+        AlterQuotaRequest request = AlterQuotaRequest.newBuilder()
+                .setSubject(WireAccess.toProto(subject))
+                .putAllSet(set)
+                .addAllRemove(remove)
+                .build();
+        return WireAccess.quota(
+                ask(AccessServiceGrpc.getAlterQuotaMethod(), request).getQuota());
+    }
+
+    @Override
+    public List<Quota> quotas() {
+        return ask(AccessServiceGrpc.getListQuotasMethod(), ListQuotasRequest.getDefaultInstance())
+                .getQuotasList()
+                .stream()
+                .map(WireAccess::quota)
+                .toList();
+    }
+
+    private <Q, R> R ask(MethodDescriptor<Q, R> method, Q request) {
+        return Answers.await(calls.atAny(method, request, settings.requestTimeout()));
+    }
+}

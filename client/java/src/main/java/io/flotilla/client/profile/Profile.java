@@ -1,0 +1,214 @@
+package io.flotilla.client.profile;
+
+import io.flotilla.client.BrokerAddress;
+import io.flotilla.client.ClientSecurity;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * A profile says where a cluster is and how to log in there. The environment lies over its file, and arguments over both.
+ * Methods throw IllegalArgumentException, which names the line, variable or option at fault and never a password.
+ */
+public final class Profile {
+    private final Path home;
+    private final Map<ProfileKey, ProfileValue> values;
+
+    private Profile(Path home, Map<ProfileKey, ProfileValue> values) {
+        this.home = home;
+        this.values = values;
+    }
+
+    /** Takes what the environment says, without a file. An empty variable counts as one that is not set. */
+    public static Profile of(Map<String, String> environment) {
+        return new Profile(home(environment), Map.of()).under(variables(environment));
+    }
+
+    /** Reads the file that {@link #fileOf} names, and lays the environment over it. */
+    public static Profile named(String name, Map<String, String> environment) {
+        Path file = fileOf(name, environment);
+        if (Files.notExists(file) && !name.contains("/")) {
+            throw new IllegalArgumentException("there is no profile '" + name + "': " + file
+                    + " does not exist; write that file, or name another one by a path with a /, as ./" + name);
+        }
+        return new Profile(home(environment), ProfileFile.read(file)).under(variables(environment));
+    }
+
+    /** Tells where a profile is kept: a name with a slash is a path, others are in the user's configuration. */
+    public static Path fileOf(String name, Map<String, String> environment) {
+        if (name.isEmpty()) {
+            throw new IllegalArgumentException("the profile's name is empty; give a name or a path");
+        }
+        Path home = home(environment);
+        if (name.contains("/")) {
+            return new ProfileValue(name, "profile", Optional.empty()).path(home);
+        }
+        return variable(environment, "XDG_CONFIG_HOME")
+                .map(Path::of)
+                .orElse(home.resolve(".config"))
+                .resolve("flotilla")
+                .resolve(name + ".properties");
+    }
+
+    private static Path home(Map<String, String> environment) {
+        return Path.of(variable(environment, "HOME").orElse(System.getProperty("user.home")));
+    }
+
+    private static Optional<String> variable(Map<String, String> environment, String name) {
+        return Optional.ofNullable(environment.get(name)).filter(value -> !value.isEmpty());
+    }
+
+    private static Map<ProfileKey, ProfileValue> variables(Map<String, String> environment) {
+        Map<ProfileKey, ProfileValue> set = new EnumMap<>(ProfileKey.class);
+        for (ProfileKey key : ProfileKey.values()) {
+            variable(environment, key.variable())
+                    .ifPresent(text -> set.put(key, new ProfileValue(text, key.variable(), Optional.empty())));
+        }
+        return set;
+    }
+
+    /**
+     * Lays an argument over everything else.
+     *
+     * @param option names it in messages
+     */
+    public Profile with(ProfileKey key, String value, String option) {
+        return under(Map.of(key, new ProfileValue(value, option, Optional.empty())));
+    }
+
+    /** What is above replaces also what would contradict it: the other way to give a password, and TLS or none. */
+    private Profile under(Map<ProfileKey, ProfileValue> above) {
+        Map<ProfileKey, ProfileValue> all = new EnumMap<>(ProfileKey.class);
+        all.putAll(values);
+        above.forEach((key, value) -> {
+            if (key.isPassword()) {
+                all.keySet().removeIf(ProfileKey::isPassword);
+            } else if (key.isTlsFile()) {
+                all.remove(ProfileKey.TLS);
+            } else if (key == ProfileKey.TLS && !isTrue(value)) {
+                all.keySet().removeIf(ProfileKey::isTlsFile);
+            }
+        });
+        all.putAll(above);
+        return new Profile(home, all);
+    }
+
+    /** Returns the brokers to ask first; empty if nothing names any. */
+    public Optional<List<BrokerAddress>> bootstrap() {
+        return value(ProfileKey.BOOTSTRAP).map(value -> {
+            try {
+                return BrokerAddress.parseList(value.text());
+            } catch (IllegalArgumentException malformed) {
+                throw new IllegalArgumentException(value.origin() + ": " + malformed.getMessage(), malformed);
+            }
+        });
+    }
+
+    /**
+     * Checks that the keys fit together, and reads the password.
+     *
+     * @param warnings hears of a password that others can read
+     */
+    public ClientSecurity security(Consumer<String> warnings) {
+        if (!isEncrypted()) {
+            Optional<ProfileValue> login = value(ProfileKey.USER).or(this::passwordSource);
+            if (login.isPresent()) {
+                throw login.get()
+                        .wrong("needs TLS, since passwords are never sent in plain text; set tls.ca.file, or tls=true"
+                                + " to trust the system's authorities");
+            }
+            return ClientSecurity.NONE;
+        }
+        ClientSecurity tls = value(ProfileKey.TLS_CA_FILE)
+                .map(file -> ClientSecurity.tls(file.path(home)))
+                .orElseGet(ClientSecurity::tls);
+        return withPassword(withCertificate(tls), warnings);
+    }
+
+    private boolean isEncrypted() {
+        Optional<ProfileValue> file = value(ProfileKey.TLS_CA_FILE)
+                .or(() -> value(ProfileKey.TLS_CERTIFICATE_FILE))
+                .or(() -> value(ProfileKey.TLS_KEY_FILE));
+        ProfileValue tls = values.get(ProfileKey.TLS);
+        if (tls == null) {
+            return file.isPresent();
+        }
+        if (!isTrue(tls) && file.isPresent()) {
+            throw tls.wrong("is false, but " + file.get().origin() + " turns TLS on; remove one of them");
+        }
+        return isTrue(tls);
+    }
+
+    private static boolean isTrue(ProfileValue value) {
+        boolean yes = value.text().equalsIgnoreCase("true");
+        if (!yes && !value.text().equalsIgnoreCase("false")) {
+            throw value.wrong("is '" + value.text() + "'; write true or false");
+        }
+        return yes;
+    }
+
+    private ClientSecurity withCertificate(ClientSecurity tls) {
+        ProfileValue certificate = values.get(ProfileKey.TLS_CERTIFICATE_FILE);
+        ProfileValue key = values.get(ProfileKey.TLS_KEY_FILE);
+        if (certificate == null) {
+            if (key != null) {
+                throw key.wrong("lacks its certificate; set tls.certificate.file too");
+            }
+            return tls;
+        }
+        if (key == null) {
+            throw certificate.wrong("lacks its key; set tls.key.file too");
+        }
+        return tls.withCertificate(certificate.path(home), key.path(home));
+    }
+
+    private ClientSecurity withPassword(ClientSecurity tls, Consumer<String> warnings) {
+        ProfileValue user = values.get(ProfileKey.USER);
+        ProfileValue source = passwordSource().orElse(null);
+        if (user == null) {
+            if (source != null) {
+                throw source.wrong("lacks its user; set user too");
+            }
+            return tls;
+        }
+        if (source == null) {
+            throw user.wrong("lacks a password; set password.file, or FLOTILLA_PASSWORD in the environment");
+        }
+        String password = values.containsKey(ProfileKey.PASSWORD_FILE)
+                ? passwordIn(source.path(home), warnings)
+                : written(source, warnings);
+        try {
+            return tls.withPassword(user.text(), password);
+        } catch (IllegalArgumentException unfit) {
+            throw new IllegalArgumentException(user.origin() + ": " + unfit.getMessage(), unfit);
+        }
+    }
+
+    private Optional<ProfileValue> passwordSource() {
+        ProfileValue written = values.get(ProfileKey.PASSWORD);
+        ProfileValue file = values.get(ProfileKey.PASSWORD_FILE);
+        if (written != null && file != null) {
+            throw written.wrong("and " + file.origin() + " both give the password; remove one of them");
+        }
+        return Optional.ofNullable(written == null ? file : written);
+    }
+
+    private static String passwordIn(Path file, Consumer<String> warnings) {
+        String text = TextFile.read("password file", file);
+        TextFile.exposure(file).ifPresent(warnings);
+        return TextFile.password("password file " + file, text);
+    }
+
+    private static String written(ProfileValue password, Consumer<String> warnings) {
+        password.file().flatMap(TextFile::exposure).ifPresent(warnings);
+        return password.text();
+    }
+
+    private Optional<ProfileValue> value(ProfileKey key) {
+        return Optional.ofNullable(values.get(key));
+    }
+}

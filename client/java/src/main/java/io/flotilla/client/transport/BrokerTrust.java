@@ -1,0 +1,169 @@
+package io.flotilla.client.transport;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509ExtendedTrustManager;
+
+/**
+ * This lets the JDK check a broker's certificate and host, and puts a refusal into words that name both sides.
+ *
+ * <p>Threading: safe.
+ */
+final class BrokerTrust extends X509ExtendedTrustManager {
+    /** Kinds of a certificate's alternative names (RFC 5280, 4.2.1.6): DNS and IP. */
+    private static final List<Integer> HOST_NAMES = List.of(2, 7);
+
+    private static final int NAMES_TOLD_MAX = 5;
+
+    private final Optional<Path> authorities;
+    private final Reloaded<X509ExtendedTrustManager> checker;
+
+    /** A broker's certificate is refused; the message goes on from "the certificate". */
+    static final class Untrusted extends CertificateException {
+        private static final long serialVersionUID = 1L;
+
+        Untrusted(String message, CertificateException cause) {
+            super(message.replaceAll("\\p{Cc}", "?"), cause); // whoever answers has chosen the names
+        }
+    }
+
+    /** @param authorities empty for the system's */
+    BrokerTrust(Optional<Path> authorities) {
+        this.authorities = authorities;
+        this.checker = new Reloaded<>(authorities.stream().toList(), () -> checkerOf(authorities));
+    }
+
+    private static X509ExtendedTrustManager checkerOf(Optional<Path> authorities) {
+        try {
+            TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+            factory.init(authorities.isPresent() ? storeOf(authorities.get()) : null);
+            return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
+        } catch (GeneralSecurityException | IOException broken) {
+            throw new IllegalArgumentException(
+                    "this JVM cannot load authorities (" + broken.getMessage() + "); check javax.net.ssl.trustStore",
+                    broken);
+        }
+    }
+
+    private static KeyStore storeOf(Path file) throws GeneralSecurityException, IOException {
+        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+        store.load(null, null);
+        for (X509Certificate authority : PemFiles.certificates(file)) {
+            store.setCertificateEntry("authority-" + store.size(), authority);
+        }
+        return store;
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
+            throws CertificateException {
+        X509ExtendedTrustManager current = checker.fresh();
+        try {
+            current.checkServerTrusted(chain, authType, engine);
+        } catch (CertificateException refused) {
+            throw new Untrusted(complaint(current, chain, authType, engine.getPeerHost(), refused), refused);
+        }
+    }
+
+    private String complaint(
+            X509ExtendedTrustManager current,
+            X509Certificate[] chain,
+            String authType,
+            String host,
+            CertificateException refused)
+            throws CertificateException {
+        Instant now = Instant.now();
+        Instant from = chain[0].getNotBefore().toInstant();
+        Instant until = chain[0].getNotAfter().toInstant();
+        if (now.isBefore(from) || now.isAfter(until)) {
+            return "holds from " + from + " until " + until + ", and this machine's clock says " + now
+                    + "; renew it with 'flotilla cert create', or set the clock";
+        }
+        try {
+            current.checkServerTrusted(chain, authType); // all but the host
+        } catch (CertificateException unknown) {
+            return "is signed by '" + chain[chain.length - 1].getIssuerX500Principal() + "', and this client trusts "
+                    + trusted(current) + "; set tls.ca.file to the ca.pem of that cluster" + detailOf(unknown);
+        }
+        List<String> hosts = hostsOf(chain[0]);
+        return hosts.contains(host)
+                ? "is refused by this JVM (" + refused.getMessage() + "); make a new one with 'flotilla cert create'"
+                : "is for " + (hosts.isEmpty() ? "no host" : some(hosts.stream())) + ", not for " + host
+                        + "; connect by a name that it has, or add " + host + " with 'flotilla cert create'";
+    }
+
+    /** A chain that leads to a trusted authority can fail for other reasons, such as one on the way that has ended. */
+    private static String detailOf(CertificateException refused) {
+        String message = String.valueOf(refused.getMessage());
+        return message.startsWith("PKIX path building failed") ? "" : " (" + message + ")";
+    }
+
+    private String trusted(X509ExtendedTrustManager current) {
+        Stream<String> names = Arrays.stream(current.getAcceptedIssuers())
+                .map(authority -> "'" + authority.getSubjectX500Principal() + "'");
+        return authorities.map(file -> some(names) + " of " + file).orElse("the system's authorities");
+    }
+
+    private static List<String> hostsOf(X509Certificate certificate) throws CertificateException {
+        Collection<List<?>> names = certificate.getSubjectAlternativeNames();
+        return names == null
+                ? List.of()
+                : names.stream()
+                        .filter(name -> HOST_NAMES.contains((Integer) name.get(0)))
+                        .map(name -> String.valueOf(name.get(1)))
+                        .toList();
+    }
+
+    private static String some(Stream<String> names) {
+        List<String> all = names.toList();
+        return all.stream().limit(NAMES_TOLD_MAX).collect(Collectors.joining(", "))
+                + (all.size() > NAMES_TOLD_MAX ? " and " + (all.size() - NAMES_TOLD_MAX) + " more" : "");
+    }
+
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+        return checker.last().getAcceptedIssuers();
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket)
+            throws CertificateException {
+        checker.fresh().checkServerTrusted(chain, authType, socket);
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
+        checker.fresh().checkServerTrusted(chain, authType);
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
+            throws CertificateException {
+        checkClientTrusted(chain, authType);
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket)
+            throws CertificateException {
+        checkClientTrusted(chain, authType);
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
+        throw new CertificateException("a client takes no connections");
+    }
+}

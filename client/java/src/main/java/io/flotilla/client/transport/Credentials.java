@@ -1,0 +1,64 @@
+package io.flotilla.client.transport;
+
+import io.flotilla.client.ClientSecurity;
+import io.grpc.ChannelCredentials;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.Metadata;
+import io.grpc.TlsChannelCredentials;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.MetadataUtils;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This gives channels their TLS and calls their password.
+ *
+ * <p>Threading: safe.
+ */
+final class Credentials {
+    private static final Logger LOG = LoggerFactory.getLogger(Credentials.class);
+
+    private static final Metadata.Key<String> AUTHORIZATION =
+            Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+
+    /** At DEBUG this logger prints the headers of every call. */
+    private static final String FRAME_LOGGER = "io.grpc.netty.NettyClientHandler";
+
+    private final ChannelCredentials connections;
+
+    /** {@link ClientSecurity} has none without TLS. */
+    private final Optional<ClientSecurity.Login> login;
+
+    /** @throws IllegalArgumentException if a file cannot be used */
+    Credentials(ClientSecurity security) {
+        this.connections = security.encrypted() ? tlsOf(security) : InsecureChannelCredentials.create();
+        this.login = security.login();
+        if (login.isPresent() && LoggerFactory.getLogger(FRAME_LOGGER).isDebugEnabled()) {
+            LOG.warn("gRPC writes the password into this log; set the logger {} to INFO", FRAME_LOGGER);
+        }
+    }
+
+    private static ChannelCredentials tlsOf(ClientSecurity security) {
+        TlsChannelCredentials.Builder tls =
+                TlsChannelCredentials.newBuilder().trustManager(new BrokerTrust(security.authorities()));
+        security.certificate().ifPresent(files -> tls.keyManager(new OwnCertificate(files)));
+        return tls.build();
+    }
+
+    NettyChannelBuilder channelTo(String target) {
+        NettyChannelBuilder channel = NettyChannelBuilder.forTarget(target, connections);
+        login.ifPresent(known -> channel.intercept(MetadataUtils.newAttachHeadersInterceptor(headersOf(known))));
+        return channel;
+    }
+
+    /** RFC 7617 has the form. */
+    private static Metadata headersOf(ClientSecurity.Login login) {
+        byte[] pair = (login.user() + ":" + login.password()).getBytes(StandardCharsets.UTF_8);
+        Metadata headers = new Metadata();
+        headers.put(AUTHORIZATION, "Basic " + Base64.getEncoder().encodeToString(pair));
+        return headers;
+    }
+}

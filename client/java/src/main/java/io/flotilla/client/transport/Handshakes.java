@@ -1,0 +1,61 @@
+package io.flotilla.client.transport;
+
+import io.flotilla.client.BrokerAddress;
+import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.protocol.error.LogException;
+import io.flotilla.protocol.error.Refused;
+import io.netty.handler.ssl.NotSslRecordException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLException;
+
+/** This class explains calls that failed because their connection did not come to speak TLS. */
+final class Handshakes {
+    /** Marks a failure in which one side has refused the other's certificate; another broker may do better. */
+    static final String OF_CERTIFICATE = "certificate";
+
+    /** The JDK tells so of an alert about a certificate (RFC 8446, 6.2). */
+    private static final Pattern ALERT = Pattern.compile("Received fatal alert: (\\w*certificate\\w*|unknown_ca)");
+
+    private static final int CAUSES_MAX = 16;
+
+    private Handshakes() {}
+
+    /** Returns nothing for failures of other kinds. */
+    static Optional<LogException> explained(Throwable thrown, BrokerAddress broker) {
+        Throwable cause = thrown;
+        for (int depth = 0; cause != null && depth < CAUSES_MAX; depth++, cause = cause.getCause()) {
+            if (cause instanceof BrokerTrust.Untrusted) {
+                return refusal("the certificate of broker " + broker + " " + cause.getMessage(), broker, thrown);
+            }
+            if (cause instanceof NotSslRecordException) {
+                // It stays retriable: brokers change to TLS one by one.
+                return Optional.of(new Refused(
+                        ErrorCode.BROKER_NOT_AVAILABLE,
+                        "broker " + broker + " speaks plain text, and this client TLS; name the GRPC port of a broker"
+                                + " with security=required or optional, or connect without TLS",
+                        Map.of("broker", broker.toString()),
+                        thrown));
+            }
+            Matcher alert = ALERT.matcher(String.valueOf(cause.getMessage()));
+            if (cause instanceof SSLException && alert.find()) {
+                return refusal(
+                        "broker " + broker + " refuses this client's certificate (" + alert.group(1)
+                                + "); show one that has not ended, from an authority in its tls.clients.ca.file",
+                        broker,
+                        thrown);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<LogException> refusal(String message, BrokerAddress broker, Throwable thrown) {
+        return Optional.of(new Refused(
+                ErrorCode.NOT_AUTHENTICATED,
+                message,
+                Map.of("broker", broker.toString(), OF_CERTIFICATE, "refused"),
+                thrown));
+    }
+}

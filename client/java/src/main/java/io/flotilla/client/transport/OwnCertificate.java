@@ -1,0 +1,78 @@
+package io.flotilla.client.transport;
+
+import io.flotilla.client.ClientSecurity;
+import java.net.Socket;
+import java.security.Principal;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.util.Arrays;
+import java.util.List;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.X509ExtendedKeyManager;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This shows the client's certificate, as its files have it at each handshake. It does so whichever authorities a broker asks
+ * for: a refusal of the certificate tells more than one of a stranger.
+ *
+ * <p>Threading: safe.
+ */
+final class OwnCertificate extends X509ExtendedKeyManager {
+    private static final String ALIAS = "client";
+
+    private final Reloaded<Pair> pair;
+
+    /** It is no record, whose {@code toString} would print the key. */
+    private static final class Pair {
+        final List<X509Certificate> chain;
+        final PrivateKey key;
+
+        Pair(ClientSecurity.CertificateFiles files) {
+            this.chain = PemFiles.certificates(files.certificate());
+            this.key = PemFiles.key(files.key(), chain.get(0));
+        }
+    }
+
+    OwnCertificate(ClientSecurity.CertificateFiles files) {
+        this.pair = new Reloaded<>(List.of(files.certificate(), files.key()), () -> new Pair(files));
+    }
+
+    @Override
+    public @Nullable String chooseEngineClientAlias(String[] keyTypes, Principal[] issuers, SSLEngine engine) {
+        return aliasFor(keyTypes);
+    }
+
+    @Override
+    public @Nullable String chooseClientAlias(String[] keyTypes, Principal[] issuers, Socket socket) {
+        return aliasFor(keyTypes);
+    }
+
+    private @Nullable String aliasFor(String[] keyTypes) {
+        return Arrays.asList(keyTypes).contains(pair.fresh().key.getAlgorithm()) ? ALIAS : null;
+    }
+
+    @Override
+    public String[] getClientAliases(String keyType, Principal[] issuers) {
+        return new String[] {ALIAS};
+    }
+
+    @Override
+    public X509Certificate[] getCertificateChain(String alias) {
+        return pair.last().chain.toArray(X509Certificate[]::new);
+    }
+
+    @Override
+    public PrivateKey getPrivateKey(String alias) {
+        return pair.last().key;
+    }
+
+    @Override
+    public String[] getServerAliases(String keyType, Principal[] issuers) {
+        return new String[0];
+    }
+
+    @Override
+    public @Nullable String chooseServerAlias(String keyType, Principal[] issuers, Socket socket) {
+        return null;
+    }
+}

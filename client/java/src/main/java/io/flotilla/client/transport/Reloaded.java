@@ -1,0 +1,61 @@
+package io.flotilla.client.transport;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.List;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This holds what was read from some files, and reads it again once they have changed. Bad new files are logged, and what was
+ * read before stays.
+ *
+ * <p>Threading: safe.
+ */
+final class Reloaded<T> {
+    private static final Logger LOG = LoggerFactory.getLogger(Reloaded.class);
+
+    private final List<Path> files;
+    private final Supplier<T> reading;
+    private List<String> stamps;
+    private T value;
+
+    /** @param reading throws IllegalArgumentException for bad files, which the first time is passed on */
+    Reloaded(List<Path> files, Supplier<T> reading) {
+        this.files = files;
+        this.reading = reading;
+        this.stamps = files.stream().map(Reloaded::stampOf).toList();
+        this.value = reading.get();
+    }
+
+    /** Looks at the files first. */
+    synchronized T fresh() {
+        List<String> now = files.stream().map(Reloaded::stampOf).toList();
+        if (!now.equals(stamps)) {
+            stamps = now;
+            try {
+                value = reading.get();
+                LOG.info("read changed certificate files files={}", files);
+            } catch (IllegalArgumentException bad) {
+                LOG.warn("the former certificate files stay in use cause={}", bad.getMessage());
+            }
+        }
+        return value;
+    }
+
+    synchronized T last() {
+        return value;
+    }
+
+    private static String stampOf(Path file) {
+        try {
+            BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+            return attributes.fileKey() + " " + attributes.lastModifiedTime() + " " + attributes.size();
+        } catch (IOException gone) {
+            return "";
+        }
+    }
+}
