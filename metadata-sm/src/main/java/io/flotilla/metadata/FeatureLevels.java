@@ -20,11 +20,14 @@ public record FeatureLevels(int min, int max) {
     /** From this level on topics can be compacted, take batches of 16 MiB, and keep all of Kafka's settings. */
     public static final int THIRD = 3;
 
+    /** From this level on the metadata can hold users, access rules and quotas. */
+    public static final int FOURTH = 4;
+
     /** What a broker that tells none speaks. */
     public static final FeatureLevels FIRST_ONLY = new FeatureLevels(FIRST, FIRST);
 
     /** What this release speaks. */
-    public static final FeatureLevels SUPPORTED = new FeatureLevels(FIRST, THIRD);
+    public static final FeatureLevels SUPPORTED = new FeatureLevels(FIRST, FOURTH);
 
     public FeatureLevels {
         if (min < FIRST || max < min) {

@@ -1,5 +1,6 @@
 package io.flotilla.metadata;
 
+import io.flotilla.metadata.access.AccessDelta;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.function.Function;
  * @param purged          ids of topics purged, and of requests that changed topics, meanwhile, the latest last
  * @param operations      empty while all are as they were
  * @param metadataVoters  empty while they are as they were
+ * @param access          what became of users, access rules and quotas
  */
 public record ImageDelta(
         String clusterId,
@@ -41,7 +43,8 @@ public record ImageDelta(
         List<UUID> deletedRemoved,
         List<UUID> purged,
         Optional<OperationsChange> operations,
-        Optional<MetadataVoters> metadataVoters) {
+        Optional<MetadataVoters> metadataVoters,
+        AccessDelta access) {
 
     /** A deleted topic that is new among those, or changed; its partitions are often those it had before. */
     public record DeletedTopicChange(TopicChange topic, long deletedAtMillis, long purgeAtMillis) {}
@@ -54,6 +57,40 @@ public record ImageDelta(
         deletedSet = List.copyOf(deletedSet);
         deletedRemoved = List.copyOf(deletedRemoved);
         purged = List.copyOf(purged);
+    }
+
+    /** Leaves users, access rules and quotas as they were. */
+    public ImageDelta(
+            String clusterId,
+            long fromVersion,
+            long toVersion,
+            int featureLevel,
+            long nextProducerId,
+            List<BrokerRegistration> brokersSet,
+            List<Integer> brokersRemoved,
+            List<TopicChange> topicsSet,
+            List<String> topicsRemoved,
+            List<DeletedTopicChange> deletedSet,
+            List<UUID> deletedRemoved,
+            List<UUID> purged,
+            Optional<OperationsChange> operations,
+            Optional<MetadataVoters> metadataVoters) {
+        this(
+                clusterId,
+                fromVersion,
+                toVersion,
+                featureLevel,
+                nextProducerId,
+                brokersSet,
+                brokersRemoved,
+                topicsSet,
+                topicsRemoved,
+                deletedSet,
+                deletedRemoved,
+                purged,
+                operations,
+                metadataVoters,
+                AccessDelta.NONE);
     }
 
     /**
@@ -92,7 +129,8 @@ public record ImageDelta(
                         : Optional.of(OperationsChange.between(before.operations(), after.operations())),
                 before.metadataVoters().equals(after.metadataVoters())
                         ? Optional.empty()
-                        : Optional.of(after.metadataVoters()));
+                        : Optional.of(after.metadataVoters()),
+                AccessDelta.between(before.access(), after.access()));
     }
 
     private static <K, V> List<V> changed(SortedMap<K, V> before, SortedMap<K, V> after) {
@@ -149,7 +187,8 @@ public record ImageDelta(
                         .id()),
                 purged.isEmpty() ? before.spentIds() : before.spentIds().and(purged),
                 operations.map(change -> change.applyTo(before.operations())).orElse(before.operations()),
-                metadataVoters.orElse(before.metadataVoters()));
+                metadataVoters.orElse(before.metadataVoters()),
+                access.applyTo(before.access()));
     }
 
     private static <K, V> SortedMap<K, V> merged(

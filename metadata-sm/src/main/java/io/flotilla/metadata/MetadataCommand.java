@@ -1,5 +1,6 @@
 package io.flotilla.metadata;
 
+import io.flotilla.metadata.access.AccessChange;
 import io.flotilla.metadata.group.GroupCommand;
 import java.util.Collections;
 import java.util.List;
@@ -62,6 +63,8 @@ public sealed interface MetadataCommand {
         R changeMetadataVoters(ChangeMetadataVoters command);
 
         R once(Once command);
+
+        R changeAccess(ChangeAccess command);
     }
 
     /**
@@ -388,6 +391,17 @@ public sealed interface MetadataCommand {
         @Override
         public <R> R match(Cases<R> cases) {
             return cases.changeMetadataVoters(this);
+        }
+    }
+
+    /**
+     * Changes users, access rules or quotas, from {@link FeatureLevels#FOURTH} on. Answered by
+     * {@link Result.AccessChanged}.
+     */
+    record ChangeAccess(AccessChange change) implements MetadataCommand {
+        @Override
+        public <R> R match(Cases<R> cases) {
+            return cases.changeAccess(this);
         }
     }
 }

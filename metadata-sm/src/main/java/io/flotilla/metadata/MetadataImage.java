@@ -1,6 +1,7 @@
 package io.flotilla.metadata;
 
 import com.google.errorprone.annotations.CheckReturnValue;
+import io.flotilla.metadata.access.Access;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerId;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -33,30 +35,43 @@ public final class MetadataImage {
     private final SortedMap<UUID, DeletedTopic> deletedTopics;
     private final SpentIds spentIds;
     private final MetadataVoters metadataVoters;
+    private final Access access;
 
-    private MetadataImage(
-            String clusterId,
-            long version,
-            int featureLevel,
-            long nextProducerId,
-            SortedMap<Integer, BrokerRegistration> brokers,
-            SortedMap<String, Topic> topics,
-            Map<UUID, Topic> topicsById,
-            SortedMap<UUID, DeletedTopic> deletedTopics,
-            SpentIds spentIds,
-            List<Operation> operations,
-            MetadataVoters metadataVoters) {
+    /** Holds the parts of an image while it is put together. */
+    private static final class Draft {
+        long version;
+        int featureLevel;
+        long nextProducerId;
+        SortedMap<Integer, BrokerRegistration> brokers = Collections.emptySortedMap();
+        SortedMap<String, Topic> topics = Collections.emptySortedMap();
+        Map<UUID, Topic> topicsById = Map.of();
+        List<Operation> operations = List.of();
+        SortedMap<UUID, DeletedTopic> deletedTopics = Collections.emptySortedMap();
+        SpentIds spentIds = SpentIds.NONE;
+        MetadataVoters metadataVoters = MetadataVoters.UNKNOWN;
+        Access access = Access.NONE;
+
+        void setTopics(SortedMap<String, Topic> changed) {
+            if (changed != topics) {
+                topics = changed;
+                topicsById = byId(changed);
+            }
+        }
+    }
+
+    private MetadataImage(String clusterId, Draft draft) {
         this.clusterId = clusterId;
-        this.version = version;
-        this.featureLevel = featureLevel;
-        this.nextProducerId = nextProducerId;
-        this.brokers = brokers;
-        this.topics = topics;
-        this.topicsById = topicsById;
-        this.operations = List.copyOf(operations);
-        this.deletedTopics = deletedTopics;
-        this.spentIds = spentIds;
-        this.metadataVoters = metadataVoters;
+        this.version = draft.version;
+        this.featureLevel = draft.featureLevel;
+        this.nextProducerId = draft.nextProducerId;
+        this.brokers = Collections.unmodifiableSortedMap(draft.brokers);
+        this.topics = Collections.unmodifiableSortedMap(draft.topics);
+        this.topicsById = draft.topicsById;
+        this.operations = List.copyOf(draft.operations);
+        this.deletedTopics = Collections.unmodifiableSortedMap(draft.deletedTopics);
+        this.spentIds = draft.spentIds;
+        this.metadataVoters = draft.metadataVoters;
+        this.access = draft.access;
     }
 
     /** The image of a cluster in which nothing has happened yet: version 0. */
@@ -84,7 +99,7 @@ public final class MetadataImage {
                 MetadataVoters.UNKNOWN);
     }
 
-    /** An image put together from its parts. */
+    /** An image without users, access rules and quotas, put together from its parts. */
     public static MetadataImage of(
             String clusterId,
             long version,
@@ -102,18 +117,17 @@ public final class MetadataImage {
         topics.forEach(topic -> topicsByName.put(topic.name(), topic));
         SortedMap<UUID, DeletedTopic> deletedById = new TreeMap<>();
         deletedTopics.forEach(deleted -> deletedById.put(deleted.topic().id(), deleted));
-        return new MetadataImage(
-                clusterId,
-                version,
-                featureLevel,
-                nextProducerId,
-                Collections.unmodifiableSortedMap(brokersById),
-                Collections.unmodifiableSortedMap(topicsByName),
-                byId(topicsByName),
-                Collections.unmodifiableSortedMap(deletedById),
-                spentIds,
-                operations,
-                metadataVoters);
+        Draft draft = new Draft();
+        draft.version = version;
+        draft.featureLevel = featureLevel;
+        draft.nextProducerId = nextProducerId;
+        draft.brokers = brokersById;
+        draft.setTopics(topicsByName);
+        draft.operations = operations;
+        draft.deletedTopics = deletedById;
+        draft.spentIds = spentIds;
+        draft.metadataVoters = metadataVoters;
+        return new MetadataImage(clusterId, draft);
     }
 
     private static Map<UUID, Topic> byId(SortedMap<String, Topic> topics) {
@@ -187,6 +201,11 @@ public final class MetadataImage {
     /** Who votes on the metadata itself, as its leader last told, and who shall. */
     public MetadataVoters metadataVoters() {
         return metadataVoters;
+    }
+
+    /** Returns the users, access rules and quotas; there are none before {@link FeatureLevels#FOURTH}. */
+    public Access access() {
+        return access;
     }
 
     /** Every topic that has replicas on disks, whether or not it was deleted. */
@@ -265,96 +284,70 @@ public final class MetadataImage {
             SortedMap<UUID, DeletedTopic> newDeletedTopics,
             SpentIds newSpentIds,
             List<Operation> newOperations,
-            MetadataVoters newMetadataVoters) {
-        return new MetadataImage(
-                clusterId,
-                newVersion,
-                newFeatureLevel,
-                newNextProducerId,
-                Collections.unmodifiableSortedMap(newBrokers),
-                Collections.unmodifiableSortedMap(newTopics),
-                newTopics == topics ? topicsById : byId(newTopics),
-                Collections.unmodifiableSortedMap(newDeletedTopics),
-                newSpentIds,
-                newOperations,
-                newMetadataVoters);
+            MetadataVoters newMetadataVoters,
+            Access newAccess) {
+        return at(newVersion, draft -> {
+            draft.featureLevel = newFeatureLevel;
+            draft.nextProducerId = newNextProducerId;
+            draft.brokers = newBrokers;
+            draft.setTopics(newTopics);
+            draft.deletedTopics = newDeletedTopics;
+            draft.spentIds = newSpentIds;
+            draft.operations = newOperations;
+            draft.metadataVoters = newMetadataVoters;
+            draft.access = newAccess;
+        });
+    }
+
+    private MetadataImage next(Consumer<Draft> change) {
+        return at(version + 1, change);
+    }
+
+    /** Returns another version, which shares with this one what the change leaves alone. */
+    private MetadataImage at(long newVersion, Consumer<Draft> change) {
+        Draft draft = new Draft();
+        draft.version = newVersion;
+        draft.featureLevel = featureLevel;
+        draft.nextProducerId = nextProducerId;
+        draft.brokers = brokers;
+        draft.topics = topics;
+        draft.topicsById = topicsById;
+        draft.operations = operations;
+        draft.deletedTopics = deletedTopics;
+        draft.spentIds = spentIds;
+        draft.metadataVoters = metadataVoters;
+        draft.access = access;
+        change.accept(draft);
+        return new MetadataImage(clusterId, draft);
     }
 
     /** The next version, with this registration in place of any other of its id. */
     public MetadataImage with(BrokerRegistration broker) {
         SortedMap<Integer, BrokerRegistration> changed = new TreeMap<>(brokers);
         changed.put(broker.id(), broker);
-        return withBrokers(changed);
+        return next(draft -> draft.brokers = changed);
     }
 
     /** The next version, without the broker of this id. */
     public MetadataImage withoutBroker(int id) {
         SortedMap<Integer, BrokerRegistration> changed = new TreeMap<>(brokers);
         changed.remove(id);
-        return withBrokers(changed);
-    }
-
-    private MetadataImage withBrokers(SortedMap<Integer, BrokerRegistration> changed) {
-        return new MetadataImage(
-                clusterId,
-                version + 1,
-                featureLevel,
-                nextProducerId,
-                Collections.unmodifiableSortedMap(changed),
-                topics,
-                topicsById,
-                deletedTopics,
-                spentIds,
-                operations,
-                metadataVoters);
+        return next(draft -> draft.brokers = changed);
     }
 
     /** The next version, with these operations in place of all others. */
     public MetadataImage withOperations(List<Operation> changed) {
-        return new MetadataImage(
-                clusterId,
-                version + 1,
-                featureLevel,
-                nextProducerId,
-                brokers,
-                topics,
-                topicsById,
-                deletedTopics,
-                spentIds,
-                changed,
-                metadataVoters);
+        return next(draft -> draft.operations = changed);
     }
 
     /** The version that follows another, with a request that has had its effect and must not have it again. */
     public MetadataImage withSpent(UUID request, MetadataImage before) {
-        return new MetadataImage(
-                clusterId,
-                before.version + 1,
-                featureLevel,
-                nextProducerId,
-                brokers,
-                topics,
-                topicsById,
-                deletedTopics,
-                spentIds.and(List.of(request)),
-                operations,
-                metadataVoters);
+        return at(before.version + 1, draft -> draft.spentIds = spentIds.and(List.of(request)));
     }
 
     /** The same with the number of an earlier version that a command began with: a command is one version. */
     public MetadataImage asVersionAfter(MetadataImage before) {
-        return new MetadataImage(
-                clusterId,
-                before.version + 1,
-                featureLevel,
-                nextProducerId,
-                brokers,
-                topics,
-                topicsById,
-                deletedTopics,
-                spentIds,
-                operations,
-                metadataVoters);
+        return at(before.version + 1, draft -> {});
     }
 
     /** The next version, with these topics in place of any others of their names. */
@@ -398,66 +391,36 @@ public final class MetadataImage {
 
     private MetadataImage withTopics(
             SortedMap<String, Topic> changed, SortedMap<UUID, DeletedTopic> deleted, SpentIds purged) {
-        return new MetadataImage(
-                clusterId,
-                version + 1,
-                featureLevel,
-                nextProducerId,
-                brokers,
-                Collections.unmodifiableSortedMap(changed),
-                byId(changed),
-                Collections.unmodifiableSortedMap(deleted),
-                purged,
-                operations,
-                metadataVoters);
+        return next(draft -> {
+            draft.setTopics(changed);
+            draft.deletedTopics = deleted;
+            draft.spentIds = purged;
+        });
     }
 
     /** The next version, at this feature level. */
     public MetadataImage withFeatureLevel(int level) {
-        return new MetadataImage(
-                clusterId,
-                version + 1,
-                level,
-                nextProducerId,
-                brokers,
-                topics,
-                topicsById,
-                deletedTopics,
-                spentIds,
-                operations,
-                metadataVoters);
+        return next(draft -> draft.featureLevel = level);
     }
 
     /** The next version, with producer ids given out up to this one exclusive. */
     public MetadataImage withNextProducerId(long next) {
-        return new MetadataImage(
-                clusterId,
-                version + 1,
-                featureLevel,
-                next,
-                brokers,
-                topics,
-                topicsById,
-                deletedTopics,
-                spentIds,
-                operations,
-                metadataVoters);
+        return next(draft -> draft.nextProducerId = next);
     }
 
     /** The next version, with these voters of the metadata. */
     public MetadataImage with(MetadataVoters changed) {
-        return new MetadataImage(
-                clusterId,
-                version + 1,
-                featureLevel,
-                nextProducerId,
-                brokers,
-                topics,
-                topicsById,
-                deletedTopics,
-                spentIds,
-                operations,
-                changed);
+        return next(draft -> draft.metadataVoters = changed);
+    }
+
+    /** Returns the next version, with these users, access rules and quotas in place of all others. */
+    public MetadataImage with(Access changed) {
+        return next(draft -> draft.access = changed);
+    }
+
+    /** Returns the same version with these users, access rules and quotas, for who puts an image together. */
+    public MetadataImage holding(Access stored) {
+        return at(version, draft -> draft.access = stored);
     }
 
     @Override
@@ -472,7 +435,8 @@ public final class MetadataImage {
                 && deletedTopics.equals(that.deletedTopics)
                 && spentIds.equals(that.spentIds)
                 && operations.equals(that.operations)
-                && metadataVoters.equals(that.metadataVoters);
+                && metadataVoters.equals(that.metadataVoters)
+                && access.equals(that.access);
     }
 
     @Override

@@ -37,6 +37,8 @@ public sealed interface Result {
         R groupsChanged(GroupsChanged result);
 
         R metadataVotersChanged(MetadataVotersChanged result);
+
+        R accessChanged(AccessChanged result);
     }
 
     /** The registration now in force. */
@@ -170,6 +172,14 @@ public sealed interface Result {
         @Override
         public <R> R match(Cases<R> cases) {
             return cases.metadataVotersChanged(this);
+        }
+    }
+
+    /** Users, access rules and quotas are as the command asked, whether or not they were so before. */
+    record AccessChanged() implements Result {
+        @Override
+        public <R> R match(Cases<R> cases) {
+            return cases.accessChanged(this);
         }
     }
 }

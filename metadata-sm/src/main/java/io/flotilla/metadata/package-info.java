@@ -7,7 +7,7 @@
  * into the next image and an {@link io.flotilla.metadata.Outcome}. {@link io.flotilla.metadata.MetadataReplica} is the
  * shell around them: one voter of the metadata group, with its snapshot file and listeners. {@code store} is the only
  * place that knows the bytes. Consumer groups ({@code group}) are a noun of their own beside the image, which no follower is
- * led on to.
+ * led on to. Users, access rules and quotas ({@code access}) are a part of the image.
  *
  * <p>Threading: every value here is immutable; {@code MetadataReplica} says for itself.
  *

@@ -38,5 +38,26 @@ public final class Limits {
     /** Longest time in milliseconds that a deleted topic can be kept: a year. */
     public static final long DELETE_GRACE_MILLIS_MAX = 365L * 24 * 3_600 * 1_000;
 
+    /** So many users can have a password. */
+    public static final int USERS_MAX = 10_000;
+
+    /** A cluster holds so many access rules. */
+    public static final int RULES_MAX = 10_000;
+
+    /** So many users, client ids and pairs of them can have a quota. */
+    public static final int QUOTA_SUBJECTS_MAX = 10_000;
+
+    /** A user's name, a resource's name in a rule and a client id in a quota have at most so many characters. */
+    public static final int ACCESS_NAME_LENGTH_MAX = 255;
+
+    /** A password is salted at least so often, as RFC 7677 asks. */
+    public static final int SCRAM_ITERATIONS_MIN = 4_096;
+
+    /** A password is salted at most so often, since Kafka takes no more. */
+    public static final int SCRAM_ITERATIONS_MAX = 16_384;
+
+    /** A salt has at most so many bytes. */
+    public static final int SCRAM_SALT_BYTES_MAX = 128;
+
     private Limits() {}
 }

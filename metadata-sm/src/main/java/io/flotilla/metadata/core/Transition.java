@@ -146,6 +146,11 @@ public final class Transition implements MetadataCommand.Cases<Applied> {
     }
 
     @Override
+    public Applied changeAccess(MetadataCommand.ChangeAccess command) {
+        return AccessRules.apply(before, command.change());
+    }
+
+    @Override
     public Applied addPartitions(MetadataCommand.AddPartitions command) {
         return GrowthRules.addPartitions(before, command);
     }

@@ -19,6 +19,11 @@
  * id of the topic that the request creates, or else comes with the change as {@code Once} ({@code OnceRules}); the image
  * remembers the last ones in {@code SpentIds}.
  *
+ * <h2>Users, rules and quotas</h2>
+ *
+ * <p>{@code AccessRules} makes a change as a whole or not at all, and {@code AccessRefusals} says what is wrong with one. A change
+ * that comes twice changes nothing the second time, so it needs no {@code Once}. Who may ask for it is the broker's business.
+ *
  * <h2>Feature levels</h2>
  *
  * <p>The image has a feature level, which says what may be in the metadata and between brokers. A broker registers with the

@@ -173,6 +173,8 @@ public final class CommandFormat {
             case CHANGE_METADATA_VOTERS ->
                 new MetadataCommand.ChangeMetadataVoters(
                         VotersFormat.votersOf(message.getChangeMetadataVoters().getVoters()));
+            case CHANGE_ACCESS ->
+                new MetadataCommand.ChangeAccess(AccessCommandFormat.changeOf(message.getChangeAccess()));
             case COMMAND_NOT_SET ->
                 throw new IOException("metadata command is of a kind this broker does not know: run a newer broker");
         };
@@ -351,6 +353,11 @@ public final class CommandFormat {
         @Override
         public Command.Builder changeGroups(MetadataCommand.ChangeGroups command) {
             return message.setChangeGroups(GroupCommandFormat.messageOf(command.change()));
+        }
+
+        @Override
+        public Command.Builder changeAccess(MetadataCommand.ChangeAccess command) {
+            return message.setChangeAccess(AccessCommandFormat.messageOf(command.change()));
         }
     }
 }

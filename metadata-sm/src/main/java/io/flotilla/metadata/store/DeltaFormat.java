@@ -6,6 +6,7 @@ import io.flotilla.metadata.ImageDelta.DeletedTopicChange;
 import io.flotilla.metadata.OperationsChange;
 import io.flotilla.metadata.PartitionAssignment;
 import io.flotilla.metadata.TopicChange;
+import io.flotilla.metadata.access.AccessDelta;
 import io.flotilla.metadata.v1.DeletedTopicChangeState;
 import io.flotilla.metadata.v1.Delta;
 import io.flotilla.metadata.v1.OperationsChangeState;
@@ -36,6 +37,9 @@ public final class DeltaFormat {
         delta.purged().forEach(id -> message.addTopicsPurged(ImageFormat.bytesOf(id)));
         delta.operations().ifPresent(operations -> message.setOperations(messageOf(operations)));
         delta.metadataVoters().ifPresent(voters -> message.setMetadataVoters(VotersFormat.messageOf(voters)));
+        if (!delta.access().equals(AccessDelta.NONE)) {
+            message.setAccess(AccessFormat.messageOf(delta.access()));
+        }
         return ImageFormat.bytesOf(message.addAllPeers(peers.table()).build());
     }
 
@@ -79,7 +83,8 @@ public final class DeltaFormat {
                 message.hasOperations() ? Optional.of(operationsOf(message.getOperations())) : Optional.empty(),
                 message.hasMetadataVoters()
                         ? Optional.of(VotersFormat.votersOf(message.getMetadataVoters()))
-                        : Optional.empty());
+                        : Optional.empty(),
+                AccessFormat.deltaOf(message.getAccess()));
     }
 
     private static TopicChangeState messageOf(TopicChange change, PeerTable.Writing peers) {

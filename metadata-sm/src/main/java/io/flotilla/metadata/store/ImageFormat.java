@@ -14,6 +14,7 @@ import io.flotilla.metadata.MetadataVoters;
 import io.flotilla.metadata.PartitionAssignment;
 import io.flotilla.metadata.SpentIds;
 import io.flotilla.metadata.Topic;
+import io.flotilla.metadata.access.Access;
 import io.flotilla.metadata.v1.Broker;
 import io.flotilla.metadata.v1.DeletedTopicState;
 import io.flotilla.metadata.v1.HostPort;
@@ -89,13 +90,16 @@ public final class ImageFormat {
         if (!image.metadataVoters().equals(MetadataVoters.UNKNOWN)) {
             message.setMetadataVoters(VotersFormat.messageOf(image.metadataVoters()));
         }
+        if (!image.access().equals(Access.NONE)) {
+            message.setAccess(AccessFormat.messageOf(image.access()));
+        }
         return message.addAllPeers(peers.table()).build();
     }
 
     static MetadataImage imageOf(Image message) throws IOException {
         try {
             PeerTable peers = PeerTable.of(message.getPeersList());
-            return MetadataImage.of(
+            MetadataImage image = MetadataImage.of(
                     message.getClusterId(),
                     message.getVersion(),
                     featureLevelOf(message.getFeatureLevel()),
@@ -114,6 +118,7 @@ public final class ImageFormat {
                             .map(OperationFormat::operationOf)
                             .toList(),
                     VotersFormat.votersOf(message.getMetadataVoters()));
+            return image.holding(AccessFormat.accessOf(message.getAccess()));
         } catch (IllegalArgumentException invalid) {
             throw new IOException("metadata image holds an impossible value: " + invalid.getMessage(), invalid);
         }

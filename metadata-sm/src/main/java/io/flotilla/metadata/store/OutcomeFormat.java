@@ -5,6 +5,7 @@ import io.flotilla.metadata.Outcome;
 import io.flotilla.metadata.Result;
 import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.v1.AcceptedOutcome;
+import io.flotilla.metadata.v1.AccessResult;
 import io.flotilla.metadata.v1.OutcomeState;
 import io.flotilla.metadata.v1.ProducerIdRange;
 import io.flotilla.metadata.v1.RejectedOutcome;
@@ -79,6 +80,7 @@ public final class OutcomeFormat {
             case FEATURE_LEVEL_RAISED -> new Result.FeatureLevelRaised(message.getFeatureLevelRaised());
             case GROUPS_CHANGED -> new Result.GroupsChanged(GroupCommandFormat.resultOf(message.getGroupsChanged()));
             case METADATA_VOTERS_CHANGED -> new Result.MetadataVotersChanged(message.getMetadataVotersChanged());
+            case ACCESS_CHANGED -> new Result.AccessChanged();
             case RESULT_NOT_SET -> throw unknown();
         };
     }
@@ -173,6 +175,11 @@ public final class OutcomeFormat {
         @Override
         public AcceptedOutcome.Builder groupsChanged(Result.GroupsChanged result) {
             return message.setGroupsChanged(GroupCommandFormat.messageOf(result.change()));
+        }
+
+        @Override
+        public AcceptedOutcome.Builder accessChanged(Result.AccessChanged result) {
+            return message.setAccessChanged(AccessResult.getDefaultInstance());
         }
     }
 }

@@ -1,0 +1,23 @@
+package io.flotilla.metadata.access;
+
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Holds the cluster's users, rules and quotas, as a part of the image.
+ *
+ * @param users by name; the caller does not change the map afterwards
+ */
+public record Access(SortedMap<String, User> users, Acls acls, Quotas quotas) {
+    public static final Access NONE = new Access(new TreeMap<>(), Acls.NONE, Quotas.NONE);
+
+    public Access {
+        users = Collections.unmodifiableSortedMap(users);
+    }
+
+    @Override
+    public String toString() {
+        return users.size() + " users, " + acls + ", " + quotas;
+    }
+}

@@ -1,0 +1,212 @@
+package io.flotilla.metadata.core;
+
+import io.flotilla.metadata.Outcome.Rejected;
+import io.flotilla.metadata.access.Access;
+import io.flotilla.metadata.access.AccessChange;
+import io.flotilla.metadata.access.IpAddress;
+import io.flotilla.metadata.access.Principal;
+import io.flotilla.metadata.access.QuotaKey;
+import io.flotilla.metadata.access.QuotaSubject;
+import io.flotilla.metadata.access.Resource;
+import io.flotilla.metadata.access.Rule;
+import io.flotilla.metadata.access.ScramKeys;
+import io.flotilla.metadata.access.ScramMechanism;
+import io.flotilla.metadata.access.User;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/**
+ * Finds what is wrong with a change of users, access rules or quotas. A rule or quota may name a user that has no password,
+ * since that one may log in by a certificate; such a name may have colons.
+ */
+final class AccessRefusals implements AccessChange.Cases<Optional<Rejected>> {
+    private static final int SHOWN_LENGTH_MAX = 80;
+
+    private final Access before;
+
+    private AccessRefusals(Access before) {
+        this.before = before;
+    }
+
+    static Optional<Rejected> of(Access before, AccessChange change) {
+        return change.match(new AccessRefusals(before));
+    }
+
+    @Override
+    public Optional<Rejected> setUser(AccessChange.SetUser change) {
+        return ofUserName(change.name())
+                .or(() -> ofColon(change.name()))
+                .or(() -> first(change.set().entrySet(), keys -> ofKeys(keys.getKey(), keys.getValue())))
+                .or(() -> first(
+                        change.remove(),
+                        mechanism -> ofBoth(change.set().containsKey(mechanism), mechanism.mechanismName())))
+                .or(() -> ofOtherPassword(change));
+    }
+
+    /** The names that stand for everybody are refused here too, or everybody's rules or quotas would go. */
+    @Override
+    public Optional<Rejected> deleteUser(AccessChange.DeleteUser change) {
+        return ofUserName(change.name());
+    }
+
+    @Override
+    public Optional<Rejected> changeRules(AccessChange.ChangeRules change) {
+        Set<Rule> removed = new TreeSet<>(change.remove());
+        return first(change.add(), rule -> ofPrincipal(rule.principal())
+                .or(() -> ofHost(rule.host()))
+                .or(() -> ofResource(rule))
+                .or(() -> ofBoth(
+                        removed.contains(rule),
+                        "a rule for " + quoted(rule.principal()) + " on " + quoted(rule.name()))));
+    }
+
+    @Override
+    public Optional<Rejected> changeQuota(AccessChange.ChangeQuota change) {
+        return ofSubject(change.subject())
+                .or(() -> first(
+                        change.set().entrySet(), limit -> ofLimit(change.subject(), limit.getKey(), limit.getValue())))
+                .or(() -> first(change.remove(), key -> ofBoth(change.set().containsKey(key), key.text())));
+    }
+
+    private static Optional<Rejected> ofUserName(String name) {
+        if (name.isEmpty()) {
+            return refused("the user's name is empty; give one");
+        }
+        if (name.equals(Rule.ANY)) {
+            return refused("'*' stands for everybody in rules and is no user's name; name one user");
+        }
+        if (name.equals(Principal.ANONYMOUS.name())) {
+            return refused("'ANONYMOUS' stands for callers that have not logged in, who can have no password, rule or"
+                    + " quota; name a user");
+        }
+        if (name.chars().anyMatch(Character::isISOControl)) {
+            return refused("user name " + quoted(name) + " has a control character; leave it out");
+        }
+        return ofLength("user name", name);
+    }
+
+    private static Optional<Rejected> ofColon(String name) {
+        return name.indexOf(':') < 0
+                ? Optional.empty()
+                : refused("user name " + quoted(name) + " has a colon, which ends the name when a client logs in;"
+                        + " choose a name without one, and without 'User:' before it");
+    }
+
+    private static Optional<Rejected> ofKeys(ScramMechanism mechanism, ScramKeys keys) {
+        String name = mechanism.mechanismName();
+        if (keys.iterations() < Limits.SCRAM_ITERATIONS_MIN || keys.iterations() > Limits.SCRAM_ITERATIONS_MAX) {
+            return refused(name + " with " + keys.iterations() + " iterations is refused; use "
+                    + Limits.SCRAM_ITERATIONS_MIN + " to " + Limits.SCRAM_ITERATIONS_MAX);
+        }
+        if (keys.salt().length < 1 || keys.salt().length > Limits.SCRAM_SALT_BYTES_MAX) {
+            return refused(name + " with a salt of " + keys.salt().length + " bytes is refused; use 1 to "
+                    + Limits.SCRAM_SALT_BYTES_MAX);
+        }
+        if (keys.storedKey().length != mechanism.keyBytes() || keys.serverKey().length != mechanism.keyBytes()) {
+            return refused("the keys for " + name + " do not have " + mechanism.keyBytes()
+                    + " bytes each; derive them by that mechanism");
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Rejected> ofOtherPassword(AccessChange.SetUser change) {
+        User user = before.users().get(change.name());
+        if (change.replace()
+                || user == null
+                || change.set().entrySet().containsAll(user.keys().entrySet())) {
+            return Optional.empty();
+        }
+        return Refusals.conflict(
+                "user " + quoted(change.name()) + " exists with another password; replace the password, or choose"
+                        + " another name",
+                Map.of("user", change.name()));
+    }
+
+    private static Optional<Rejected> ofPrincipal(String principal) {
+        if (!principal.startsWith(Principal.USER_PREFIX)) {
+            return refused("principal " + quoted(principal) + " does not begin with 'User:'; write 'User:<name>', or"
+                    + " 'User:*' for everybody who has logged in");
+        }
+        String name = principal.substring(Principal.USER_PREFIX.length());
+        return name.equals(Rule.ANY) ? Optional.empty() : ofUserName(name);
+    }
+
+    private static Optional<Rejected> ofHost(String host) {
+        return host.equals(Rule.ANY) || IpAddress.isLiteral(host)
+                ? Optional.empty()
+                : refused("host " + quoted(host) + " is no IP address, and rules know neither host names nor ranges;"
+                        + " write one address such as 192.0.2.7 or 2001:db8::7, or '*' for any");
+    }
+
+    private static Optional<Rejected> ofResource(Rule rule) {
+        if (rule.type() == Resource.Type.CLUSTER && !rule.name().equals(Resource.CLUSTER.name())) {
+            return refused("a rule calls the cluster " + quoted(rule.name()) + "; call it '" + Resource.CLUSTER.name()
+                    + "', whatever its id is");
+        }
+        if (rule.name().isEmpty()) {
+            return refused("a rule for " + quoted(rule.principal())
+                    + " has an empty resource name; give a name, a prefix, or '*' for all");
+        }
+        return ofLength("resource name", rule.name());
+    }
+
+    private static Optional<Rejected> ofSubject(QuotaSubject subject) {
+        if (subject.user().isEmpty() && subject.clientId().isEmpty()) {
+            return refused("the quota is for nobody; name a user, a client id or both");
+        }
+        if (subject.user().equals(Optional.of(Rule.ANY))) {
+            return refused("'*' is no user's name; set the quota for the default user, which holds for each one"
+                    + " without a quota of its own");
+        }
+        return subject.user()
+                .filter(name -> !name.isEmpty())
+                .flatMap(AccessRefusals::ofUserName)
+                .or(() -> subject.clientId().flatMap(id -> ofLength("client id", id)));
+    }
+
+    private static Optional<Rejected> ofLimit(QuotaSubject subject, QuotaKey key, long value) {
+        if (key == QuotaKey.CONNECTIONS_MAX && subject.clientId().isPresent()) {
+            return refused(key.text() + " counts a user's connections whatever their client ids are; set it for a"
+                    + " user without a client id");
+        }
+        return value >= 1
+                ? Optional.empty()
+                : refused(key.text() + " " + value + " is not positive; give 1 or more, or remove the limit");
+    }
+
+    private static Optional<Rejected> ofLength(String what, String name) {
+        return name.length() <= Limits.ACCESS_NAME_LENGTH_MAX
+                ? Optional.empty()
+                : refused(what + " " + quoted(name) + " has " + name.length() + " characters; use at most "
+                        + Limits.ACCESS_NAME_LENGTH_MAX);
+    }
+
+    private static Optional<Rejected> ofBoth(boolean isBoth, String what) {
+        return isBoth ? refused(what + " is both set and removed; do one of them") : Optional.empty();
+    }
+
+    private static <T> Optional<Rejected> first(Collection<T> items, Function<T, Optional<Rejected>> refusalOf) {
+        return items.stream().map(refusalOf).flatMap(Optional::stream).findFirst();
+    }
+
+    private static Optional<Rejected> refused(String message) {
+        return Refusals.refused(message, Map.of());
+    }
+
+    /** Makes anybody's text fit for a log or a terminal: it is cut short, and control characters are spelled out. */
+    private static String quoted(String text) {
+        StringBuilder shown = new StringBuilder("'");
+        text.codePoints().limit(SHOWN_LENGTH_MAX).forEach(character -> {
+            if (Character.isISOControl(character)) {
+                shown.append(String.format("\\x%02x", character));
+            } else {
+                shown.appendCodePoint(character);
+            }
+        });
+        return shown + (text.codePointCount(0, text.length()) > SHOWN_LENGTH_MAX ? "...'" : "'");
+    }
+}
