@@ -1,5 +1,6 @@
 package io.flotilla.metadata;
 
+import io.flotilla.metadata.access.Access;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -33,7 +34,13 @@ final class RecentImages {
         return images.stream().filter(image -> image.version() == version).findFirst();
     }
 
+    /** A user, a rule or a quota costs about as much as a topic, and counts as one. */
     private static int topicsOf(MetadataImage image) {
-        return image.topics().size() + image.deletedTopics().size();
+        Access access = image.access();
+        return image.topics().size()
+                + image.deletedTopics().size()
+                + access.users().size()
+                + access.acls().all().size()
+                + access.quotas().all().size();
     }
 }

@@ -3,6 +3,10 @@ package io.flotilla.metadata;
 import static io.flotilla.metadata.Fixtures.CLUSTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.metadata.access.Access;
+import io.flotilla.metadata.access.AccessFixtures;
+import io.flotilla.metadata.access.Acls;
+import io.flotilla.metadata.access.Quotas;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +39,21 @@ class RecentImagesTest {
 
         recent.add(image(1, topics));
         recent.add(image(2, topics));
+
+        assertThat(recent.at(1)).isEmpty();
+        assertThat(recent.at(2)).isPresent();
+    }
+
+    @Test
+    void shouldKeepFewerOfImagesWithManyRules() {
+        Acls acls = Acls.of(IntStream.range(0, 5_000)
+                .mapToObj(n -> AccessFixtures.reading("ann", "t" + n))
+                .toList());
+        Access access = new Access(Access.NONE.users(), acls, Quotas.NONE);
+
+        for (long version = 1; version <= 41; version++) {
+            recent.add(image(version, List.of()).holding(access));
+        }
 
         assertThat(recent.at(1)).isEmpty();
         assertThat(recent.at(2)).isPresent();
