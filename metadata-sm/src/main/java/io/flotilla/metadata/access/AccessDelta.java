@@ -3,6 +3,7 @@ package io.flotilla.metadata.access;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -79,7 +80,7 @@ public record AccessDelta(
         if (usersSet.isEmpty() && usersRemoved.isEmpty()) {
             return before;
         }
-        SortedMap<String, User> after = new TreeMap<>(before);
+        NavigableMap<String, User> after = new TreeMap<>(before);
         usersRemoved.forEach(after::remove);
         usersSet.forEach(user -> after.put(user.name(), user));
         return after;

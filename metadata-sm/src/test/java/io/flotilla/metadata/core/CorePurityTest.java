@@ -26,6 +26,7 @@ class CorePurityTest {
                         "java.util.stream",
                         "com.google.errorprone.annotations",
                         "io.flotilla.metadata",
+                        "io.flotilla.metadata.access",
                         "io.flotilla.metadata.core",
                         "io.flotilla.metadata.group",
                         "io.flotilla.protocol.error",
@@ -34,5 +35,30 @@ class CorePurityTest {
                         "io.flotilla.raftlog.raft",
                         "org.jspecify.annotations")
                 .check(core);
+    }
+
+    @Test
+    void shouldKeepAccessToCollectionsAndHashFunctions() {
+        JavaClasses access = new ClassFileImporter()
+                .withImportOption(new ImportOption.DoNotIncludeTests())
+                .importPackages("io.flotilla.metadata.access");
+
+        classes()
+                .should()
+                .onlyDependOnClassesThat()
+                .resideInAnyPackage(
+                        "java.lang..",
+                        "java.nio.charset",
+                        "java.security..",
+                        "java.util",
+                        "java.util.function",
+                        "java.util.regex",
+                        "java.util.stream",
+                        "javax.crypto..",
+                        "com.google.errorprone.annotations",
+                        "io.flotilla.metadata.access",
+                        "io.flotilla.protocol.error",
+                        "org.jspecify.annotations")
+                .check(access);
     }
 }

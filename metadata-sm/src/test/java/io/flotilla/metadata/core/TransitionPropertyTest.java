@@ -12,6 +12,7 @@ import io.flotilla.metadata.Outcome;
 import io.flotilla.metadata.PartitionAssignment;
 import io.flotilla.metadata.Result;
 import io.flotilla.metadata.Topic;
+import io.flotilla.metadata.access.AccessFixtures;
 import io.flotilla.metadata.store.CommandFormat;
 import io.flotilla.metadata.store.ImageFormat;
 import io.flotilla.raftlog.partition.PartitionId;
@@ -156,7 +157,7 @@ class TransitionPropertyTest {
 
     static MetadataCommand command(Random random) {
         String name = "topic-" + random.nextInt(12);
-        return switch (random.nextInt(15)) {
+        return switch (random.nextInt(17)) {
             case 0, 1 -> registration(random);
             case 2, 3, 4 ->
                 new MetadataCommand.CreateTopic(
@@ -171,6 +172,7 @@ class TransitionPropertyTest {
                 random.nextBoolean()
                         ? new MetadataCommand.UndeleteTopic(name)
                         : new MetadataCommand.PurgeTopic(idOf(name, random), random.nextInt(3_000));
+            case 12, 13 -> new MetadataCommand.ChangeAccess(AccessFixtures.change(random));
             default -> reports(random);
         };
     }

@@ -34,6 +34,7 @@ class OutcomeFormatTest {
                 new Outcome.Accepted(6, new Result.TopicUndeleted(topic)),
                 new Outcome.Accepted(7, new Result.TopicPurged(true)),
                 new Outcome.Accepted(7, new Result.TopicPurged(false)),
+                new Outcome.Accepted(8, new Result.AccessChanged()),
                 new Outcome.Accepted(4, new Result.LeadersReported(0)),
                 new Outcome.Accepted(Long.MAX_VALUE, new Result.ProducerIdsAllocated(0, 7)),
                 new Outcome.Rejected(ErrorCode.INVALID_CONFIG, "why", Map.of("config", "x", "value", "")));

@@ -10,6 +10,13 @@ import io.flotilla.metadata.Job;
 import io.flotilla.metadata.LeaderReport;
 import io.flotilla.metadata.MetadataCommand;
 import io.flotilla.metadata.MetadataImage;
+import io.flotilla.metadata.access.AccessChange;
+import io.flotilla.metadata.access.AccessFixtures;
+import io.flotilla.metadata.access.Operation;
+import io.flotilla.metadata.access.QuotaKey;
+import io.flotilla.metadata.access.Resource;
+import io.flotilla.metadata.access.Rule;
+import io.flotilla.metadata.access.ScramMechanism;
 import io.flotilla.metadata.core.Transition;
 import io.flotilla.metadata.group.AssignorKind;
 import io.flotilla.metadata.group.ClassicProtocol;
@@ -188,6 +195,36 @@ class StoredFormatTest {
                 .isEqualTo(HexFormat.of().formatHex(stored("snapshot-groups")));
     }
 
+    private static final MetadataCommand SET_USER = new MetadataCommand.ChangeAccess(new AccessChange.SetUser(
+            "ann",
+            Map.of(ScramMechanism.SHA_256, AccessFixtures.keys(ScramMechanism.SHA_256, 1)),
+            Set.of(ScramMechanism.SHA_512),
+            true));
+
+    private static final MetadataCommand CHANGE_RULES = new MetadataCommand.ChangeAccess(new AccessChange.ChangeRules(
+            List.of(
+                    AccessFixtures.reading("ann", "orders"),
+                    new Rule("User:*", "192.0.2.1", Operation.ALL, Resource.Type.GROUP, "billing", true, false)),
+            List.of(AccessFixtures.reading("bob", "*"))));
+
+    private static final MetadataCommand CHANGE_QUOTA = new MetadataCommand.ChangeAccess(new AccessChange.ChangeQuota(
+            AccessFixtures.pair("ann", ""),
+            Map.of(QuotaKey.PRODUCER_BYTE_RATE, 1_000L, QuotaKey.CONSUMER_BYTE_RATE, 2_000L),
+            Set.of(QuotaKey.CONNECTIONS_MAX)));
+
+    static Snapshot snapshotWithAccess() {
+        return new Snapshot(
+                new LogPosition(4, 21), imageAfter(AccessFixtures.READY, SET_USER, CHANGE_RULES, CHANGE_QUOTA));
+    }
+
+    @Test
+    void shouldReadAndWriteASnapshotWithUsersRulesAndQuotasAsStored() throws IOException {
+        assertThat(SnapshotFile.decode(ByteBuffer.wrap(stored("snapshot-access"))))
+                .isEqualTo(snapshotWithAccess());
+        assertThat(hex(SnapshotFile.encode(snapshotWithAccess())))
+                .isEqualTo(HexFormat.of().formatHex(stored("snapshot-access")));
+    }
+
     static Stream<Arguments> commands() {
         return Stream.of(
                 Arguments.of("command-register-broker", broker(2, "dir_2", "rack-b")),
@@ -228,6 +265,12 @@ class StoredFormatTest {
                         groups(new GroupCommand.DeleteOffsets("g", List.of(new PartitionId(TOPIC_ID, 1))))),
                 Arguments.of("command-group-settle", groups(SETTLE)),
                 Arguments.of("command-group-expire", groups(new GroupCommand.Expire(List.of("g", "h"), NOW))),
+                Arguments.of("command-access-set-user", SET_USER),
+                Arguments.of(
+                        "command-access-delete-user",
+                        new MetadataCommand.ChangeAccess(new AccessChange.DeleteUser("ann"))),
+                Arguments.of("command-access-change-rules", CHANGE_RULES),
+                Arguments.of("command-access-change-quota", CHANGE_QUOTA),
                 Arguments.of("command-allocate-producer-ids", new MetadataCommand.AllocateProducerIds(1_000)));
     }
 
