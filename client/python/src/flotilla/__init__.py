@@ -39,7 +39,18 @@ from flotilla.descriptions import (
     TopicDescription,
     TopicSummary,
 )
-from flotilla.errors import ErrorCode, LogException, NotLeader, OffsetOutOfRange, Refused, WakeupException
+from flotilla.errors import (
+    ErrorCode,
+    LogException,
+    NotAuthenticated,
+    NotAuthorized,
+    NotLeader,
+    OffsetOutOfRange,
+    Refused,
+    SecurityDisabled,
+    UnknownUser,
+    WakeupException,
+)
 from flotilla.group_admin import GroupAdmin
 from flotilla.group_consumer import GroupConsumer
 from flotilla.group_descriptions import (
@@ -55,6 +66,7 @@ from flotilla.group_settings import GroupAssignor, GroupSettings
 from flotilla.position import Position
 from flotilla.producer import Producer
 from flotilla.rebalance_listener import RebalanceListener
+from flotilla.security import Security
 from flotilla.settings import ClientSettings, ConsumerSettings, OutOfRangePolicy, ProducerSettings
 from flotilla.types import (
     BrokerAddress,
@@ -95,6 +107,8 @@ __all__ = [
     "LogException",
     "MovingPartition",
     "NewTopic",
+    "NotAuthenticated",
+    "NotAuthorized",
     "NotLeader",
     "OffsetOutOfRange",
     "OperationDescription",
@@ -113,8 +127,11 @@ __all__ = [
     "Refused",
     "ReplicaDescription",
     "ReplicaRole",
+    "Security",
+    "SecurityDisabled",
     "TopicDescription",
     "TopicPartition",
     "TopicSummary",
+    "UnknownUser",
     "WakeupException",
 ]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from inspect import iscoroutinefunction
+from os import PathLike
 from types import TracebackType
 
 from flotilla import aio
@@ -24,7 +25,7 @@ class FlotillaClient:
     made from it. An application needs one. Connecting is lazy: a cluster that does not answer shows in the first call.
 
     `settings` names brokers to ask first, as `broker-1:9094,broker-2:9094`, or is ClientSettings. Raises ValueError if
-    an address is malformed.
+    an address is malformed, or a file of its `security` cannot be used.
 
     Every method may be called by any thread, but not in a callback of a future. The work is done by one thread for all
     clients of the process, so a process must fork before its first client, not after.
@@ -34,6 +35,11 @@ class FlotillaClient:
         self._client = aio.FlotillaClient(settings)
         self._thread = LoopThread.shared()
         self._admin = Admin(self._client.admin(), self._thread)
+
+    @classmethod
+    def from_profile(cls, name: str | PathLike[str]) -> FlotillaClient:
+        """Makes a client with the brokers and the login of a profile, as `ClientSettings.from_profile` reads them."""
+        return cls(ClientSettings.from_profile(name))
 
     @property
     def settings(self) -> ClientSettings:

@@ -53,6 +53,10 @@ class ErrorCode(Enum):
     GROUP_FULL = (54, 81, False)
     INSTANCE_IN_USE = (55, 111, False)
     OFFSET_METADATA_TOO_LARGE = (56, 12, False)
+    NOT_AUTHENTICATED = (60, 58, False)
+    NOT_AUTHORIZED = (61, 31, False)
+    SECURITY_DISABLED = (62, 54, False)
+    UNKNOWN_USER = (63, 91, False)
 
     def __init__(self, number: int, kafka_code: int, retriable: bool) -> None:
         self.number = number
@@ -90,6 +94,34 @@ class Refused(LogException):
 
     ATTEMPTS = "attempts"
     """Detail: how many attempts were made, so that an earlier one may have had its effect. Absent for a single one."""
+
+
+class NotAuthenticated(Refused):
+    """The client came without TLS, without a login or with a wrong one; or it does not trust the broker's certificate."""
+
+    def __init__(self, message: str, details: Mapping[str, str] | None = None) -> None:
+        super().__init__(ErrorCode.NOT_AUTHENTICATED, message, details)
+
+
+class NotAuthorized(Refused):
+    """No rule allows it. `details` has `principal`, `operation`, `resource_type` and `resource_name`."""
+
+    def __init__(self, message: str, details: Mapping[str, str] | None = None) -> None:
+        super().__init__(ErrorCode.NOT_AUTHORIZED, message, details)
+
+
+class SecurityDisabled(Refused):
+    """The broker runs with `security=off`, where nobody reads or changes users and rules."""
+
+    def __init__(self, message: str, details: Mapping[str, str] | None = None) -> None:
+        super().__init__(ErrorCode.SECURITY_DISABLED, message, details)
+
+
+class UnknownUser(Refused):
+    """The user that a call is about, `user` in `details`, does not exist. A login never fails with this."""
+
+    def __init__(self, message: str, details: Mapping[str, str] | None = None) -> None:
+        super().__init__(ErrorCode.UNKNOWN_USER, message, details)
 
 
 class NotLeader(LogException):

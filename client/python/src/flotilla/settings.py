@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Collection
 from dataclasses import dataclass
 from enum import Enum
 
 from flotilla._arguments import checks, options
 from flotilla._record.compression import Compression
+from flotilla._security.profile import Profile
+from flotilla.security import Security
 from flotilla.types import BrokerAddress
 
 _KIB = 1024
@@ -38,6 +41,7 @@ class ClientSettings:
     - `metadata_max_age`: how old the client's knowledge of a topic may get before a producer that uses it asks anew, and
       so learns of partitions that were added; 0.1 or more
     - `message_bytes_max`: largest gRPC message accepted, in bytes; 2 MiB to 64 MiB
+    - `security`: TLS and a login; without it the client speaks plain text
     """
 
     bootstrap: Bootstrap
@@ -52,6 +56,7 @@ class ClientSettings:
     topic_grace: float = 5.0
     metadata_max_age: float = 60.0
     message_bytes_max: int = 20 * _MIB
+    security: Security | None = None
 
     def __post_init__(self) -> None:
         if not self.addresses:
@@ -67,6 +72,19 @@ class ClientSettings:
         options.seconds(self, "topic_grace", 0)
         options.seconds(self, "metadata_max_age", 0.1)
         options.count(self, "message_bytes_max", 2 * _MIB, 64 * _MIB)
+        security: object = self.security
+        if security is not None and not isinstance(security, Security):  # not shown: it may hold a password
+            raise TypeError(f"security is {type(security).__name__}, expected a Security")
+
+    @classmethod
+    def from_profile(cls, name: str | os.PathLike[str], bootstrap: Bootstrap | None = None) -> ClientSettings:
+        """Takes `bootstrap` and `security` from the profile `~/.config/flotilla/<name>.properties`; a name with a `/` is the
+        path of a profile. Variables as `FLOTILLA_USER` beat the file, and the argument `bootstrap` beats both.
+
+        Raises ValueError if the file cannot be read or makes no sense, naming the line.
+        """
+        profile = Profile(name, os.environ)
+        return cls(profile.bootstrap() if bootstrap is None else bootstrap, security=profile.security())
 
     @property
     def addresses(self) -> tuple[BrokerAddress, ...]:

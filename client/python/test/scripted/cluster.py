@@ -58,6 +58,12 @@ class Cluster:
         """How many readers were told that their offset does not exist."""
         self.readers: deque[str] = deque()
         """What happens to the next read streams: `silent`, `ended`, `go_away`; those behind are served."""
+        self.refused: dict[str, ErrorCode] = {}
+        """By the name of a call, what it fails with as soon as it begins."""
+        self.forbidden = False
+        """Whether lanes, readers and questions for offsets are told that no rule allows them the partition."""
+        self.calls: list[tuple[str, str | None]] = []
+        """The name of each call that has begun, and its header `authorization`."""
 
     @property
     def bootstrap(self) -> str:
@@ -92,7 +98,9 @@ class Cluster:
         self.shorten(0)
 
     def refusal_for(self, wanted: common_pb2.TopicPartition) -> Any:
-        """Of a request that means another topic; None if it does not."""
+        """Of a request that means another topic, or is forbidden; None for others."""
+        if self.forbidden:
+            return self.refusal(ErrorCode.NOT_AUTHORIZED)
         if wanted.topic_id in ("", self.topic_id):
             return None
         return self.refusal(ErrorCode.UNKNOWN_TOPIC, topic_id=self.topic_id)
@@ -195,6 +203,8 @@ class Broker:
         self._cluster = cluster
         self._number = number
         self.port = 0
+        self.credentials: Any = None
+        """What it speaks TLS with from its next start; None for plain text."""
 
     async def start(self, *services: Any) -> None:
         """With what it serves beside topics, producers and consumers."""
@@ -214,7 +224,10 @@ class Broker:
             handler = kind(behaviour, method.request.FromString, method.response.SerializeToString)
             service = grpc.method_handlers_generic_handler(f"flotilla.v1.{method.service}", {method.name: handler})
             self._server.add_generic_rpc_handlers((service,))
-        self.port = self._server.add_insecure_port(f"127.0.0.1:{self.port}")
+        if self.credentials is None:
+            self.port = self._server.add_insecure_port(f"127.0.0.1:{self.port}")
+        else:
+            self.port = self._server.add_secure_port(f"127.0.0.1:{self.port}", self.credentials)
         await self._server.start()
 
     async def stop(self) -> None:
@@ -229,7 +242,13 @@ class Broker:
         context.set_trailing_metadata((("grpc-status-details-bin", status.SerializeToString()),))
         await context.abort(grpc.StatusCode.UNAVAILABLE, status.message)
 
+    async def _admit(self, method: Method[Any, Any], context: Any) -> None:
+        self._cluster.calls.append((method.name, dict(context.invocation_metadata()).get("authorization")))
+        if method.name in self._cluster.refused:
+            await self._fail(context, self._cluster.refused[method.name])
+
     async def _describe_topics(self, request: Any, context: Any) -> Any:
+        await self._admit(methods.DESCRIBE_TOPICS, context)
         knows_topic = self._cluster.knows_topic and self._cluster.unaware != self._number
         if not knows_topic or list(request.names) != [TOPIC]:
             await self._fail(context, ErrorCode.UNKNOWN_TOPIC)
@@ -251,10 +270,12 @@ class Broker:
         )
 
     async def _init_producer(self, request: Any, context: Any) -> Any:
+        await self._admit(methods.INIT_PRODUCER, context)
         self._cluster.producer_ids += 1
         return producer_service_pb2.InitProducerResponse(producer_id=self._cluster.producer_ids)
 
     async def _list_offsets(self, request: Any, context: Any) -> Any:
+        await self._admit(methods.LIST_OFFSETS, context)
         answers = [
             consumer_service_pb2.OffsetAnswer(
                 partition=WHERE,
@@ -266,6 +287,7 @@ class Broker:
         return consumer_service_pb2.ListOffsetsResponse(answers=answers)
 
     async def _append_stream(self, requests: AsyncIterator[Any], context: Any) -> AsyncIterator[Any]:
+        await self._admit(methods.APPEND_STREAM, context)
         self._cluster.append_streams += 1
         yield producer_service_pb2.AppendStreamResponse()  # as if of a kind that clients do not know yet
         async for request in requests:
@@ -300,6 +322,7 @@ class Broker:
         return producer_service_pb2.AppendStreamResponse(end=producer_service_pb2.AppendEnd(status=status), lane=lane)
 
     async def _read_stream(self, requests: AsyncIterator[Any], context: Any) -> AsyncIterator[Any]:
+        await self._admit(methods.READ_STREAM, context)
         cluster = self._cluster
         script = cluster.readers.popleft() if cluster.readers else "served"
         yield consumer_service_pb2.ReadStreamResponse(opened=consumer_service_pb2.ReadOpened())

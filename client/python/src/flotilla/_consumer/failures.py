@@ -7,7 +7,7 @@ from collections.abc import Callable
 
 from flotilla._consumer.cursor import Cursor
 from flotilla._metadata.cache import MetadataCache
-from flotilla._transport.failure import Failure
+from flotilla._transport.failure import ACCESS_REFUSED, Failure
 from flotilla.errors import ErrorCode, LogException, OffsetOutOfRange
 from flotilla.position import AtOffset, Position
 from flotilla.settings import ClientSettings, ConsumerSettings, OutOfRangePolicy
@@ -53,7 +53,10 @@ class CursorFailures:
             self.failed(cursor, failure.cause)
             return
         self._metadata.leader_failed(cursor.partition, broker, failure)
-        self.retry_later(cursor, failure.leader_other_than(broker) is not None)
+        if failure.code in ACCESS_REFUSED:
+            self.failed(cursor, failure.cause)
+        else:
+            self.retry_later(cursor, failure.leader_other_than(broker) is not None)
 
     def denied(self, cursor: Cursor, failure: LogException) -> None:
         """A broker knows no such partition; believed once that has been so for a while."""

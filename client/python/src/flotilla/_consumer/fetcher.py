@@ -252,6 +252,8 @@ class Fetcher:
         except LogException as failure:
             if cursor.epoch == epoch and failure.code is ErrorCode.UNKNOWN_TOPIC:
                 self._failures.denied(cursor, failure)
+            elif cursor.epoch == epoch and failure.code in failures.ACCESS_REFUSED:
+                self._failures.failed(cursor, failure)
         else:
             if self._metadata.leader(cursor.partition) is not None:
                 cursor.retry_at = self._loop.time()

@@ -83,7 +83,7 @@ class OffsetCommitter:
         cause = failures.of_status(result.error, self._calls.coordinator.broker).cause
         partition = partition_told(result.partition)
         details = cause.details | {"topic": partition.topic, "partition": str(partition.partition)}
-        return Refused(cause.code, f"{partition}: {cause.message}", details)
+        return failures.refusal(cause.code, f"{partition}: {cause.message}", details)
 
 
 def _offset(committer: Committer, partition: TopicPartition, at: CommittedOffset) -> groups.OffsetToCommit:

@@ -34,10 +34,18 @@ class Coordinator:
     def is_at(self, broker: BrokerAddress) -> None:
         """That broker did what only a coordinator does, or another one named it."""
         self._known = broker
+        self._brokers.reached()
 
     def judged(self, broker: BrokerAddress, failure: Failure) -> Failure:
         """The failure of a stream to a broker, final if no known address leads to one."""
-        return self._brokers.judged(broker, failure)
+        return self.judged_among_all(broker, self._brokers.judged(broker, failure))
+
+    def judged_among_all(self, broker: BrokerAddress, failure: Failure) -> Failure:
+        """A certificate that is not accepted is final if it is the coordinator's, or no other broker is left to ask."""
+        if failure.is_of_handshake and broker == self._known:
+            self._known = None  # the next call finds out whether it still is
+            return failure
+        return self._brokers.judged_among_all(broker, failure)
 
     def failed(self, broker: BrokerAddress, failure: Failure) -> bool:
         """Returns whether the failed broker named another one, which is to be asked at once."""
@@ -71,7 +79,7 @@ class CoordinatorCalls:
             try:
                 answer = await self._calls.at(broker, method, request, min(left, self._settings.attempt_timeout))
             except FailedCall as failed:
-                last = failed.failure.cause
+                last = self.coordinator.judged_among_all(broker, failed.failure).cause
                 if not last.retriable:
                     raise last from None
                 named = self.coordinator.failed(broker, failed.failure)

@@ -38,7 +38,7 @@ async def ask(
             response = await calls.at(broker, methods.DESCRIBE_TOPICS, request, timeout)
             topic = _heard(calls, name, broker, response)
         except FailedCall as failed:
-            last = failed.failure.cause
+            last = calls.brokers.judged_among_all(broker, failed.failure).cause
             if last.code is ErrorCode.UNKNOWN_TOPIC:
                 denials.append(last)
             elif not last.retriable:

@@ -243,7 +243,7 @@ class _LaneStream:
         self._owner.ended(self)
         if failure.code in _CONNECTION_LOST:
             self._owner.lost(self.broker)
-        elif self._knows_lanes is None:
+        elif self._knows_lanes is None and failure.code not in failures.ACCESS_REFUSED:
             self._learn(False)  # others end a lane where they refuse a partition
         for lane in self._all():
             del self._lanes[lane.number]

@@ -10,6 +10,7 @@ from flotilla._record.batch import HEADER_BYTES, RecordBatch
 from flotilla._record.builder import BatchBuilder
 from flotilla._record.compression import Compression
 from flotilla._record.records import LogRecord
+from flotilla._transport.failure import refusal
 from flotilla.errors import ErrorCode, LogException, Refused
 from flotilla.types import ProducerRecord, RecordMetadata, TopicPartition
 
@@ -23,7 +24,7 @@ def failed_send(code: ErrorCode, message: str, outcome: str, cause: LogException
     details = dict(cause.details if cause else {})
     details[_OUTCOME] = outcome
     sentence = "may be" if outcome == UNKNOWN else "is not"
-    failure = Refused(code, f"{message} (the record {sentence} stored)", details)
+    failure = refusal(code, f"{message} (the record {sentence} stored)", details)
     failure.__cause__ = cause
     return failure
 

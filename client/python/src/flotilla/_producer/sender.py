@@ -13,7 +13,7 @@ from flotilla._producer.lanes import Lane
 from flotilla._producer.outbox import Outbox
 from flotilla._producer.surroundings import Surroundings
 from flotilla._transport import failure as failures
-from flotilla._transport.failure import Failure, LeaderHint, fault
+from flotilla._transport.failure import ACCESS_REFUSED, Failure, LeaderHint, fault
 from flotilla._transport.lease_clock import lease_time
 from flotilla.errors import ErrorCode, LogException, Refused
 from flotilla.types import BrokerAddress, TopicPartition
@@ -151,7 +151,10 @@ class PartitionSender:
             self._had_identity = True
             self._window.begin(granted)
         except LogException as failure:
-            _LOG.warning("no producer id yet partition=%s cause=%s", self._partition, failure)
+            if failure.code in ACCESS_REFUSED:
+                self._give_up(failure)
+            else:
+                _LOG.warning("no producer id yet partition=%s cause=%s", self._partition, failure)
             self._pause(False)
         finally:
             self._waiting_for_identity = False
@@ -198,6 +201,8 @@ class PartitionSender:
         except LogException as failure:
             if failure.code in (ErrorCode.UNKNOWN_TOPIC, ErrorCode.UNKNOWN_PARTITION):
                 self._denied(failure)
+            elif failure.code in ACCESS_REFUSED:
+                self._give_up(failure)
             self._pause(False)
         finally:
             self._looking_for_leader = False
@@ -244,7 +249,10 @@ class PartitionSender:
 
     def _rejected(self, correlation_id: int, failure: Failure, broker: BrokerAddress) -> None:
         self._outbox.rejected(correlation_id, failure.cause)
-        if failure.code in _ELSEWHERE:
+        if failure.code in ACCESS_REFUSED:
+            self._give_up(failure.cause)
+            self._pause(False)
+        elif failure.code in _ELSEWHERE:
             self._leave_broker(broker, failure)
         elif failure.code.retriable and self._loop.time() >= self._paused_until:
             self._pause(False)
@@ -260,6 +268,9 @@ class PartitionSender:
         if failure.code in (ErrorCode.INVALID_REQUEST, ErrorCode.UNSUPPORTED_VERSION):
             self._leave_lane()  # neither another broker nor time will change these
             self._outbox.fail_all(failure.cause)
+        elif failure.code in ACCESS_REFUSED:
+            self._give_up(failure.cause)
+            self._leave_broker(broker, failure)
         elif failure.code is ErrorCode.UNKNOWN_TOPIC and self._outbox.is_empty:
             self._around.metadata.forget(self._partition.topic)
             self._forget()
@@ -268,6 +279,11 @@ class PartitionSender:
         self._pump()
 
     # ---- leaving brokers and waiting
+
+    def _give_up(self, refusal: LogException) -> None:
+        """Fails all records that are here now, for want of a login or a right. Later ones ask anew."""
+        self._leave_lane()
+        self._outbox.fail_all(refusal)
 
     def _leave_broker(self, broker: BrokerAddress, failure: Failure) -> None:
         self._leave_lane()

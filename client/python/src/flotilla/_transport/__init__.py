@@ -13,6 +13,7 @@ The whole client has one implementation, and the other private packages stand on
     _consumer: ConsumerCore < ChunkReader < Fetcher(CreditAccount, Cursor) <= ReadStream, one a leader
     _metadata: MetadataCache, TopicView, OffsetFinder, LeaderCalls     _transport: Stream, BrokerCalls, Channels (grpc.aio)
     _record: RecordBatch, BatchBuilder, Compression, CRC-32C, key hash
+    _security: Profile, Credentials > Channels, HandshakeChecks > Handshake (ssl, on another thread)
 
 The blocking classes wait for that implementation from other threads. The rules are those of the Java client, and pure: `window`,
 `batch_limit`, `cursor`, `credit`, `topic_view`, `retries`, `failure`, `assignment`, `progress`, `ready` and `_record`.

@@ -8,7 +8,6 @@ from typing import TypeVar
 import grpc
 from google.protobuf.message import Message
 
-from flotilla._transport import failure
 from flotilla._transport.channels import Channels
 from flotilla._transport.directory import BrokerDirectory
 from flotilla._transport.failure import FailedCall, Failure
@@ -41,12 +40,16 @@ class BrokerCalls:
 
     async def at(self, broker: BrokerAddress, method: Method[Q, R], request: Q, timeout: float) -> R:
         """One attempt at one broker. Raises FailedCall."""
+        now = asyncio.get_running_loop().time
+        deadline = now() + timeout
         try:
             with self._channels.for_call(broker) as channel:
-                answer: R = await method.unary(channel)(request, timeout=timeout)
+                answer: R = await method.unary(channel)(request, timeout=timeout, metadata=self._channels.login)
+                self.brokers.reached()
                 return answer
         except grpc.RpcError as error:
-            raise FailedCall(self.brokers.judged(broker, failure.of_call(error, broker))) from error
+            failure = await self._channels.failure_of(error, broker, deadline - now())
+            raise FailedCall(self.brokers.judged(broker, failure)) from error
         except LogException as closed:
             raise FailedCall(Failure(closed)) from closed
         except asyncio.CancelledError as cancelled:
@@ -74,11 +77,12 @@ class BrokerCalls:
                 try:
                     return await self.at(broker, method, request, min(left, self._settings.attempt_timeout))
                 except FailedCall as failed:
+                    failure = self.brokers.judged_among_all(broker, failed.failure)
                     # An attempt cut short by the end of the call tells less than what failed before.
-                    if last is None or failed.failure.code is not ErrorCode.TIMEOUT:
-                        last = failed.failure
-                    if not failed.failure.code.retriable:
-                        raise _with_attempts(failed.failure.cause, attempts) from None
+                    if last is None or failure.code is not ErrorCode.TIMEOUT:
+                        last = failure
+                    if not failure.code.retriable:
+                        raise _with_attempts(failure.cause, attempts) from None
                     self.brokers.failed(broker)
             await asyncio.sleep(max(0.0, min(deadline - now(), schedule.next_delay())))
 

@@ -6,10 +6,15 @@ import asyncio
 import os
 from collections.abc import Iterator
 from contextlib import contextmanager
+from math import inf
 from typing import Any
 
 import grpc.aio
 
+from flotilla._security.credentials import Credentials, Login
+from flotilla._security.handshake_checks import HandshakeChecks
+from flotilla._transport import failure
+from flotilla._transport.failure import Failure
 from flotilla._transport.tasks import Tasks
 from flotilla.errors import ErrorCode, Refused
 from flotilla.settings import ClientSettings
@@ -17,6 +22,9 @@ from flotilla.types import BrokerAddress
 
 _RECONNECT_PAUSE_MILLIS = 100  # gRPC's least; our own retry schedule paces attempts
 _CLOSE_TIMEOUT = 2.0
+
+_EXPLANATION_SECONDS_MAX = 1.0
+"""A failed call waits so long to learn what is wrong with TLS; then other brokers get their turn."""
 
 
 _PROXY = "grpc_proxy"
@@ -56,6 +64,26 @@ class Channels:
         self._renewed_at: dict[BrokerAddress, float] = {}
         self._tasks = Tasks()
         self._closed = False
+        self._credentials = None if settings.security is None else Credentials(settings.security)
+        self._handshakes = (
+            None if self._credentials is None else HandshakeChecks(self._credentials, settings.connect_timeout, self._tasks)
+        )
+
+    @property
+    def login(self) -> Login:
+        """What each call is to carry. Only a client whose channels all speak TLS has anything."""
+        return () if self._credentials is None else self._credentials.login
+
+    async def failure_of(self, error: grpc.RpcError, broker: BrokerAddress, seconds_left: float = inf) -> Failure:
+        """Tells why a call over one of the channels failed, within `seconds_left`."""
+        # A handshake of our own would not go through the proxy.
+        is_direct = _PROXY not in os.environ
+        if self._handshakes is not None and error.code() is grpc.StatusCode.UNAVAILABLE and is_direct and not self._closed:
+            patience = min(seconds_left, _EXPLANATION_SECONDS_MAX)
+            finding = await self._handshakes.explain(broker, error.details() or "", patience)
+            if finding is not None:
+                return failure.of_handshake(finding.message, finding.is_of_certificate, broker)
+        return failure.of_call(error, broker)
 
     @contextmanager
     def for_call(self, broker: BrokerAddress) -> Iterator[Any]:
@@ -119,7 +147,10 @@ class Channels:
             ("grpc.enable_http_proxy", int(_PROXY in os.environ)),
             ("grpc.use_local_subchannel_pool", 1),  # a renewed channel shall not get the old connection
         ]
-        return grpc.aio.insecure_channel(f"dns:///{broker}", options=options)
+        target = f"dns:///{broker}"
+        if self._credentials is None:
+            return grpc.aio.insecure_channel(target, options=options)
+        return grpc.aio.secure_channel(target, self._credentials.for_channels, options=options)
 
     async def close(self) -> None:
         """Breaks every call that is still open."""

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from flotilla._transport.failure import Failure
+from flotilla.errors import ErrorCode
 from flotilla.types import BrokerAddress
 
 
@@ -17,6 +18,8 @@ class BrokerDirectory:
         self._named_at_version = 0
         self._start = 0
         self._other_servers: set[BrokerAddress] = set()
+        self._unreached: set[BrokerAddress] = set()
+        """Those that could not be asked since any broker answered last."""
 
     def learn(self, brokers: Iterable[BrokerAddress], metadata_version: int = 0) -> None:
         """Replaces what the cluster named before; no broker at all is ignored, and so is what was told from an older version
@@ -54,6 +57,25 @@ class BrokerDirectory:
         self._other_servers.clear()  # the next call tries them all once more, the others first
         self.failed(broker)
         return failure.as_final()
+
+    def judged_among_all(self, broker: BrokerAddress, failure: Failure) -> Failure:
+        """Judges the failure of a call that another broker could answer too. A certificate that is not accepted is final once
+        no other broker is left to ask."""
+        if not failure.is_of_handshake:
+            if failure.code in (ErrorCode.BROKER_NOT_AVAILABLE, ErrorCode.TIMEOUT):
+                self._unreached.add(broker)
+            else:
+                self.reached()
+            return failure
+        self._unreached.add(broker)
+        if not self._unreached.issuperset(self._all()):
+            return failure.as_retriable()
+        self._unreached.clear()  # the next call tries them all once more
+        return failure
+
+    def reached(self) -> None:
+        """A broker has answered."""
+        self._unreached.clear()
 
     def _all(self) -> list[BrokerAddress]:
         return list(dict.fromkeys(self._named + self._bootstrap))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
@@ -10,7 +11,17 @@ import grpc
 from flotilla._rpc import error_details_pb2, status_pb2
 from flotilla._transport.other_server import explained, met
 from flotilla._transport.told import address_told, partition_told
-from flotilla.errors import ErrorCode, LogException, NotLeader, OffsetOutOfRange, Refused
+from flotilla.errors import (
+    ErrorCode,
+    LogException,
+    NotAuthenticated,
+    NotAuthorized,
+    NotLeader,
+    OffsetOutOfRange,
+    Refused,
+    SecurityDisabled,
+    UnknownUser,
+)
 from flotilla.types import BrokerAddress, TopicPartition
 from flotilla.v1 import common_pb2, error_pb2
 
@@ -18,6 +29,8 @@ DOMAIN = "flotilla"
 REASON_PREFIX = "ERROR_REASON_"
 _OTHER_SERVER = "other_server"
 """Detail of a failure: the address leads to another server than a broker's for clients."""
+_HANDSHAKE = "handshake"
+"""Detail of a failure: the client and this one broker do not accept each other's certificates."""
 STATUS_KEY = "grpc-status-details-bin"
 """Metadata in which gRPC carries the status with its details."""
 
@@ -30,8 +43,13 @@ _WITHOUT_DETAIL = {
     grpc.StatusCode.INVALID_ARGUMENT: ErrorCode.INVALID_REQUEST,
     grpc.StatusCode.FAILED_PRECONDITION: ErrorCode.INVALID_REQUEST,
     grpc.StatusCode.OUT_OF_RANGE: ErrorCode.INVALID_REQUEST,
+    grpc.StatusCode.UNAUTHENTICATED: ErrorCode.NOT_AUTHENTICATED,
+    grpc.StatusCode.PERMISSION_DENIED: ErrorCode.NOT_AUTHORIZED,
 }
 _STATUS_CODES = {code.value[0]: code for code in grpc.StatusCode}
+
+ACCESS_REFUSED = (ErrorCode.NOT_AUTHENTICATED, ErrorCode.NOT_AUTHORIZED)
+"""What lasts until an operator acts, so that whoever waits is told at once."""
 
 
 @dataclass(frozen=True)
@@ -68,6 +86,15 @@ class Failure:
         """Whether the address leads to something that is no gRPC server, so that only another address can help."""
         return _OTHER_SERVER in self.cause.details
 
+    @property
+    def is_of_handshake(self) -> bool:
+        """Whether a certificate kept the client from this broker, so that another one may yet answer."""
+        return _HANDSHAKE in self.cause.details
+
+    def as_retriable(self) -> Failure:
+        """The same failure, but one after which another broker is asked."""
+        return Failure(Refused(ErrorCode.BROKER_NOT_AVAILABLE, self.cause.message, self.cause.details))
+
     def as_final(self) -> Failure:
         """The same failure, but one that no retry can change."""
         return Failure(Refused(ErrorCode.INVALID_REQUEST, self.cause.message, self.cause.details), self.leader_hint)
@@ -91,6 +118,27 @@ def fault(bug: Exception) -> LogException:
     failure = Refused(ErrorCode.INTERNAL, f"the client itself failed, {type(bug).__name__}: {bug}")
     failure.__cause__ = bug
     return failure
+
+
+def refusal(code: ErrorCode, message: str, details: Mapping[str, str]) -> Refused:
+    """Makes the failure of a code, in the class that the code has for itself, if any."""
+    match code:
+        case ErrorCode.NOT_AUTHENTICATED:
+            return NotAuthenticated(message, details)
+        case ErrorCode.NOT_AUTHORIZED:
+            return NotAuthorized(message, details)
+        case ErrorCode.SECURITY_DISABLED:
+            return SecurityDisabled(message, details)
+        case ErrorCode.UNKNOWN_USER:
+            return UnknownUser(message, details)
+    return Refused(code, message, details)
+
+
+def of_handshake(message: str, is_of_certificate: bool, broker: BrokerAddress) -> Failure:
+    """The failure of a call that found no TLS connection. Plain text may pass, since brokers change one by one."""
+    if is_of_certificate:
+        return Failure(NotAuthenticated(message, {"broker": str(broker), _HANDSHAKE: "true"}))
+    return Failure(Refused(ErrorCode.BROKER_NOT_AVAILABLE, message, {"broker": str(broker)}))
 
 
 def address_of(endpoint: common_pb2.BrokerEndpoint) -> BrokerAddress | None:
@@ -120,7 +168,7 @@ def of_call(error: grpc.RpcError, broker: BrokerAddress) -> Failure:
             Refused(ErrorCode.BROKER_NOT_AVAILABLE, other_server, {"broker": str(broker), _OTHER_SERVER: "true"})
         )
     return Failure(
-        Refused(
+        refusal(
             _WITHOUT_DETAIL.get(code, ErrorCode.BROKER_NOT_AVAILABLE),
             f"broker {broker} failed the call with {code.name}: {explained(description)}",
             {"broker": str(broker)},
@@ -169,4 +217,4 @@ def _exception(code: ErrorCode, message: str, details: dict[str, str], hint: Lea
             )
         except (KeyError, ValueError):
             pass  # a broker that told less
-    return Refused(code, message, details)
+    return refusal(code, message, details)

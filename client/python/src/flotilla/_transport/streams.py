@@ -9,7 +9,7 @@ from typing import Any, Generic, Protocol, TypeVar
 import grpc
 from google.protobuf.message import Message
 
-from flotilla._transport import failure
+from flotilla._security.credentials import Login
 from flotilla._transport.channels import Channels
 from flotilla._transport.failure import Failure
 from flotilla._transport.methods import Method
@@ -72,12 +72,12 @@ class Stream(Generic[Q, R]):
         """Passes responses on; returns why there are no more."""
         try:
             with channels.for_stream(self.broker) as channel:
-                await self._converse(channel)
+                await self._converse(channel, channels.login)
             return Failure.of(
                 ErrorCode.BROKER_NOT_AVAILABLE, f"broker {self.broker} ended the {self._method.name} stream"
             )
         except grpc.RpcError as error:
-            return failure.of_call(error, self.broker)
+            return await channels.failure_of(error, self.broker)
         except LogException as closed:
             return Failure(closed)
         except asyncio.CancelledError:
@@ -89,8 +89,8 @@ class Stream(Generic[Q, R]):
         finally:
             self._requests.put_nowait(None)  # gRPC's task that takes requests would wait for ever
 
-    async def _converse(self, channel: Any) -> None:
-        call: Any = self._method.stream(channel)(self._outgoing())
+    async def _converse(self, channel: Any, login: Login) -> None:
+        call: Any = self._method.stream(channel)(self._outgoing(), metadata=login)
         try:
             async for response in call:
                 if not self._left:

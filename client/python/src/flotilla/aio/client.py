@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from os import PathLike
 from types import TracebackType
 from typing import TypeVar
 
@@ -35,7 +36,7 @@ class FlotillaClient:
     call.
 
     `settings` names brokers to ask first, as `broker-1:9094,broker-2:9094`, or is ClientSettings. Raises ValueError if
-    an address is malformed.
+    an address is malformed, or a file of its `security` cannot be used.
     """
 
     def __init__(self, settings: Bootstrap | ClientSettings) -> None:
@@ -50,6 +51,11 @@ class FlotillaClient:
         self._admin = Admin(self.settings, self._calls, self._metadata, self._offsets, groups)
         self._members: set[Producer | Consumer | GroupConsumer] = set()
         self._closed = False
+
+    @classmethod
+    def from_profile(cls, name: str | PathLike[str]) -> FlotillaClient:
+        """Makes a client with the brokers and the login of a profile, as `ClientSettings.from_profile` reads them."""
+        return cls(ClientSettings.from_profile(name))
 
     def producer(self, settings: ProducerSettings | None = None) -> Producer:
         """The caller closes the producer. Raises LogException UNSUPPORTED_COMPRESSION if its codec is not installed."""

@@ -1,0 +1,159 @@
+"""Reads a profile, the file that the command line and the Java client take too. The environment beats the file."""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Mapping
+from difflib import get_close_matches
+from pathlib import Path
+from typing import NamedTuple
+
+from flotilla._arguments import checks
+from flotilla._security import files
+from flotilla.security import Security
+from flotilla.types import BrokerAddress
+
+_VARIABLES = {
+    "bootstrap": "FLOTILLA_BOOTSTRAP",
+    "tls": "FLOTILLA_TLS",
+    "tls.ca.file": "FLOTILLA_CLIENT_TLS_CA_FILE",
+    "tls.certificate.file": "FLOTILLA_CLIENT_TLS_CERTIFICATE_FILE",
+    "tls.key.file": "FLOTILLA_CLIENT_TLS_KEY_FILE",
+    "user": "FLOTILLA_USER",
+    "password": "FLOTILLA_PASSWORD",
+    "password.file": "FLOTILLA_PASSWORD_FILE",
+}
+"""Every key, with the variable that beats it."""
+
+_TLS_FILES = ("tls.ca.file", "tls.certificate.file", "tls.key.file")
+_PASSWORDS = ("password", "password.file")
+_BLANKS = " \t\f\v"
+
+
+class _Value(NamedTuple):
+    """`origin` is where the value was set, for errors; a relative path begins at `folder`."""
+
+    text: str
+    origin: str
+    folder: Path
+
+
+class Profile:
+    """What a profile and the environment say together. All that makes no sense is a ValueError that tells where it stands."""
+
+    def __init__(self, name: str | os.PathLike[str], environment: Mapping[str, str]) -> None:
+        self._file = _file_of(name, environment)
+        self._values = _read(self._file)
+        if "password" in self._values:
+            files.warn_if_others_read(self._file)
+        beating = {
+            key: _Value(environment[variable], variable, Path())
+            for key, variable in _VARIABLES.items()
+            if environment.get(variable)
+        }
+        if any(key in beating for key in _TLS_FILES):
+            self._values.pop("tls", None)
+        if any(key in beating for key in _PASSWORDS):
+            for key in _PASSWORDS:
+                self._values.pop(key, None)
+        self._values |= beating
+
+    def bootstrap(self) -> str:
+        value = self._values.get("bootstrap")
+        if value is None:
+            raise ValueError(f"the profile {str(self._file)!r} names no broker; add a line as bootstrap=broker-1:9094")
+        try:
+            addresses = BrokerAddress.parse_list(value.text)
+        except ValueError as malformed:
+            raise ValueError(f"{value.origin}: {malformed}") from None
+        if not addresses:
+            raise ValueError(f"{value.origin} names no broker; name at least one as host:port")
+        return value.text
+
+    def security(self) -> Security | None:
+        """Gives None for plain text."""
+        if all(key in self._values for key in _PASSWORDS):
+            raise ValueError(f"both {' and '.join(self._values[key].origin for key in _PASSWORDS)} are set; keep one")
+        self._require_beside("tls.certificate.file", "tls.key.file")
+        self._require_beside("tls.key.file", "tls.certificate.file")
+        self._require_beside("user", "password.file", "password")
+        for key in _PASSWORDS:
+            self._require_beside(key, "user")
+        user = self._values.get("user")
+        if not self._wants_tls():
+            if user is not None:
+                raise ValueError(
+                    f"{user.origin} is set without TLS, and a password is never sent in plain text; set tls.ca.file, or "
+                    "tls=true for the system's authorities"
+                )
+            return None
+        password = self._values.get("password")
+        try:
+            return Security(
+                ca_file=self._path("tls.ca.file"),
+                certificate_file=self._path("tls.certificate.file"),
+                key_file=self._path("tls.key.file"),
+                user=None if user is None else user.text,
+                password=None if password is None else password.text,
+                password_file=self._path("password.file"),
+            )
+        except ValueError as refused:
+            raise ValueError(f"the profile {str(self._file)!r}: {refused}") from None
+
+    def _require_beside(self, key: str, *one_of: str) -> None:
+        if key in self._values and not any(other in self._values for other in one_of):
+            raise ValueError(f"{self._values[key].origin} does not log in alone; set {' or '.join(one_of)} too")
+
+    def _wants_tls(self) -> bool:
+        file = next((self._values[key] for key in _TLS_FILES if key in self._values), None)
+        said = self._values.get("tls")
+        if said is None:
+            return file is not None
+        if said.text.lower() not in ("true", "false"):
+            raise ValueError(f"{said.origin} is {said.text!r}; write true or false")
+        if said.text.lower() == "false" and file is not None:
+            raise ValueError(f"{said.origin} is false, but {file.origin} turns TLS on; remove one of them")
+        return said.text.lower() == "true"
+
+    def _path(self, key: str) -> Path | None:
+        value = self._values.get(key)
+        return None if value is None else (value.folder / _with_home(value.text)).absolute()
+
+
+def _file_of(name: str | os.PathLike[str], environment: Mapping[str, str]) -> Path:
+    if isinstance(name, os.PathLike) or "/" in checks.text("profile", name) or os.sep in name:
+        return _with_home(os.fspath(name))
+    settings = environment.get("XDG_CONFIG_HOME") or Path.home() / ".config"
+    return Path(settings, "flotilla", f"{name}.properties")
+
+
+def _with_home(path: str) -> Path:
+    return Path.home() / path[2:] if path.startswith("~/") else Path(path)
+
+
+def _read(file: Path) -> dict[str, _Value]:
+    values: dict[str, _Value] = {}
+    for number, whole in enumerate(files.lines("the profile", file), 1):
+        line = whole.strip(_BLANKS)
+        if not line or line.startswith(("#", "!")):
+            continue
+        place = f"line {number} of {str(file)!r}"
+        written, equals, behind = line.partition("=")
+        key, text = written.strip(_BLANKS).lower(), behind.strip(_BLANKS)
+        if not equals:
+            raise ValueError(f"{place} has no '='; write key=value, or begin a comment with #")
+        if key not in _VARIABLES:
+            raise ValueError(f"{place} has {_unknown(key)}; the keys are {', '.join(_VARIABLES)}")
+        if key in values:
+            raise ValueError(f"{values[key].origin} is set again in line {number}; keep one")
+        if not text:
+            raise ValueError(f"{key} in {place} has no value; give one, or remove the line")
+        values[key] = _Value(text, f"{key} in {place}", file.parent)
+    return values
+
+
+def _unknown(key: str) -> str:
+    """Shows a key only if it resembles one: the line may be a password that has a `=` in it."""
+    similar = get_close_matches(key, _VARIABLES, 1) if re.fullmatch("[a-z._-]+", key) else []
+    return f"the unknown key {key!r}, perhaps for {similar[0]}" if similar else "an unknown key"
