@@ -60,5 +60,29 @@ public final class ClientCommands {
                 new OperationList(terminal, connector),
                 new OperationShow(terminal, connector),
                 new OperationCancel(terminal, connector)));
+        addAccess(root, terminal, connector);
+    }
+
+    private static void addAccess(CommandLine root, Terminal terminal, Cluster.Connector connector) {
+        root.addSubcommand(Noun.of("cert", "Make certificates for brokers and users.", new CertCreate(terminal)));
+        root.addSubcommand(Noun.of(
+                "user",
+                "Create, list and delete users.",
+                new UserCreate(terminal, connector),
+                new UserList(terminal, connector),
+                new UserDelete(terminal, connector)));
+        root.addSubcommand(Noun.of(
+                "acl",
+                "Say what users may do, and ask why.",
+                new AclGrant(terminal, connector),
+                new AclRevoke(terminal, connector),
+                new AclList(terminal, connector),
+                new AclCheck(terminal, connector)));
+        root.addSubcommand(Noun.of(
+                "quota",
+                "Limit the rates and connections of users and clients.",
+                new QuotaSet(terminal, connector),
+                new QuotaList(terminal, connector),
+                new QuotaDelete(terminal, connector)));
     }
 }

@@ -1,5 +1,9 @@
 package io.flotilla.cli;
 
+import io.flotilla.cli.failure.CommandFailed;
+import io.flotilla.cli.failure.ExitCode;
+import io.flotilla.cli.failure.Failure;
+import io.flotilla.client.AccessAdmin;
 import io.flotilla.client.Admin;
 import io.flotilla.client.ClientSettings;
 import io.flotilla.client.Consumer;
@@ -14,6 +18,8 @@ import io.flotilla.client.ProducerSettings;
 interface Cluster extends AutoCloseable {
 
     Admin admin();
+
+    AccessAdmin access();
 
     /** The caller closes the producer. */
     Producer producer(ProducerSettings settings);
@@ -35,11 +41,16 @@ interface Cluster extends AutoCloseable {
     /** Connects over the network. Fails at once, with each address's reason, when nothing listens at any of them. */
     static Cluster overNetwork(ClientSettings settings) {
         Reachability.check(settings);
-        FlotillaClient client = FlotillaClient.connect(settings);
+        FlotillaClient client = clientOf(settings);
         return new Cluster() {
             @Override
             public Admin admin() {
                 return client.admin();
+            }
+
+            @Override
+            public AccessAdmin access() {
+                return client.access();
             }
 
             @Override
@@ -62,5 +73,17 @@ interface Cluster extends AutoCloseable {
                 client.close();
             }
         };
+    }
+
+    private static FlotillaClient clientOf(ClientSettings settings) {
+        try {
+            return FlotillaClient.connect(settings);
+        } catch (IllegalArgumentException badFile) {
+            throw new CommandFailed(new Failure(
+                    "cannot use the certificate files",
+                    String.valueOf(badFile.getMessage()),
+                    "correct that and run again",
+                    ExitCode.USAGE));
+        }
     }
 }

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -30,6 +31,9 @@ abstract class ClusterCommand implements Callable<Integer>, Task {
 
     @Mixin
     private OutputOptions output;
+
+    /** They are made once a run: a password may come from a pipe. */
+    private @Nullable ClientSettings settings;
 
     ClusterCommand(Terminal terminal, Cluster.Connector connector) {
         this.terminal = terminal;
@@ -54,8 +58,9 @@ abstract class ClusterCommand implements Callable<Integer>, Task {
 
     @Override
     public final Integer call() throws IOException {
+        settings = null;
         checkArguments();
-        try (Cluster cluster = connect(connector, connection.settings())) {
+        try (Cluster cluster = connect(connector, settings())) {
             return runOrSuggest(cluster).number();
         }
     }
@@ -66,6 +71,22 @@ abstract class ClusterCommand implements Callable<Integer>, Task {
         } catch (LogException refused) {
             throw new MistypedName(refused, spec, cluster.admin()).explained(task(), this::topicNames);
         }
+    }
+
+    final ClientSettings settings() {
+        if (settings == null) {
+            settings = connection.settings(this::note);
+        }
+        return settings;
+    }
+
+    final ConnectionOptions connection() {
+        return connection;
+    }
+
+    /** Tells the user something that is no failure. */
+    final void note(String text) {
+        terminal.err().println("note: " + text);
     }
 
     final Terminal terminal() {
@@ -83,7 +104,7 @@ abstract class ClusterCommand implements Callable<Integer>, Task {
 
     /** How long one request may take with its retries. */
     final Duration requestTimeout() {
-        return connection.settings().requestTimeout();
+        return settings().requestTimeout();
     }
 
     final Printer printer() {

@@ -42,6 +42,9 @@ final class HealthWait {
             try {
                 return connector.connect(settings);
             } catch (CommandFailed unreachable) {
+                if (unreachable.failure().exitCode() == ExitCode.USAGE) {
+                    throw unreachable;
+                }
                 patience.tell("not healthy: " + unreachable.failure().why());
                 if (!patience.pause()) {
                     throw notInTime(unreachable.failure().why());
@@ -66,6 +69,7 @@ final class HealthWait {
                     return cluster;
                 }
             } catch (LogException noAnswer) {
+                requireLetIn(noAnswer);
                 problems.add(String.valueOf(noAnswer.getMessage()));
             }
             String remaining = String.join("; ", problems);
@@ -88,7 +92,15 @@ final class HealthWait {
         try {
             return Optional.of(admin.describeBroker(broker.address()));
         } catch (LogException noAnswer) {
+            requireLetIn(noAnswer);
             return Optional.empty();
+        }
+    }
+
+    /** Waiting brings neither a login nor a right. */
+    private static void requireLetIn(LogException failure) {
+        if (ExitCode.of(failure) == ExitCode.NOT_AUTHORISED) {
+            throw failure;
         }
     }
 

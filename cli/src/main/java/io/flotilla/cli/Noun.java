@@ -1,5 +1,6 @@
 package io.flotilla.cli;
 
+import io.flotilla.cli.failure.Task;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -12,10 +13,10 @@ final class Noun {
     /**
      * @param verbs the commands below it, in the order in which help lists them
      */
-    static CommandLine of(String name, String description, ClusterCommand... verbs) {
+    static CommandLine of(String name, String description, Task... verbs) {
         CommandLine noun = new CommandLine(new Noun());
         noun.getCommandSpec().name(name).usageMessage().description(description);
-        for (ClusterCommand verb : verbs) {
+        for (Task verb : verbs) {
             noun.addSubcommand(verb);
         }
         return noun;

@@ -35,7 +35,7 @@ final class Reachability {
     static void check(ClientSettings settings, HostLookup lookup) {
         List<String> reasons = new ArrayList<>();
         for (BrokerAddress broker : settings.bootstrap()) {
-            if (mayBeAt(broker, lookup, settings.connectTimeout(), reasons)) {
+            if (mayBeAt(broker, lookup, settings, reasons)) {
                 return;
             }
         }
@@ -49,7 +49,9 @@ final class Reachability {
                 ExitCode.CANNOT_CONNECT));
     }
 
-    private static boolean mayBeAt(BrokerAddress broker, HostLookup lookup, Duration timeout, List<String> reasons) {
+    private static boolean mayBeAt(BrokerAddress broker, HostLookup lookup, ClientSettings settings, List<String> reasons) {
+        Duration timeout = settings.connectTimeout();
+        boolean encrypted = settings.security().encrypted();
         InetAddress[] addresses;
         try {
             addresses = lookup.all(broker.host());
@@ -61,10 +63,14 @@ final class Reachability {
             String name = addresses.length == 1 ? broker.toString() : broker + " at " + address.getHostAddress();
             try (Socket socket = new Socket()) {
                 socket.connect(new InetSocketAddress(address, broker.port()), Math.toIntExact(timeout.toMillis()));
-                if (GrpcGreeting.mayBeAnsweredBy(socket)) {
+                if (encrypted ? TlsGreeting.mayBeAnsweredBy(socket) : GrpcGreeting.mayBeAnsweredBy(socket)) {
                     return true;
                 }
-                reasons.add(name + ": what listens there does not speak gRPC");
+                reasons.add(name
+                        + (encrypted
+                                ? ": what listens there speaks plain text, and this command TLS; a broker with"
+                                        + " security=off takes no TLS and no login"
+                                : ": what listens there does not speak gRPC"));
             } catch (IOException refused) {
                 reasons.add(name + ": " + refused.getMessage());
             }

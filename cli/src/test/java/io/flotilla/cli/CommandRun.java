@@ -36,7 +36,7 @@ record CommandRun(int exitCode, String out, String err) {
     }
 
     static CommandRun overNetwork(String... arguments) {
-        return run(Cluster::overNetwork, new byte[0], false, arguments);
+        return run(Cluster::overNetwork, "line\n".getBytes(UTF_8), false, arguments);
     }
 
     /** Prints to this file, device or pipe instead of {@link #out}. */

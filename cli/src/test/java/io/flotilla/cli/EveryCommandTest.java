@@ -3,8 +3,13 @@ package io.flotilla.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
+import io.flotilla.client.AccessOperation;
+import io.flotilla.client.AccessResource;
+import io.flotilla.client.AccessRule;
 import io.flotilla.client.ConsumerRecord;
 import io.flotilla.client.NewTopic;
+import io.flotilla.client.Quota;
+import io.flotilla.client.QuotaSubject;
 import io.flotilla.client.TopicPartition;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,14 +53,24 @@ class EveryCommandTest {
             Map.entry("broker decommission", List.of("1")),
             Map.entry("operation list", List.of()),
             Map.entry("operation show", List.of(MemoryOperations.FIRST_ID)),
-            Map.entry("operation cancel", List.of(MemoryOperations.FIRST_ID)));
+            Map.entry("operation cancel", List.of(MemoryOperations.FIRST_ID)),
+            Map.entry("user create", List.of("bob", "--new-password-file", "-")),
+            Map.entry("user list", List.of()),
+            Map.entry("user delete", List.of("ann", "--yes")),
+            Map.entry("acl grant", List.of("ann", "--admin")),
+            Map.entry("acl revoke", List.of("ann", "--produce", "orders")),
+            Map.entry("acl list", List.of()),
+            Map.entry("acl check", List.of("ann", "--produce", "orders")),
+            Map.entry("quota set", List.of("--for-user", "ann", "--produce-rate", "1MiB")),
+            Map.entry("quota list", List.of()),
+            Map.entry("quota delete", List.of("--for-user", "ann")));
 
     private final MemoryCluster cluster = new MemoryCluster();
 
     static Stream<String> commands() {
         List<String> names = new ArrayList<>();
         collect(CommandRun.root(Terminal.ofProcess(), Cluster::overNetwork), "", names);
-        return names.stream();
+        return names.stream().filter(name -> !name.equals("cert create")); // it asks no cluster
     }
 
     private static void collect(CommandLine command, String path, List<String> names) {
@@ -165,6 +180,9 @@ class EveryCommandTest {
         cluster.log(only).add(new ConsumerRecord(only, 0, 1, new byte[] {'k'}, new byte[] {'x'}, List.of()));
         cluster.rebalance();
         cluster.groups().reset("billing", Map.of(new TopicPartition("orders", 0), 1L));
+        cluster.access().createUser("ann", "secret");
+        cluster.access().grant(List.of(AccessRule.allow("ann", AccessOperation.WRITE, AccessResource.topic("orders"))));
+        cluster.access().alterQuota(QuotaSubject.ofUser("ann"), Map.of(Quota.CONNECTIONS_MAX, 5L), List.of());
         var run = CommandRun.withInput(cluster, "line\n", with(command, "-o", format));
 
         assertThat(run.exitCode()).as(run.err()).isZero();

@@ -60,6 +60,7 @@ final class MemoryCluster implements Cluster, Admin {
     private final SortedMap<String, TopicDescription> deleted = new TreeMap<>();
     private final SortedMap<TopicPartition, List<ConsumerRecord>> logs = new TreeMap<>();
     private final SortedMap<TopicPartition, Long> trimmed = new TreeMap<>();
+    private final MemoryAccess access = new MemoryAccess();
     private final MemoryOperations operations = new MemoryOperations();
     private final MemoryGroups groups =
             new MemoryGroups(partition -> log(partition).size());
@@ -95,6 +96,11 @@ final class MemoryCluster implements Cluster, Admin {
     @Override
     public MemoryGroups groups() {
         return groups;
+    }
+
+    @Override
+    public MemoryAccess access() {
+        return access;
     }
 
     List<ConsumerRecord> log(TopicPartition partition) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.flotilla.cli.failure.CommandFailed;
+import io.flotilla.client.ClientSecurity;
 import io.flotilla.client.ClientSettings;
 import io.flotilla.protocol.dial.HostLookup;
 import io.grpc.Server;
@@ -86,6 +87,13 @@ final class ReachabilityTest {
     @Test
     void shouldTellThatAPortHangsUp() throws IOException {
         assertRefused(serverThatHangsUp());
+    }
+
+    @Test
+    void shouldTellThatAPortSpeaksNoTls() throws IOException {
+        ClientSettings settings = at("127.0.0.1:" + grpcServer()).withSecurity(ClientSecurity.tls());
+
+        assertThatThrownBy(() -> Reachability.check(settings)).hasMessageContaining("speaks plain text");
     }
 
     private static void assertRefused(int port) {

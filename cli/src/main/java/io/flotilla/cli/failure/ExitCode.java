@@ -8,7 +8,7 @@ public enum ExitCode {
     OK(0, "done"),
     FAILED(1, "the operation failed"),
     USAGE(2, "the command line or a value in it is wrong"),
-    NOT_FOUND(3, "the topic, partition, offset, broker, operation or group does not exist"),
+    NOT_FOUND(3, "the topic, partition, offset, broker, operation, group, user, rule or quota does not exist"),
     CANNOT_CONNECT(4, "no broker answers at the bootstrap address"),
     NOT_AUTHORISED(5, "the caller may not do this"),
     CONFLICT(6, "the cluster's state does not allow it, for instance because the name is taken"),
@@ -45,7 +45,9 @@ public enum ExitCode {
                     OFFSET_OUT_OF_RANGE,
                     UNKNOWN_BROKER,
                     UNKNOWN_OPERATION,
-                    UNKNOWN_GROUP -> NOT_FOUND;
+                    UNKNOWN_GROUP,
+                    UNKNOWN_USER -> NOT_FOUND;
+            case NOT_AUTHENTICATED, NOT_AUTHORIZED -> NOT_AUTHORISED;
             case INVALID_TOPIC_NAME,
                     INVALID_PARTITION_COUNT,
                     INVALID_CONFIG,
@@ -63,7 +65,8 @@ public enum ExitCode {
                     FENCED_MEMBER_EPOCH,
                     GROUP_NOT_EMPTY,
                     GROUP_FULL,
-                    INSTANCE_IN_USE -> CONFLICT;
+                    INSTANCE_IN_USE,
+                    SECURITY_DISABLED -> CONFLICT;
             case BROKER_NOT_AVAILABLE -> CANNOT_CONNECT;
             case NO_QUORUM, TIMEOUT -> TIMEOUT;
             case INTERNAL,

@@ -59,7 +59,10 @@ final class Remedy {
             case CORRUPT_BATCH, INVALID_RECORD -> "run again; if it repeats, the network or this client changes bytes";
             case OUT_OF_ORDER_SEQUENCE, PRODUCER_FENCED, UNKNOWN_PRODUCER ->
                 "run again: each run is a new producer; look first which records arrived";
-            case UNSUPPORTED_VERSION -> "use a command line of the brokers' version: `flotilla cluster show`";
+            case UNSUPPORTED_VERSION ->
+                refused.details().containsKey("feature_level")
+                        ? "`flotilla cluster upgrade` raises the feature level"
+                        : "use a command line of the brokers' version: `flotilla cluster show`";
             case UNKNOWN_BROKER -> "`flotilla broker list` shows the brokers";
             case UNKNOWN_OPERATION -> "`flotilla operation list` shows the operations";
             case CONFLICT -> "`flotilla operation list` and `flotilla broker list` show what is under way";
@@ -70,6 +73,14 @@ final class Remedy {
             case GROUP_FULL -> "use fewer members: a group takes 1000";
             case INSTANCE_IN_USE -> "stop the process with the same instance id, or choose another one";
             case OFFSET_METADATA_TOO_LARGE -> "commit shorter metadata";
+            case NOT_AUTHENTICATED ->
+                "log in with --profile NAME, or with --tls-ca-file, --user and --password-file; on a broker's machine"
+                        + " --broker broker.properties needs no password";
+            case NOT_AUTHORIZED ->
+                "let an administrator grant it, or log in as another user; `flotilla acl check` names the rule that decides";
+            case SECURITY_DISABLED ->
+                "make certificates with `flotilla cert create`, and restart the brokers with security=optional or required";
+            case UNKNOWN_USER -> "`flotilla user list` and `flotilla acl list` show the users";
             case INTERNAL -> "this is a bug: the broker's log has its cause";
         };
     }

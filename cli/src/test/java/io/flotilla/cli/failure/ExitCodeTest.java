@@ -25,6 +25,10 @@ class ExitCodeTest {
         "CONFLICT, 6",
         "UNKNOWN_GROUP, 3",
         "GROUP_NOT_EMPTY, 6",
+        "NOT_AUTHENTICATED, 5",
+        "NOT_AUTHORIZED, 5",
+        "SECURITY_DISABLED, 6",
+        "UNKNOWN_USER, 3",
         "TIMEOUT, 7",
         "NO_QUORUM, 7",
         "STORAGE_FAILURE, 1"

@@ -89,6 +89,17 @@ final class AddressesTest {
     }
 
     @Test
+    void shouldGoOnAskingABrokerThatSpeaksNoTlsYet() throws IOException {
+        try (ScriptedCluster cluster = ScriptedCluster.start(1);
+                FlotillaClient client = FlotillaClient.connect(cluster.settings().withSecurity(ClientSecurity.tls()))) {
+            assertThatThrownBy(() -> client.admin().describeBroker(cluster.broker(0).address()))
+                    .isInstanceOfSatisfying(LogException.class, failure -> assertThat(failure.code().retriable())
+                            .isTrue())
+                    .hasMessageContaining("speaks plain text");
+        }
+    }
+
+    @Test
     void shouldReachAnIpv6Address() throws IOException {
         Server server = NettyServerBuilder.forAddress(
                         new InetSocketAddress(InetAddress.getByAddress(ipv6Loopback()), 0))

@@ -80,19 +80,17 @@ public final class Profile {
         return under(Map.of(key, new ProfileValue(value, option, Optional.empty())));
     }
 
-    /** What is above replaces also what would contradict it: the other way to give a password, and TLS or none. */
+    /** What is above also replaces the other way to give a password, and turns TLS on; it never drops a certificate file. */
     private Profile under(Map<ProfileKey, ProfileValue> above) {
         Map<ProfileKey, ProfileValue> all = new EnumMap<>(ProfileKey.class);
         all.putAll(values);
-        above.forEach((key, value) -> {
+        for (ProfileKey key : above.keySet()) {
             if (key.isPassword()) {
                 all.keySet().removeIf(ProfileKey::isPassword);
             } else if (key.isTlsFile()) {
                 all.remove(ProfileKey.TLS);
-            } else if (key == ProfileKey.TLS && !isTrue(value)) {
-                all.keySet().removeIf(ProfileKey::isTlsFile);
             }
-        });
+        }
         all.putAll(above);
         return new Profile(home, all);
     }
@@ -106,6 +104,11 @@ public final class Profile {
                 throw new IllegalArgumentException(value.origin() + ": " + malformed.getMessage(), malformed);
             }
         });
+    }
+
+    /** Returns who logs in by password, if anybody does. */
+    public Optional<String> user() {
+        return value(ProfileKey.USER).map(ProfileValue::text);
     }
 
     /**

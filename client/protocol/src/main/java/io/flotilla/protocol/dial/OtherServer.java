@@ -13,6 +13,9 @@ public final class OtherServer {
     /** How Netty's HTTP/2 decoder begins its complaint; the tests have it say so. */
     private static final String NO_HTTP2 = "First received frame was not SETTINGS";
 
+    /** gRPC says so of a server that speaks TLS, and another protocol than HTTP/2 inside it. */
+    private static final String NO_HTTP2_IN_TLS = "UNAVAILABLE: Failed ALPN negotiation";
+
     /** What gRPC says of a connection that ended before anything came, as those to a port of Kafka do. */
     private static final String ENDED_AT_ONCE = "Network closed for unknown reason";
 
@@ -25,7 +28,7 @@ public final class OtherServer {
     public static boolean isBehind(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             String message = cause.getMessage();
-            if (message != null && message.startsWith(NO_HTTP2)) {
+            if (message != null && (message.startsWith(NO_HTTP2) || message.startsWith(NO_HTTP2_IN_TLS))) {
                 return true;
             }
         }

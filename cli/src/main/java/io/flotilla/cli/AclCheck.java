@@ -1,0 +1,83 @@
+package io.flotilla.cli;
+
+import static io.flotilla.cli.output.UsersText.quoted;
+
+import io.flotilla.cli.RuleKinds.Checked;
+import io.flotilla.cli.failure.ExitCode;
+import io.flotilla.client.AccessAdmin;
+import io.flotilla.client.AccessDecision;
+import io.flotilla.client.AccessOperation;
+import io.flotilla.client.AccessResource;
+import io.flotilla.client.AccessRule;
+import java.util.List;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+@Command(
+        name = "check",
+        description = "Ask whether a user may do something with security=required, and which rule decides. The exit code is 5"
+                + " if anything is refused.",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  flotilla acl check billing --produce orders",
+            "  flotilla acl check billing --consume paid --group billing --host 10.0.0.7"
+        })
+final class AclCheck extends ClusterCommand {
+
+    @Mixin
+    private RuleOptions options;
+
+    AclCheck(Terminal terminal, Cluster.Connector connector) {
+        super(terminal, connector);
+    }
+
+    @Override
+    public String task() {
+        return "check the rights of " + quoted(options.user());
+    }
+
+    @Override
+    void checkArguments() {
+        List<AccessRule> asked = options.rules(true);
+        options.requireMeaning(asked);
+        for (AccessRule rule : asked) {
+            if (rule.resource().prefixed()) {
+                throw wrong(quoted(rule.resource().name() + "*") + " stands for many names, whose answers may differ; ask"
+                        + " about one of them");
+            }
+        }
+    }
+
+    @Override
+    ExitCode run(Cluster cluster) {
+        List<Checked> answers = options.rules(true).stream()
+                .flatMap(AclCheck::singly)
+                .distinct()
+                .map(asked -> new Checked(asked, decision(cluster.access(), asked)))
+                .toList();
+        printer().list(RuleKinds.CHECKED, answers);
+        return answers.stream().allMatch(checked -> checked.decision().allowed())
+                ? ExitCode.OK
+                : ExitCode.NOT_AUTHORISED;
+    }
+
+    private static Stream<AccessRule> singly(AccessRule rule) {
+        return rule.operation() == AccessOperation.ALL
+                ? OperationName.on(rule.resource().type()).stream()
+                        .map(operation -> new AccessRule(rule.user(), rule.host(), operation, rule.resource(), true))
+                : Stream.of(rule);
+    }
+
+    /** Whoever may create on the cluster may create any topic. */
+    private static AccessDecision decision(AccessAdmin access, AccessRule asked) {
+        AccessDecision own = access.check(asked.user(), asked.host(), asked.operation(), asked.resource());
+        if (own.allowed()
+                || asked.operation() != AccessOperation.CREATE
+                || asked.resource().type() != AccessResource.Type.TOPIC) {
+            return own;
+        }
+        AccessDecision wider = access.check(asked.user(), asked.host(), asked.operation(), AccessResource.CLUSTER);
+        return wider.allowed() ? wider : own;
+    }
+}

@@ -1,0 +1,82 @@
+package io.flotilla.cli;
+
+import static io.flotilla.cli.output.UsersText.quoted;
+
+import io.flotilla.cli.failure.CommandFailed;
+import io.flotilla.cli.failure.ExitCode;
+import io.flotilla.cli.failure.Failure;
+import io.flotilla.client.AccessAdmin;
+import io.flotilla.client.AccessRule;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "revoke",
+        description = "Remove the rules that `flotilla acl grant` makes with the same options. A wider rule stays, and may go"
+                + " on allowing it: `flotilla acl check` tells.",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  flotilla acl revoke billing --produce 'orders*'",
+            "  flotilla acl revoke ann --admin --dry-run",
+            "  flotilla acl revoke '*' --consume salaries --deny --host 10.0.0.7"
+        })
+final class AclRevoke extends ClusterCommand {
+
+    @Mixin
+    private RuleOptions options;
+
+    @Option(names = "--deny", description = "Remove rules that forbid it.")
+    private boolean deny;
+
+    @Mixin
+    private Consent consent;
+
+    AclRevoke(Terminal terminal, Cluster.Connector connector) {
+        super(terminal, connector);
+    }
+
+    @Override
+    public String task() {
+        return "remove rules of " + quoted(options.user());
+    }
+
+    @Override
+    void checkArguments() {
+        consent.check(this);
+        List<AccessRule> unused = options.rules(!deny);
+    }
+
+    @Override
+    ExitCode run(Cluster cluster) throws IOException {
+        AccessAdmin access = cluster.access();
+        List<AccessRule> named = options.rules(!deny);
+        // The list tells, not the answer: an attempt that went unanswered may have removed them.
+        List<AccessRule> there = access.rules().stream().filter(named::contains).toList();
+        List<AccessRule> absent =
+                named.stream().filter(rule -> !there.contains(rule)).toList();
+        if (there.isEmpty()) {
+            throw new CommandFailed(new Failure(
+                    "cannot " + task(),
+                    "nothing was removed, since there is no rule " + textOf(absent),
+                    "`flotilla acl list " + quoted(options.user())
+                            + "` shows the rules; name them exactly so, with *, --deny and --host",
+                    ExitCode.NOT_FOUND));
+        }
+        if (!absent.isEmpty()) {
+            note("there is no rule " + textOf(absent));
+        }
+        if (consent.given(this, RuleKinds.RULE, () -> there, "Remove these rules?")) {
+            List<AccessRule> unused = access.revoke(there);
+            printer().list(RuleKinds.RULE, there);
+        }
+        return ExitCode.OK;
+    }
+
+    private static String textOf(List<AccessRule> rules) {
+        return rules.stream().map(rule -> "'" + RuleKinds.text(rule) + "'").collect(Collectors.joining(" or "));
+    }
+}

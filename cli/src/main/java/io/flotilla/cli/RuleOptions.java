@@ -1,0 +1,167 @@
+package io.flotilla.cli;
+
+import io.flotilla.cli.output.UsersText;
+import io.flotilla.client.AccessOperation;
+import io.flotilla.client.AccessResource;
+import io.flotilla.client.AccessResource.Type;
+import io.flotilla.client.AccessRule;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** These options name rules: by what a user is there for, or by operations and resources. */
+final class RuleOptions {
+    private static final List<AccessOperation> MANAGING = List.of(
+            AccessOperation.CREATE, AccessOperation.DELETE, AccessOperation.ALTER, AccessOperation.ALTER_CONFIGS);
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command;
+
+    @Parameters(
+            paramLabel = "USER",
+            converter = UserName.class,
+            description = "The user, or '*' for everybody who has logged in.")
+    private String user;
+
+    @Option(names = "--produce", paramLabel = "TOPIC", split = ",", description = "Write to the topic.")
+    private List<String> produced = new ArrayList<>();
+
+    @Option(names = "--consume", paramLabel = "TOPIC", split = ",", description = "Read the topic.")
+    private List<String> consumed = new ArrayList<>();
+
+    @Option(
+            names = "--group",
+            paramLabel = "GROUP",
+            description = "Be a member of the group and commit for it; or a resource of --operation.")
+    private List<String> groups = new ArrayList<>();
+
+    @Option(names = "--manage", paramLabel = "TOPIC", split = ",", description = "Create, change and delete the topic.")
+    private List<String> managed = new ArrayList<>();
+
+    @Option(names = "--admin", description = "Everything.")
+    private boolean admin;
+
+    @Option(
+            names = "--operation",
+            paramLabel = "OPERATION",
+            split = ",",
+            converter = OperationName.class,
+            description = "Instead of those: read, write, create, delete, alter, describe, describe-configs, alter-configs,"
+                    + " idempotent-write, cluster-action or all.")
+    private List<AccessOperation> operations = new ArrayList<>();
+
+    @Option(names = "--topic", paramLabel = "TOPIC", split = ",", description = "A resource of --operation.")
+    private List<String> topics = new ArrayList<>();
+
+    @Option(names = "--cluster", description = "A resource of --operation.")
+    private boolean cluster;
+
+    @Option(names = "--transactional-id", paramLabel = "ID", description = "A resource of --operation.")
+    private List<String> transactionalIds = new ArrayList<>();
+
+    @Option(
+            names = "--host",
+            paramLabel = "IP",
+            defaultValue = AccessRule.ANY,
+            description = "The address that the user connects from (default: any).")
+    private String host;
+
+    static List<AccessRule> adminRules(String user) {
+        return Stream.of(
+                        AccessResource.CLUSTER,
+                        AccessResource.topic(AccessRule.ANY),
+                        AccessResource.group(AccessRule.ANY),
+                        AccessResource.transactionalId(AccessRule.ANY))
+                .map(resource -> AccessRule.allow(user, AccessOperation.ALL, resource))
+                .toList();
+    }
+
+    String user() {
+        return user;
+    }
+
+    /** Returns at least one rule, and none twice; or throws ParameterException. */
+    List<AccessRule> rules(boolean allows) {
+        return (operations.isEmpty() ? byPurpose() : byOperation())
+                .stream()
+                        .map(rule -> new AccessRule(user, host, rule.operation(), rule.resource(), allows))
+                        .distinct()
+                        .toList();
+    }
+
+    private List<AccessRule> byPurpose() {
+        if (!topics.isEmpty() || cluster || !transactionalIds.isEmpty()) {
+            throw wrong("--topic, --cluster and --transactional-id need an --operation; or write --produce TOPIC,"
+                    + " --consume TOPIC or --manage TOPIC");
+        }
+        List<AccessRule> rules = new ArrayList<>(admin ? adminRules(user) : List.of());
+        rules.addAll(each(List.of(AccessOperation.WRITE), resources(Type.TOPIC, produced)));
+        rules.addAll(each(List.of(AccessOperation.READ), resources(Type.TOPIC, consumed)));
+        rules.addAll(each(List.of(AccessOperation.READ), resources(Type.GROUP, groups)));
+        rules.addAll(each(MANAGING, resources(Type.TOPIC, managed)));
+        if (rules.isEmpty()) {
+            throw wrong("no right is named; add --produce, --consume, --group, --manage, --admin or --operation");
+        }
+        return rules;
+    }
+
+    private List<AccessRule> byOperation() {
+        if (admin || !produced.isEmpty() || !consumed.isEmpty() || !managed.isEmpty()) {
+            throw wrong("--operation goes with --topic, --group and --cluster; give --produce, --consume, --manage and"
+                    + " --admin a command of their own");
+        }
+        List<AccessResource> resources = new ArrayList<>(cluster ? List.of(AccessResource.CLUSTER) : List.of());
+        resources.addAll(resources(Type.TOPIC, topics));
+        resources.addAll(resources(Type.GROUP, groups));
+        resources.addAll(resources(Type.TRANSACTIONAL_ID, transactionalIds));
+        if (resources.isEmpty()) {
+            throw wrong("--operation lacks a resource; add --topic TOPIC, --group GROUP or --cluster");
+        }
+        return each(operations, resources);
+    }
+
+    private List<AccessRule> each(List<AccessOperation> done, List<AccessResource> resources) {
+        return resources.stream()
+                .flatMap(resource -> done.stream().map(operation -> AccessRule.allow(user, operation, resource)))
+                .toList();
+    }
+
+    private List<AccessResource> resources(Type type, List<String> names) {
+        return names.stream()
+                .map(name -> resource(type, type == Type.TOPIC ? name.strip() : name))
+                .toList();
+    }
+
+    private AccessResource resource(Type type, String text) {
+        boolean prefixed = text.length() > 1 && text.endsWith("*");
+        String name = prefixed ? text.substring(0, text.length() - 1) : text;
+        if (name.isEmpty()) {
+            throw wrong("the name of a " + RuleKinds.word(type) + " is empty; write '*' for all of them");
+        }
+        if (type == Type.TOPIC && !text.equals(AccessRule.ANY) && !name.matches("[A-Za-z0-9._-]+")) {
+            throw wrong("no topic is called '" + UsersText.shown(text) + "'; use letters, digits, '.', '_' or '-', and a"
+                    + " * only at the end");
+        }
+        return new AccessResource(type, name, prefixed);
+    }
+
+    /** Refuses rules that no request would ever meet. */
+    void requireMeaning(List<AccessRule> rules) {
+        for (AccessRule rule : rules) {
+            List<AccessOperation> possible = OperationName.on(rule.resource().type());
+            if (rule.operation() != AccessOperation.ALL && !possible.contains(rule.operation())) {
+                throw wrong("a " + RuleKinds.word(rule.resource().type()) + " has no operation "
+                        + RuleKinds.word(rule.operation()) + "; choose from " + OperationName.words(possible));
+            }
+        }
+    }
+
+    private ParameterException wrong(String message) {
+        return new ParameterException(command.commandLine(), message);
+    }
+}

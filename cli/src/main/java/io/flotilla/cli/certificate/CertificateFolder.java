@@ -1,0 +1,155 @@
+package io.flotilla.cli.certificate;
+
+import io.flotilla.cli.failure.CommandFailed;
+import io.flotilla.cli.failure.ExitCode;
+import io.flotilla.cli.failure.Failure;
+import io.flotilla.cli.output.SavedFile;
+import io.flotilla.client.profile.TextFile;
+import io.flotilla.client.transport.PemFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
+
+/** This folder has an authority, and a folder for each holder with all that the holder needs. */
+public final class CertificateFolder {
+    public static final String AUTHORITY = "ca.pem";
+    public static final String AUTHORITY_KEY = "ca.key";
+
+    /** A broker's folder has this file, whose lines are to be appended to its settings. */
+    public static final String SETTINGS = "tls.properties";
+
+    /** A user's folder has this profile. */
+    public static final String PROFILE = "profile.properties";
+
+    /** With this setting the certificate of {@code CN=ann} is the user ann. */
+    public static final String USER_NAMES = "ssl.principal.mapping.rules=RULE:^CN=([^,]+)$/$1/,DEFAULT";
+
+    private static final int AUTHORITY_DAYS = 3650;
+    private static final List<String> AUTHORITY_EXTENSIONS =
+            List.of("BasicConstraints:critical=ca:true,pathlen:0", "KeyUsage:critical=keyCertSign,cRLSign");
+
+    private final Path folder;
+    private final Keys authority;
+
+    /** A certificate was written to this folder, and holds until then. */
+    public record Issued(Holder holder, Path folder, Instant end) {}
+
+    private CertificateFolder(Path folder, Keys authority) {
+        this.folder = folder;
+        this.authority = authority;
+    }
+
+    /**
+     * Takes the authority that is there, or makes one in a folder that has no certificates.
+     *
+     * @param days that a new one lasts at least
+     * @throws CommandFailed if the folder's authority cannot sign
+     */
+    public static CertificateFolder open(Path folder, int days) throws IOException {
+        SavedFile.folder(folder);
+        Path certificate = folder.resolve(AUTHORITY);
+        Path key = folder.resolve(AUTHORITY_KEY);
+        if (Files.exists(certificate) && Files.exists(key)) {
+            return new CertificateFolder(folder, authorityIn(folder));
+        }
+        if (Files.exists(certificate) || Files.exists(key) || has(folder, "broker") || has(folder, "user")) {
+            throw unusable(folder, "it lacks " + (Files.exists(certificate) ? key : certificate));
+        }
+        String subject = "CN=Flotilla authority "
+                + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
+        Keys made = Keytool.make(subject, AUTHORITY_EXTENSIONS, Math.max(AUTHORITY_DAYS, days + 1), Optional.empty());
+        SavedFile.secret(key, made.keyPem());
+        SavedFile.plain(certificate, made.certificatePem());
+        return new CertificateFolder(folder, made);
+    }
+
+    private static Keys authorityIn(Path folder) {
+        try {
+            X509Certificate certificate =
+                    PemFiles.certificates(folder.resolve(AUTHORITY)).get(0);
+            Keys found = new Keys(certificate, PemFiles.key(folder.resolve(AUTHORITY_KEY), certificate));
+            if (certificate.getBasicConstraints() < 0) {
+                throw unusable(folder, AUTHORITY + " begins with the certificate of " + found + ", which may not sign");
+            }
+            if (daysLeft(found) < 1) {
+                throw unusable(folder, AUTHORITY + " holds only until " + found.end());
+            }
+            return found;
+        } catch (IllegalArgumentException damaged) {
+            throw unusable(folder, String.valueOf(damaged.getMessage()));
+        }
+    }
+
+    private static CommandFailed unusable(Path folder, String why) {
+        return new CommandFailed(new Failure(
+                "cannot sign with the authority of " + folder,
+                why,
+                "put the cluster's " + AUTHORITY + " and " + AUTHORITY_KEY + " there; another --directory gets a new"
+                        + " authority, which running brokers and their clients do not trust",
+                ExitCode.CONFLICT));
+    }
+
+    private static long daysLeft(Keys keys) {
+        return Duration.between(Instant.now(), keys.end()).toDays();
+    }
+
+    private static boolean has(Path folder, String kind) throws IOException {
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.anyMatch(entry -> Files.exists(entry.resolve(kind + ".pem")));
+        }
+    }
+
+    /** Tells how long the authority still holds; no certificate is made for longer. */
+    public long daysLeft() {
+        return daysLeft(authority);
+    }
+
+    /** Makes a new key and certificate, which take the place of the holder's former ones. */
+    public Issued issue(Holder holder, int days) throws IOException {
+        Keys made =
+                Keytool.make(holder.subject(), holder.extensions(), Math.min(days, daysLeft()), Optional.of(authority));
+        Path own = folder.resolve(holder.folderName());
+        SavedFile.folder(own);
+        SavedFile.plain(own.resolve(AUTHORITY), TextFile.read("authority", folder.resolve(AUTHORITY)));
+        SavedFile.secret(own.resolve(holder.kind() + ".key"), made.keyPem());
+        SavedFile.plain(own.resolve(holder.kind() + ".pem"), made.certificatePem());
+        return new Issued(holder, own, made.end());
+    }
+
+    /**
+     * Writes what tells a holder of its files: a broker's settings, or a user's profile if there is none yet.
+     *
+     * @param installed where a broker will have its folder; empty for where it is now
+     */
+    public void describe(Issued issued, Optional<Path> installed) throws IOException {
+        if (issued.holder().isBroker()) {
+            Path place = installed.orElse(issued.folder().toAbsolutePath().normalize());
+            SavedFile.plain(issued.folder().resolve(SETTINGS), settings(place));
+        } else if (Files.notExists(issued.folder().resolve(PROFILE))) {
+            SavedFile.plain(issued.folder().resolve(PROFILE), """
+                    # bootstrap=broker-1:9094
+                    tls.ca.file=ca.pem
+                    tls.certificate.file=user.pem
+                    tls.key.file=user.key
+                    """);
+        }
+    }
+
+    /** The first line is empty: the file that they are appended to may lack its last line feed. */
+    private String settings(Path place) throws IOException {
+        return "\n# A cluster that has clients already goes to 'required' by way of 'optional'.\n"
+                + "security=required\n"
+                + "tls.certificate.file=" + place.resolve("broker.pem") + "\n"
+                + "tls.key.file=" + place.resolve("broker.key") + "\n"
+                + "tls.ca.file=" + place.resolve(AUTHORITY) + "\n"
+                + (has(folder, "user") ? "tls.clients.ca.file=" + place.resolve(AUTHORITY) + "\n" + USER_NAMES + "\n" : "");
+    }
+}

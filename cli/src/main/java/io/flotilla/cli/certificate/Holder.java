@@ -1,0 +1,123 @@
+package io.flotilla.cli.certificate;
+
+import io.flotilla.cli.output.UsersText;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * A certificate is made for a broker or a user. Only the factories check what they are given; they throw
+ * IllegalArgumentException.
+ *
+ * @param name  a broker's node id, or a user's name
+ * @param hosts at which clients reach a broker; a user has none
+ */
+public record Holder(String name, List<String> hosts) {
+    private static final Pattern BROKER = Pattern.compile("(\\d{1,10})=(.*)");
+    private static final Pattern USER = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@-]{0,63}");
+    private static final Pattern LABEL = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
+    private static final Pattern IPV4 = Pattern.compile("((25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)(\\.(?=.)|$)){4}");
+    private static final Pattern IPV6 = Pattern.compile("[0-9a-f]*:[0-9a-f]*:[0-9a-f:.]*");
+    private static final int HOST_CHARACTERS_MAX = 253;
+
+    public Holder {
+        hosts = List.copyOf(hosts);
+    }
+
+    /** @param text a node id and its hosts, as {@code 2=broker-2,10.0.0.2} */
+    public static Holder broker(String text) {
+        Matcher parts = BROKER.matcher(text.strip());
+        if (!parts.matches() || Long.parseLong(parts.group(1)) > Integer.MAX_VALUE) {
+            throw new IllegalArgumentException(
+                    "'" + UsersText.shown(text) + "' is not a node id with its hosts; write 1=broker-1 or 2=broker-2,10.0.0.2");
+        }
+        List<String> hosts = Arrays.stream(parts.group(2).split(",", -1))
+                .map(Holder::host)
+                .distinct()
+                .toList();
+        return new Holder(Long.toString(Long.parseLong(parts.group(1))), hosts);
+    }
+
+    private static String host(String text) {
+        String host = text.strip().toLowerCase(Locale.ROOT).replaceFirst("^\\[(.*)]$", "$1");
+        String shown = "'" + UsersText.shown(text.strip()) + "'";
+        if (host.equals("0.0.0.0") || host.equals("::")) {
+            throw new IllegalArgumentException(shown + " is no address that clients reach; name the advertised host");
+        }
+        if (isAddress(host)) {
+            return host;
+        }
+        if (host.contains("=")) {
+            throw new IllegalArgumentException(shown + " is no host; put blanks between brokers, and commas between hosts");
+        }
+        if (host.contains(":")) {
+            throw new IllegalArgumentException(shown + " is no host; certificates name neither a port nor a scheme");
+        }
+        boolean isName = host.length() <= HOST_CHARACTERS_MAX
+                && !host.matches("[\\d.]+")
+                && Arrays.stream(host.split("\\.", -1)).allMatch(LABEL.asMatchPredicate());
+        if (!isName) {
+            throw new IllegalArgumentException(shown + " cannot stand in a certificate; use an IP address, or a name of"
+                    + " letters, digits, '-' and '.', which has no '_' or '*'");
+        }
+        return host;
+    }
+
+    private static boolean isAddress(String host) {
+        if (!IPV6.matcher(host).matches()) {
+            return IPV4.matcher(host).matches();
+        }
+        try {
+            InetAddress unused = InetAddress.getByName("[" + host + "]"); // in brackets it is parsed, never looked up
+            return true;
+        } catch (UnknownHostException malformed) {
+            return false;
+        }
+    }
+
+    public static Holder user(String name) {
+        if (!USER.matcher(name).matches() || name.equals("ANONYMOUS")) {
+            throw new IllegalArgumentException("'" + UsersText.shown(name) + "' cannot name a certificate and its folder; use"
+                    + " 1 to 64 letters, digits, '.', '_', '@' or '-', beginning with a letter or digit, and not ANONYMOUS");
+        }
+        return new Holder(name, List.of());
+    }
+
+    public boolean isBroker() {
+        return !hosts.isEmpty();
+    }
+
+    /** Returns {@code broker} or {@code user}, as its files are called. */
+    public String kind() {
+        return isBroker() ? "broker" : "user";
+    }
+
+    public String folderName() {
+        return kind() + "-" + name;
+    }
+
+    /** A broker's has a blank, so that no user made here has the same. */
+    String subject() {
+        return "CN=" + (isBroker() ? "Flotilla broker " : "") + name;
+    }
+
+    /** Returns them as keytool's {@code -ext} takes them. */
+    List<String> extensions() {
+        String usage = "KeyUsage:critical=digitalSignature";
+        if (!isBroker()) {
+            return List.of(usage, "ExtendedKeyUsage=clientAuth");
+        }
+        String names = hosts.stream()
+                .map(host -> (isAddress(host) ? ",IP:" : ",DNS:") + host)
+                .collect(Collectors.joining());
+        return List.of(
+                usage,
+                "ExtendedKeyUsage=serverAuth,clientAuth",
+                "SubjectAlternativeName=URI:flotilla:broker/" + name + names);
+    }
+}

@@ -1,0 +1,123 @@
+package io.flotilla.cli.certificate;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * This class has the keytool of the running Java make a key and its certificate in one run, since Java has no public API that
+ * signs one. Keys pass through a store in a private folder. Its random password is only ever in the memory and the environment of
+ * the two processes, so a store that a killed command leaves behind is of no use.
+ */
+final class Keytool {
+    private static final String PASSWORD_VARIABLE = "FLOTILLA_KEYTOOL_PASSWORD";
+    private static final String SIGNER = "signer";
+    private static final String MADE = "made";
+    private static final int RUN_SECONDS_MAX = 120;
+
+    /** The first option makes it start faster; the second serves machines whose clocks are behind this one's. */
+    private static final List<String> OPTIONS = List.of(
+            "-J-XX:TieredStopAtLevel=1",
+            "-startdate",
+            "-1H",
+            "-genkeypair",
+            "-alias",
+            MADE,
+            "-keyalg",
+            "EC",
+            "-groupname",
+            "secp256r1",
+            "-storetype",
+            "PKCS12",
+            "-storepass:env",
+            PASSWORD_VARIABLE);
+
+    private Keytool() {}
+
+    /** @param signer empty for a certificate that signs itself */
+    static Keys make(String subject, List<String> extensions, long days, Optional<Keys> signer) throws IOException {
+        char[] password = UUID.randomUUID().toString().toCharArray();
+        Path folder = Files.createTempDirectory("flotilla-cert");
+        Path store = folder.resolve("keys.p12");
+        Path output = folder.resolve("output");
+        try {
+            List<String> command = new ArrayList<>(List.of(program().toString()));
+            command.addAll(OPTIONS);
+            command.addAll(List.of("-keystore", store.toString(), "-dname", subject, "-validity", Long.toString(days)));
+            extensions.forEach(extension -> command.addAll(List.of("-ext", extension)));
+            if (signer.isPresent()) {
+                write(signer.get(), store, password);
+                command.addAll(List.of("-signer", SIGNER));
+            }
+            run(command, password, output);
+            return read(store, password);
+        } catch (GeneralSecurityException unusable) {
+            throw new IOException("keys cannot be passed to or from keytool: " + unusable.getMessage(), unusable);
+        } finally {
+            Files.deleteIfExists(store);
+            Files.deleteIfExists(output);
+            Files.delete(folder);
+        }
+    }
+
+    private static Path program() throws IOException {
+        Path programs = Path.of(System.getProperty("java.home"), "bin");
+        for (String name : List.of("keytool", "keytool.exe")) {
+            if (Files.isExecutable(programs.resolve(name))) {
+                return programs.resolve(name);
+            }
+        }
+        throw new IOException(programs + " has no keytool; set JAVA_HOME to a whole JDK, 17 or later");
+    }
+
+    private static void write(Keys signer, Path file, char[] password) throws IOException, GeneralSecurityException {
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        store.setKeyEntry(SIGNER, signer.key(), password, new Certificate[] {signer.certificate()});
+        try (OutputStream out = Files.newOutputStream(file)) {
+            store.store(out, password);
+        }
+    }
+
+    private static void run(List<String> command, char[] password, Path output) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
+        builder.environment().put(PASSWORD_VARIABLE, new String(password));
+        Process keytool = builder.start();
+        try {
+            keytool.getOutputStream().close(); // nobody answers a question
+            if (!keytool.waitFor(RUN_SECONDS_MAX, TimeUnit.SECONDS)) {
+                throw new IOException("keytool did not end within " + RUN_SECONDS_MAX + " s; run again on a quieter machine");
+            }
+            if (keytool.exitValue() != 0) {
+                throw new IOException("keytool failed: " + new String(Files.readAllBytes(output), StandardCharsets.UTF_8));
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the wait for keytool was interrupted");
+        } finally {
+            keytool.destroyForcibly();
+        }
+    }
+
+    private static Keys read(Path file, char[] password) throws IOException, GeneralSecurityException {
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        try (InputStream in = Files.newInputStream(file)) {
+            store.load(in, password);
+        }
+        return new Keys((X509Certificate) store.getCertificate(MADE), (PrivateKey) store.getKey(MADE, password));
+    }
+}

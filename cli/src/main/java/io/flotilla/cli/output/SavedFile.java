@@ -1,0 +1,62 @@
+package io.flotilla.cli.output;
+
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+
+/** This class writes small files so that a reader finds the old content or the new, and nobody else ever sees a secret. */
+public final class SavedFile {
+    private SavedFile() {}
+
+    /** Writes a file that only its owner can read. */
+    public static void secret(Path file, String text) throws IOException {
+        replace(file, text, "rw-------");
+    }
+
+    /** Writes a file that everybody can read. */
+    public static void plain(Path file, String text) throws IOException {
+        replace(file, text, "rw-r--r--");
+    }
+
+    private static void replace(Path file, String text, String mode) throws IOException {
+        Path whole = file.toAbsolutePath();
+        Path draft = Files.createTempFile(whole.getParent(), ".flotilla", ".tmp"); // only its owner can read it
+        try {
+            Files.writeString(draft, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+            if (hasModes(draft)) {
+                Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString(mode));
+            }
+            Files.move(draft, whole, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(draft);
+        }
+    }
+
+    /** Sees to a folder that can be written to. One that it has to make is open to its owner only. */
+    public static void folder(Path folder) throws IOException {
+        try {
+            if (!Files.isDirectory(folder)) {
+                Files.createDirectories(folder);
+                if (hasModes(folder)) {
+                    Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
+                }
+            }
+        } catch (FileAlreadyExistsException file) {
+            throw new IOException(file.getFile() + " is no folder; name another place", file);
+        } catch (AccessDeniedException closed) {
+            throw new IOException("the folder " + folder + " may not be made; name another place", closed);
+        }
+        if (!Files.isWritable(folder)) {
+            throw new IOException("the folder " + folder + " may not be written to; name another place");
+        }
+    }
+
+    private static boolean hasModes(Path path) {
+        return path.getFileSystem().supportedFileAttributeViews().contains("posix");
+    }
+}

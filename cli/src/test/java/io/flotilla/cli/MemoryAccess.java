@@ -1,0 +1,113 @@
+package io.flotilla.cli;
+
+import io.flotilla.client.AccessAdmin;
+import io.flotilla.client.AccessDecision;
+import io.flotilla.client.AccessOperation;
+import io.flotilla.client.AccessResource;
+import io.flotilla.client.AccessRule;
+import io.flotilla.client.Quota;
+import io.flotilla.client.QuotaSubject;
+import io.flotilla.client.UserSummary;
+import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.protocol.error.Refused;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/** This keeps users, rules and quotas in memory. Only a rule for exactly what is asked decides. */
+final class MemoryAccess implements AccessAdmin {
+    private final Map<String, String> passwords = new TreeMap<>();
+    private final Set<AccessRule> rules = new LinkedHashSet<>();
+    private final Map<QuotaSubject, Map<String, Long>> quotas = new LinkedHashMap<>();
+
+    Map<String, String> passwords() {
+        return passwords;
+    }
+
+    @Override
+    public String createUser(String name) {
+        String password = UUID.randomUUID().toString();
+        createUser(name, password);
+        return password;
+    }
+
+    @Override
+    public void createUser(String name, String password) {
+        if (!passwords.computeIfAbsent(name, absent -> password).equals(password)) {
+            throw new Refused(ErrorCode.CONFLICT, "user " + name + " has another password");
+        }
+    }
+
+    @Override
+    public String resetPassword(String name) {
+        passwords.remove(name);
+        return createUser(name);
+    }
+
+    @Override
+    public void setPassword(String name, String password) {
+        passwords.put(name, password);
+    }
+
+    @Override
+    public List<UserSummary> users() {
+        return passwords.keySet().stream()
+                .map(name -> new UserSummary(name, List.of("SCRAM-SHA-256")))
+                .toList();
+    }
+
+    @Override
+    public List<AccessRule> deleteUser(String name) {
+        if (passwords.remove(name) == null) {
+            throw new Refused(ErrorCode.UNKNOWN_USER, "there is no user " + name);
+        }
+        return revoke(rules.stream().filter(rule -> rule.user().equals(name)).toList());
+    }
+
+    @Override
+    public void grant(Collection<AccessRule> added) {
+        rules.addAll(added);
+    }
+
+    @Override
+    public List<AccessRule> revoke(Collection<AccessRule> named) {
+        List<AccessRule> there = named.stream().filter(rules::contains).toList();
+        rules.removeAll(there);
+        return there;
+    }
+
+    @Override
+    public List<AccessRule> rules() {
+        return List.copyOf(rules);
+    }
+
+    @Override
+    public AccessDecision check(String user, String host, AccessOperation operation, AccessResource resource) {
+        Optional<AccessRule> rule =
+                Optional.of(new AccessRule(user, host, operation, resource, true)).filter(rules::contains);
+        return new AccessDecision(rule.isPresent(), rule);
+    }
+
+    @Override
+    public Quota alterQuota(QuotaSubject subject, Map<String, Long> set, Collection<String> remove) {
+        Map<String, Long> limits = quotas.computeIfAbsent(subject, absent -> new HashMap<>());
+        limits.putAll(set);
+        remove.forEach(limits::remove);
+        quotas.values().removeIf(Map::isEmpty);
+        return new Quota(subject, limits);
+    }
+
+    @Override
+    public List<Quota> quotas() {
+        return quotas.entrySet().stream()
+                .map(quota -> new Quota(quota.getKey(), quota.getValue()))
+                .toList();
+    }
+}
