@@ -251,6 +251,8 @@ public record RaftSettings(
      * @param tls                   by what hosts prove to each other who they are, and encrypt what they say; empty for
      *                              neither
      * @param links                 told of each connection, for tests that break them; {@link LinkWatch#NONE} costs nothing
+     * @param plainTextTaken        whether peers without TLS are spoken to although there is {@code tls}, as they must be
+     *                              while hosts get it one by one
      */
     public record Transport(
             Kind kind,
@@ -261,7 +263,8 @@ public record RaftSettings(
             Duration silenceMax,
             int threads,
             Optional<TlsFiles> tls,
-            LinkWatch links) {
+            LinkWatch links,
+            boolean plainTextTaken) {
         private static final int REALM_BYTES_MAX = 255;
 
         public static final Transport DEFAULT = new Transport(
@@ -290,6 +293,20 @@ public record RaftSettings(
             require(tls.isEmpty() || kind == Kind.NETTY, "kind", kind, "NETTY, since tls is given");
         }
 
+        /** With TLS, if there is any, towards every peer. */
+        public Transport(
+                Kind kind,
+                String realm,
+                int appendsInFlightMax,
+                int appendBytesInFlightMax,
+                int peerBytesInFlightMax,
+                Duration silenceMax,
+                int threads,
+                Optional<TlsFiles> tls,
+                LinkWatch links) {
+            this(kind, realm, appendsInFlightMax, appendBytesInFlightMax, peerBytesInFlightMax, silenceMax, threads, tls, links, false);
+        }
+
         public Transport withKind(Kind changed) {
             return new Transport(
                     changed,
@@ -300,7 +317,8 @@ public record RaftSettings(
                     silenceMax,
                     threads,
                     tls,
-                    links);
+                    links,
+                    plainTextTaken);
         }
 
         public Transport withRealm(String changed) {
@@ -313,10 +331,15 @@ public record RaftSettings(
                     silenceMax,
                     threads,
                     tls,
-                    links);
+                    links,
+                    plainTextTaken);
         }
 
         public Transport withTls(TlsFiles changed) {
+            return withTls(changed, false);
+        }
+
+        public Transport withTls(TlsFiles changed, boolean plainTextToo) {
             return new Transport(
                     kind,
                     realm,
@@ -326,7 +349,8 @@ public record RaftSettings(
                     silenceMax,
                     threads,
                     Optional.of(changed),
-                    links);
+                    links,
+                    plainTextToo);
         }
 
         public Transport withLinks(LinkWatch changed) {
@@ -339,7 +363,8 @@ public record RaftSettings(
                     silenceMax,
                     threads,
                     tls,
-                    changed);
+                    changed,
+                    plainTextTaken);
         }
     }
 

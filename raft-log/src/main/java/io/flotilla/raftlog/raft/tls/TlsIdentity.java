@@ -9,7 +9,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
-import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
@@ -23,8 +22,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +41,12 @@ public record TlsIdentity(PrivateKey key, List<X509Certificate> chain, List<X509
         authorities = List.copyOf(authorities);
     }
 
+    /** The key must not reach a log. */
+    @Override
+    public String toString() {
+        return "identity of " + chain.get(0).getSubjectX500Principal();
+    }
+
     /**
      * Reads the files and makes sure that peers with the same authorities would take them today.
      *
@@ -51,19 +54,28 @@ public record TlsIdentity(PrivateKey key, List<X509Certificate> chain, List<X509
      *                         fit the others
      */
     public static TlsIdentity load(TlsFiles files) throws UnusableTlsFile {
-        List<X509Certificate> authorities = certificates(Part.AUTHORITIES, files);
-        List<X509Certificate> chain = certificates(Part.CERTIFICATE, files);
+        List<X509Certificate> authorities = authoritiesIn(files.authorities());
+        List<X509Certificate> chain = certificates(Part.CERTIFICATE, files.certificate());
         PrivateKey key = key(files, chain.get(0).getPublicKey());
         TlsIdentity identity = new TlsIdentity(key, chain, authorities);
         identity.requireTrusted();
         return identity;
     }
 
-    private static List<X509Certificate> certificates(Part part, TlsFiles files) throws UnusableTlsFile {
+    /**
+     * Reads a file with the certificates of one or more authorities.
+     *
+     * @throws UnusableTlsFile if it is missing, holds none, or one that is out of its time
+     */
+    public static List<X509Certificate> authoritiesIn(Path file) throws UnusableTlsFile {
+        return certificates(Part.AUTHORITIES, file);
+    }
+
+    private static List<X509Certificate> certificates(Part part, Path file) throws UnusableTlsFile {
         List<X509Certificate> certificates = new ArrayList<>();
         try {
             CertificateFactory factory = CertificateFactory.getInstance("X.509");
-            for (byte[] encoded : Pem.blocks("CERTIFICATE", read(part, files.of(part)))) {
+            for (byte[] encoded : Pem.blocks("CERTIFICATE", read(part, file))) {
                 certificates.add((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(encoded)));
             }
         } catch (CertificateException | IllegalArgumentException damaged) {
@@ -165,7 +177,7 @@ public record TlsIdentity(PrivateKey key, List<X509Certificate> chain, List<X509
     private void requireTrusted() throws UnusableTlsFile {
         X509Certificate[] shown = chain.toArray(X509Certificate[]::new);
         try {
-            X509TrustManager trust = trustManager();
+            X509TrustManager trust = Trust.ofPlatform(authorities);
             // The words of the TLS 1.3 provider for "any kind of key".
             trust.checkServerTrusted(shown, "UNKNOWN");
             trust.checkClientTrusted(shown, "UNKNOWN");
@@ -179,24 +191,15 @@ public record TlsIdentity(PrivateKey key, List<X509Certificate> chain, List<X509
         }
     }
 
-    private X509TrustManager trustManager() {
-        try {
-            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-            store.load(null, null);
-            for (int i = 0; i < authorities.size(); i++) {
-                store.setCertificateEntry(Integer.toString(i), authorities.get(i));
-            }
-            TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            factory.init(store);
-            for (TrustManager manager : factory.getTrustManagers()) {
-                if (manager instanceof X509TrustManager found) {
-                    return found;
-                }
-            }
-        } catch (GeneralSecurityException | IOException failure) {
-            throw new IllegalStateException("every Java platform checks certificates", failure);
+    /**
+     * Makes sure that the certificate speaks for the host itself, by either of its names.
+     *
+     * @throws UnusableTlsFile if it speaks for others only
+     */
+    public void requirePeer(String realm, String peerId) throws UnusableTlsFile {
+        if (!PeerCertificate.speaksFor(chain.get(0), realm, peerId)) {
+            requireName(PeerCertificate.nameOf(realm, peerId));
         }
-        throw new IllegalStateException("every Java platform checks certificates");
     }
 
     /**

@@ -9,7 +9,7 @@ public final class UnusableTlsFile extends IOException {
 
     private final TlsFiles.Part part;
 
-    UnusableTlsFile(TlsFiles.Part part, String message, @Nullable Throwable cause) {
+    public UnusableTlsFile(TlsFiles.Part part, String message, @Nullable Throwable cause) {
         super(message, cause);
         this.part = part;
     }

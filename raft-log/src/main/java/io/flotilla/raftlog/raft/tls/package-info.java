@@ -2,7 +2,8 @@
  * With what hosts prove to each other who they are. {@link io.flotilla.raftlog.raft.tls.TlsFiles} says where it lies,
  * {@link io.flotilla.raftlog.raft.tls.TlsIdentity} is what was read and found fit, {@link
  * io.flotilla.raftlog.raft.tls.PeerCertificate} reads who a certificate speaks for. The transport does the talking.
- * Everything here is immutable.
+ * {@link io.flotilla.raftlog.raft.tls.Renewable} follows files that change, and {@link
+ * io.flotilla.raftlog.raft.tls.PlainFallback} a peer that has no TLS yet; all else here is immutable.
  */
 @NullMarked
 package io.flotilla.raftlog.raft.tls;

@@ -19,17 +19,25 @@ import org.jspecify.annotations.Nullable;
 final class Handshake extends ChannelInboundHandlerAdapter {
     private final Refusals refusals;
     private final @Nullable RaftPeerId dialed;
+    private final Runnable unfinished;
+    private boolean connected;
     private boolean failed;
 
-    /** @param dialed null if the channel was accepted */
-    Handshake(Refusals refusals, @Nullable RaftPeerId dialed) {
+    /**
+     * @param dialed     null if the channel was accepted
+     * @param unfinished told if the channel was connected and its handshake fails
+     */
+    Handshake(Refusals refusals, @Nullable RaftPeerId dialed, Runnable unfinished) {
+        this.unfinished = unfinished;
         this.refusals = refusals;
         this.dialed = dialed;
     }
 
     /** Not before the handshake: the first that a connection does is to greet. */
     @Override
-    public void channelActive(ChannelHandlerContext ctx) {}
+    public void channelActive(ChannelHandlerContext ctx) {
+        connected = true;
+    }
 
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
@@ -37,6 +45,9 @@ final class Handshake extends ChannelInboundHandlerAdapter {
             if (handshake.isSuccess()) {
                 ctx.fireChannelActive();
             } else {
+                if (connected) {
+                    unfinished.run();
+                }
                 failed(ctx, handshake.cause());
             }
         }

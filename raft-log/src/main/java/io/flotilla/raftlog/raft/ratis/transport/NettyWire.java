@@ -4,9 +4,11 @@ import io.flotilla.protocol.dial.HostLookup;
 import io.flotilla.raftlog.link.LinkHandler;
 import io.flotilla.raftlog.link.LinkWatch;
 import io.flotilla.raftlog.raft.RaftSettings;
+import io.flotilla.raftlog.raft.tls.PlainFallback;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
@@ -17,11 +19,13 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -102,7 +106,9 @@ final class NettyWire implements Wire, WireContext {
                     .childHandler(new ChannelInitializer<SocketChannel>() {
                         @Override
                         protected void initChannel(SocketChannel channel) {
-                            prepare(channel, Connection.accepted(NettyWire.this), null);
+                            channel.pipeline().addLast(new WrongPortAnswer(refusals));
+                            protectAccepted(channel);
+                            prepare(channel, Connection.accepted(NettyWire.this));
                         }
                     })
                     .bind(address)
@@ -114,13 +120,20 @@ final class NettyWire implements Wire, WireContext {
         }
     }
 
-    private void prepare(Channel channel, Connection connection, @Nullable RaftPeerId dialed) {
-        if (dialed == null) {
-            channel.pipeline().addLast(new WrongPortAnswer(refusals));
+    private void protectAccepted(Channel channel) {
+        if (tls == null) {
+            return;
         }
-        if (tls != null) {
-            tls.protect(channel, dialed, refusals, silenceMillisMax());
+        Supplier<List<ChannelHandler>> handlers =
+                () -> tls.handlers(channel, null, refusals, silenceMillisMax(), () -> {});
+        if (settings.transport().plainTextTaken()) {
+            channel.pipeline().addLast(new FirstByte(handlers, silenceMillisMax()));
+        } else {
+            handlers.get().forEach(channel.pipeline()::addLast);
         }
+    }
+
+    private void prepare(Channel channel, Connection connection) {
         LinkWatch links = settings.transport().links();
         if (links != LinkWatch.NONE) {
             LinkHandler.watch(channel, links, connection.isDialed());
@@ -174,29 +187,37 @@ final class NettyWire implements Wire, WireContext {
     private Map<Lane, PeerLane> newLanes(RaftPeerId peer) {
         Map<Lane, PeerLane> lanes = new EnumMap<>(Lane.class);
         // Twice what is on its way: the peer's entries for groups it leads are answered over the same lane.
-        lanes.put(
-                Lane.BULK,
-                new PeerLane(
-                        () -> dial(peer, Lane.BULK), 2L * settings.transport().peerBytesInFlightMax()));
-        lanes.put(Lane.URGENT, new PeerLane(() -> dial(peer, Lane.URGENT), URGENT_QUEUED_BYTES_MAX));
+        lanes.put(Lane.BULK, newLane(peer, Lane.BULK, 2L * settings.transport().peerBytesInFlightMax()));
+        lanes.put(Lane.URGENT, newLane(peer, Lane.URGENT, URGENT_QUEUED_BYTES_MAX));
         return lanes;
     }
 
-    private void dial(RaftPeerId peer, Lane lane) {
+    private PeerLane newLane(RaftPeerId peer, Lane lane, long queuedBytesMax) {
+        PlainFallback fallback = new PlainFallback();
+        return new PeerLane(() -> dial(peer, lane, fallback), queuedBytesMax);
+    }
+
+    private void dial(RaftPeerId peer, Lane lane, PlainFallback fallback) {
         String address = addresses.get(peer);
         if (address == null) {
             notConnected(peer, lane);
             return;
         }
-        dialer.dial(address, () -> dialed(peer, lane), () -> notConnected(peer, lane));
+        WireTls chosen = fallback.dialsPlain() && settings.transport().plainTextTaken() ? null : tls;
+        dialer.dial(address, () -> dialed(peer, lane, chosen, fallback), () -> notConnected(peer, lane));
     }
 
-    private ChannelInitializer<SocketChannel> dialed(RaftPeerId peer, Lane lane) {
+    private ChannelInitializer<SocketChannel> dialed(
+            RaftPeerId peer, Lane lane, @Nullable WireTls chosen, PlainFallback fallback) {
         Connection connection = Connection.dialed(this, new Hello(realm(), self, peer, lane));
         return new ChannelInitializer<>() {
             @Override
             protected void initChannel(SocketChannel channel) {
-                prepare(channel, connection, peer);
+                if (chosen != null) {
+                    chosen.handlers(channel, peer, refusals, silenceMillisMax(), fallback::handshakeFailed)
+                            .forEach(channel.pipeline()::addLast);
+                }
+                prepare(channel, connection);
             }
         };
     }
@@ -272,7 +293,7 @@ final class NettyWire implements Wire, WireContext {
 
     @Override
     public void requireProof(Channel channel, RaftPeerId claimed) throws BadFrame {
-        if (tls != null) {
+        if (tls != null && (WireTls.protects(channel) || !settings.transport().plainTextTaken())) {
             WireTls.requireName(channel, realm(), claimed);
         }
     }

@@ -1,9 +1,12 @@
 package io.flotilla.raftlog.raft.ratis.transport;
 
 import io.flotilla.raftlog.raft.tls.PeerCertificate;
+import io.flotilla.raftlog.raft.tls.Renewable;
 import io.flotilla.raftlog.raft.tls.TlsFiles;
 import io.flotilla.raftlog.raft.tls.TlsIdentity;
+import io.flotilla.raftlog.raft.tls.Trust;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -13,6 +16,7 @@ import java.io.IOException;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -30,54 +34,71 @@ final class WireTls {
     /** The farewell of TLS waits no longer for a peer that takes no bytes; the end of a connection must be noticed. */
     private static final long FAREWELL_MILLIS_MAX = 100;
 
-    private final SslContext dialing;
-    private final SslContext accepting;
+    private record Contexts(SslContext dialing, SslContext accepting) {}
 
-    private WireTls(SslContext dialing, SslContext accepting) {
-        this.dialing = dialing;
-        this.accepting = accepting;
+    private final Supplier<Contexts> contexts;
+
+    private WireTls(Supplier<Contexts> contexts) {
+        this.contexts = contexts;
     }
 
     /**
-     * Reads a server's files.
+     * Reads a server's files, now and when they have changed.
      *
      * @throws io.flotilla.raftlog.raft.tls.UnusableTlsFile if peers would not take this server by them for {@code self}
      */
     static WireTls open(TlsFiles files, String realm, RaftPeerId self) throws IOException {
-        TlsIdentity identity = TlsIdentity.load(files);
-        identity.requireName(PeerCertificate.nameOf(realm, self.toString()));
-        return of(identity);
+        Renewable<Contexts> renewable =
+                Renewable.open(List.of(files.certificate(), files.key(), files.authorities()), () -> {
+                    TlsIdentity identity = TlsIdentity.load(files);
+                    identity.requirePeer(realm, self.toString());
+                    return contextsOf(identity);
+                });
+        return new WireTls(renewable::current);
     }
 
     static WireTls of(TlsIdentity identity) throws SSLException {
+        Contexts fixed = contextsOf(identity);
+        return new WireTls(() -> fixed);
+    }
+
+    private static Contexts contextsOf(TlsIdentity identity) throws SSLException {
         X509Certificate[] chain = identity.chain().toArray(X509Certificate[]::new);
+        Trust trust = new Trust(identity.authorities());
         SslContext dialing = SslContextBuilder.forClient()
                 .keyManager(identity.key(), chain)
-                .trustManager(identity.authorities())
+                .trustManager(trust)
                 .sslProvider(SslProvider.JDK)
                 .protocols(PROTOCOL)
                 .endpointIdentificationAlgorithm(null)
                 .build();
         SslContext accepting = SslContextBuilder.forServer(identity.key(), chain)
-                .trustManager(identity.authorities())
+                .trustManager(trust)
                 .clientAuth(ClientAuth.REQUIRE)
                 .sslProvider(SslProvider.JDK)
                 .protocols(PROTOCOL)
                 .build();
-        return new WireTls(dialing, accepting);
+        return new Contexts(dialing, accepting);
     }
 
     /**
-     * Puts TLS before whatever the channel gets next.
+     * The handlers that put TLS before whatever a channel gets next, in their order.
      *
      * @param dialed             who was dialed; null if the channel was accepted
      * @param handshakeMillisMax after which an unfinished handshake ends the channel
+     * @param failed             told if the other side is there and no handshake comes about
      */
-    void protect(Channel channel, @Nullable RaftPeerId dialed, Refusals refusals, long handshakeMillisMax) {
-        SslHandler tls = (dialed == null ? accepting : dialing).newHandler(channel.alloc());
+    List<ChannelHandler> handlers(
+            Channel channel, @Nullable RaftPeerId dialed, Refusals refusals, long handshakeMillisMax, Runnable failed) {
+        Contexts now = contexts.get();
+        SslHandler tls = (dialed == null ? now.accepting() : now.dialing()).newHandler(channel.alloc());
         tls.setHandshakeTimeoutMillis(handshakeMillisMax);
         tls.setCloseNotifyFlushTimeoutMillis(FAREWELL_MILLIS_MAX);
-        channel.pipeline().addLast(tls, new Handshake(refusals, dialed));
+        return List.of(tls, new Handshake(refusals, dialed, failed));
+    }
+
+    static boolean protects(Channel channel) {
+        return channel.pipeline().get(SslHandler.class) != null;
     }
 
     /**
@@ -86,11 +107,12 @@ final class WireTls {
      * @throws BadFrame if its certificate names only others
      */
     static void requireName(Channel channel, String realm, RaftPeerId claimed) throws BadFrame {
-        String name = PeerCertificate.nameOf(realm, claimed.toString());
-        List<String> names = PeerCertificate.namesIn(certificate(channel));
-        if (!names.contains(name)) {
+        X509Certificate shown = certificate(channel);
+        if (!PeerCertificate.speaksFor(shown, realm, claimed.toString())) {
             throw new BadFrame(
-                    Refusals.Reason.WRONG_CERTIFICATE, "its certificate names " + names + ", it claims to be " + name);
+                    Refusals.Reason.WRONG_CERTIFICATE,
+                    "its certificate names " + PeerCertificate.namesIn(shown) + ", it claims to be "
+                            + PeerCertificate.nameOf(realm, claimed.toString()));
         }
     }
 

@@ -1,0 +1,92 @@
+package io.flotilla.raftlog.raft.tls;
+
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
+
+/**
+ * Takes the certificates that some authorities have signed, as the platform does, and says of others what an operator needs:
+ * whose it is, what is wrong, and the remedy.
+ */
+public final class Trust implements X509TrustManager {
+    private final List<X509Certificate> authorities;
+    private final X509TrustManager platform;
+
+    /** @param authorities at least one */
+    public Trust(List<X509Certificate> authorities) {
+        this.authorities = List.copyOf(authorities);
+        this.platform = ofPlatform(authorities);
+    }
+
+    static X509TrustManager ofPlatform(List<X509Certificate> authorities) {
+        try {
+            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+            store.load(null, null);
+            for (int i = 0; i < authorities.size(); i++) {
+                store.setCertificateEntry(Integer.toString(i), authorities.get(i));
+            }
+            TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            factory.init(store);
+            for (TrustManager manager : factory.getTrustManagers()) {
+                if (manager instanceof X509TrustManager found) {
+                    return found;
+                }
+            }
+        } catch (GeneralSecurityException | IOException failure) {
+            throw new IllegalStateException("every Java platform checks certificates", failure);
+        }
+        throw new IllegalStateException("every Java platform checks certificates");
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
+        try {
+            platform.checkClientTrusted(chain, authType);
+        } catch (CertificateException refused) {
+            throw explained(chain, refused);
+        }
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
+        try {
+            platform.checkServerTrusted(chain, authType);
+        } catch (CertificateException refused) {
+            throw explained(chain, refused);
+        }
+    }
+
+    private CertificateException explained(X509Certificate[] chain, CertificateException refused) {
+        Instant now = Instant.now();
+        for (X509Certificate each : chain) {
+            Instant from = each.getNotBefore().toInstant();
+            Instant to = each.getNotAfter().toInstant();
+            if (now.isBefore(from) || now.isAfter(to)) {
+                return new CertificateException(
+                        "the certificate of " + each.getSubjectX500Principal() + " is valid from " + from + " to " + to
+                                + ", and it is not now; renew it, or correct the clocks",
+                        refused);
+            }
+        }
+        return new CertificateException(
+                "the certificate of " + chain[0].getSubjectX500Principal() + ", signed by "
+                        + chain[chain.length - 1].getIssuerX500Principal() + ", is not trusted here ("
+                        + refused.getMessage() + "); have it signed by one of "
+                        + authorities.stream()
+                                .map(X509Certificate::getSubjectX500Principal)
+                                .toList(),
+                refused);
+    }
+
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+        return platform.getAcceptedIssuers();
+    }
+}
