@@ -1,8 +1,10 @@
 package io.flotilla.broker;
 
+import io.flotilla.broker.access.Security;
 import io.flotilla.broker.concurrent.OpenStreams;
 import io.flotilla.broker.config.BrokerConfig;
 import io.flotilla.broker.config.ConfigException;
+import io.flotilla.broker.config.OpenToAll;
 import io.flotilla.broker.formation.ClusterSearch;
 import io.flotilla.broker.group.GroupAccess;
 import io.flotilla.broker.grpc.ErrorAnswers;
@@ -14,6 +16,7 @@ import io.flotilla.broker.internal.InternalEndpoint;
 import io.flotilla.broker.internal.VoterContacts;
 import io.flotilla.broker.metrics.Metric;
 import io.flotilla.broker.network.BrokerNetwork;
+import io.flotilla.broker.network.Dialing;
 import io.flotilla.broker.produce.ByteBudget;
 import io.flotilla.broker.service.DataServices;
 import io.flotilla.metadata.BrokerRegistration;
@@ -50,6 +53,7 @@ public final class Broker implements AutoCloseable {
     private final DataFolder folder;
     private final BrokerNetwork network;
     private final BiConsumer<Broker, Throwable> fatal;
+    private final Security security;
     private final BrokerThreads threads;
     private final VoterContacts contacts;
     private final BrokerLinks links;
@@ -64,16 +68,22 @@ public final class Broker implements AutoCloseable {
     private final Thread starter;
     private volatile @Nullable ClusterMember member;
 
-    private Broker(BrokerConfig config, DataFolder folder, BrokerNetwork network, BiConsumer<Broker, Throwable> fatal)
+    private Broker(
+            BrokerConfig config,
+            DataFolder folder,
+            BrokerNetwork network,
+            Security security,
+            BiConsumer<Broker, Throwable> fatal)
             throws IOException {
         this.config = config;
         this.folder = folder;
         this.network = network;
         this.fatal = fatal;
-        this.observability = Observability.open(config);
+        this.security = security;
+        this.observability = Observability.open(config, security);
         this.threads = new BrokerThreads(config.nodeId(), config.limits().requestThreads());
         this.contacts = new VoterContacts(folder, config.seeds());
-        this.links = new BrokerLinks(contacts, threads.requests(), network);
+        this.links = new BrokerLinks(contacts, threads.requests(), network, new Dialing(security)::prepare);
         OpenStreams streams = new OpenStreams();
         ErrorAnswers errors =
                 new ErrorAnswers(this::endpointOf, observability.metrics().clients()::refused);
@@ -87,11 +97,12 @@ public final class Broker implements AutoCloseable {
         ByteBudget appendBudget = new ByteBudget(config.limits().appendInFlightBytesMax());
         KafkaEdge listening = null;
         try {
-            listening = KafkaEdge.listen(config.listeners().kafka(), config.kafkaLimits(), appendBudget, threads);
+            listening = KafkaEdge.listen(config.listeners().kafka(), config.kafkaLimits(), appendBudget, threads, security);
             this.kafka = listening;
             this.edge = GrpcEdge.listen(
                     config,
                     network,
+                    security,
                     internal,
                     streams,
                     errors,
@@ -111,6 +122,7 @@ public final class Broker implements AutoCloseable {
         observability.metrics().add(samples -> {
             edge.tell(samples);
             kafka.tell(samples);
+            security.tell(samples);
             samples.tell(Metric.REQUEST_QUEUE, threads.requestsWaiting());
         });
         this.starter = new Thread(this::findCluster, "broker-" + config.nodeId() + "-start");
@@ -120,7 +132,7 @@ public final class Broker implements AutoCloseable {
      * Takes the data folder and opens the gRPC port. The broker then finds or forms its cluster by itself, however long
      * the other seeds take; see {@link #ready()}.
      *
-     * @throws ConfigException if the data folder is in use or belongs to another node
+     * @throws ConfigException if the data folder is in use or belongs to another node, or as {@link OpenToAll}
      * @throws IOException     if the data folder cannot be used or a port is taken; the message names the remedy
      */
     public static Broker start(BrokerConfig config) throws IOException {
@@ -145,11 +157,20 @@ public final class Broker implements AutoCloseable {
     private static Broker start(BrokerConfig config, BrokerNetwork network, BiConsumer<Broker, Throwable> fatal)
             throws IOException {
         DataFolder folder = DataFolder.open(config.dataDirectory(), config.nodeId());
+        Security security = null;
         Broker broker;
         try {
+            OpenToAll.check(config, folder.identity().membership().isPresent()).ifPresent(LOG::warn);
+            if (config.security().tls().isPresent()) {
+                folder.makePrivate();
+            }
             requireFree(config.listeners().internal());
-            broker = new Broker(config, folder, network, fatal);
+            security = Security.open(config.security(), config.nodeId());
+            broker = new Broker(config, folder, network, security, fatal);
         } catch (Throwable failure) { // the folder must be free again
+            if (security != null) {
+                security.close();
+            }
             folder.close();
             throw failure;
         }
@@ -208,6 +229,7 @@ public final class Broker implements AutoCloseable {
             member = joined;
             observability.joined(joined);
             joined.takePart(search::requireOwnCluster);
+            security.follow(joined.metadata());
             DataServices services = DataServices.of(
                     joined.metadata(),
                     joined.partitions(),
@@ -385,6 +407,7 @@ public final class Broker implements AutoCloseable {
             running.close();
         }
         links.close();
+        security.close();
         threads.close();
         closeFolder();
         observability.close();

@@ -3,6 +3,7 @@ package io.flotilla.broker;
 import io.flotilla.broker.config.BrokerConfig;
 import io.flotilla.broker.config.ConfigException;
 import io.flotilla.broker.config.ConfigSources;
+import io.flotilla.broker.config.OpenToAll;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -110,6 +111,9 @@ public final class BrokerCommand {
         }
 
         private static int codeOf(Throwable failure) {
+            if (failure instanceof OpenToAll) {
+                return WRONG_SETTING;
+            }
             return failure instanceof ConfigException ? IN_THE_WAY : FAILED;
         }
 

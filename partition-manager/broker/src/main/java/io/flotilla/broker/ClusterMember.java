@@ -234,7 +234,7 @@ final class ClusterMember implements AutoCloseable {
         try {
             return RatisHost.open(settings, self, states, raftObserver);
         } catch (UnusableTlsFile unusable) {
-            throw new IOException(RaftTls.complaint(settings.transport().tls().orElseThrow(), unusable), unusable);
+            throw new IOException(RaftTls.complaint(config, unusable), unusable);
         }
     }
 
@@ -252,7 +252,7 @@ final class ClusterMember implements AutoCloseable {
                 .withElectionTimeout(
                         config.raftTimeouts().electionMin(),
                         config.raftTimeouts().electionMax())
-                .withTransport(config.raftTls().map(plain::withTls).orElse(plain))
+                .withTransport(RaftTls.protect(config, plain))
                 .withLog(new RaftSettings.Log(
                         RaftSettings.Log.DEFAULT.entryBytesMax(),
                         config.capacity().raftSegmentBytes(),

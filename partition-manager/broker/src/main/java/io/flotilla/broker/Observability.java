@@ -1,24 +1,29 @@
 package io.flotilla.broker;
 
+import io.flotilla.broker.access.Security;
 import io.flotilla.broker.config.BrokerConfig;
+import io.flotilla.broker.config.OpenToAll;
 import io.flotilla.broker.health.HealthReport;
 import io.flotilla.broker.http.HttpAnswer;
 import io.flotilla.broker.http.HttpEdge;
+import io.flotilla.broker.http.HttpVisitor;
+import io.flotilla.broker.http.PageGate;
 import io.flotilla.broker.metrics.BrokerMetrics;
 import io.flotilla.broker.metrics.Metric;
 import io.flotilla.broker.metrics.Samples;
 import io.flotilla.protocol.address.HostPort;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 
 /**
- * How a broker shows itself: its metrics, its health, and the HTTP port that tells both if the configuration names one.
+ * How a broker shows itself: its metrics, its health, and the HTTP and HTTPS ports that tell both if the configuration names any.
  * Open from before the broker looks for its cluster until all else is closed.
  *
  * <p>Threading: every method may be called by any thread.
@@ -29,42 +34,57 @@ final class Observability implements AutoCloseable {
     private final BrokerConfig config;
     private final BrokerMetrics metrics;
     private final BrokerHealth health = new BrokerHealth();
-    private final @Nullable HttpEdge http;
+    private final List<HttpEdge> ports = new CopyOnWriteArrayList<>();
     private volatile Runnable forgetMember = () -> {};
 
-    private Observability(BrokerConfig config, BrokerMetrics metrics) throws IOException {
+    private Observability(BrokerConfig config, BrokerMetrics metrics) {
         this.config = config;
         this.metrics = metrics;
-        Optional<HostPort> address = config.listeners().http();
-        this.http = address.isPresent() ? HttpEdge.listen(address.get(), pages()) : null;
         metrics.add(this::tell);
     }
 
     /**
-     * Opens the HTTP port, if there is to be one. The caller owns the result.
+     * Opens the ports, if there are to be any. The caller owns the result.
      *
      * @throws IOException if the port cannot be opened; the message names the remedy
      */
-    static Observability open(BrokerConfig config) throws IOException {
-        BrokerMetrics metrics = BrokerMetrics.open();
+    static Observability open(BrokerConfig config, Security security) throws IOException {
+        Observability opened = new Observability(config, BrokerMetrics.open());
         try {
-            return new Observability(config, metrics);
+            opened.listen(security);
+            return opened;
         } catch (Throwable failure) { // the JVM knows the metrics and would keep them
-            metrics.close();
+            opened.close();
             throw failure;
         }
     }
 
-    private SortedMap<String, Supplier<HttpAnswer>> pages() {
-        SortedMap<String, Supplier<HttpAnswer>> pages = new TreeMap<>();
-        pages.put("/metrics", () -> new HttpAnswer(200, BrokerMetrics.CONTENT_TYPE, metrics.scrape()));
-        pages.put("/healthz", () -> answer(health.alive()));
-        pages.put("/readyz", () -> answer(health.ready()));
+    private void listen(Security security) throws IOException {
+        Optional<HostPort> plain = config.listeners().http();
+        if (plain.isPresent()) {
+            ports.add(HttpEdge.listen(plain.get(), pages(new PageGate(security, OpenToAll.isLoopback(plain.get())))));
+        }
+        Optional<HostPort> encrypted = config.listeners().https();
+        if (encrypted.isPresent()) {
+            ports.add(HttpEdge.listen(
+                    encrypted.get(), security.tls().orElseThrow()::newEngine, pages(new PageGate(security, false))));
+        }
+    }
+
+    private SortedMap<String, Function<HttpVisitor, HttpAnswer>> pages(PageGate gate) {
+        SortedMap<String, Function<HttpVisitor, HttpAnswer>> pages = new TreeMap<>();
+        pages.put("/metrics", visitor -> gate.refusal(visitor)
+                .orElseGet(() -> new HttpAnswer(200, BrokerMetrics.CONTENT_TYPE, metrics.scrape())));
+        pages.put("/healthz", visitor -> answer(health.alive(), gate, visitor));
+        pages.put("/readyz", visitor -> answer(health.ready(), gate, visitor));
         return pages;
     }
 
-    private static HttpAnswer answer(HealthReport report) {
-        return HttpAnswer.json(report.isGood() ? 200 : 503, report.toJson());
+    private static HttpAnswer answer(HealthReport report, PageGate gate, HttpVisitor visitor) {
+        if (report.isGood()) {
+            return HttpAnswer.json(200, report.toJson());
+        }
+        return HttpAnswer.json(503, report.toJson(gate.showsDetails(visitor) ? HealthReport.PROBLEMS_TOLD_MAX : 0));
     }
 
     private void tell(Samples samples) {
@@ -113,9 +133,7 @@ final class Observability implements AutoCloseable {
 
     @Override
     public void close() {
-        if (http != null) {
-            http.close();
-        }
+        ports.forEach(HttpEdge::close);
         metrics.close();
     }
 }

@@ -1,5 +1,6 @@
 package io.flotilla.broker.config;
 
+import io.flotilla.broker.access.SecuritySettings;
 import io.flotilla.broker.group.GroupSettings;
 import io.flotilla.broker.kafka.net.KafkaLimits;
 import io.flotilla.manager.ControllerSettings;
@@ -28,7 +29,7 @@ import java.util.stream.Collectors;
  * @param rack          empty for none
  * @param listeners     addresses to bind
  * @param advertised    addresses others use
- * @param raftTls       empty for plain text between brokers
+ * @param raftTls       certificates for Raft alone; without them it goes by {@code security}
  * @param autoCreateTopics whether a topic that a Kafka client names is made if it is not there
  * @param retentionCheckInterval pause between two looks for records that topics need not keep
  * @param metricsPartitionsMax   replicas that metrics tell one by one
@@ -48,6 +49,7 @@ public record BrokerConfig(
         RaftTimeouts raftTimeouts,
         RaftSettings.Transport.Kind raftTransport,
         Optional<TlsFiles> raftTls,
+        SecuritySettings security,
         CatchUp catchUp,
         Duration retentionCheckInterval,
         Duration cleanupInterval,
@@ -159,6 +161,7 @@ public record BrokerConfig(
                         BrokerConfig::limits,
                         BrokerConfig::raftTimeouts,
                         BrokerConfig::raftTls,
+                        BrokerConfig::security,
                         BrokerConfig::control,
                         BrokerConfig::groups));
         return new BrokerConfig(
@@ -175,6 +178,7 @@ public record BrokerConfig(
                 raftTimeouts(settings),
                 raftTransport(settings),
                 raftTls(settings),
+                security(settings),
                 catchUp(settings),
                 Duration.ofMillis(settings.number(BrokerKeys.RETENTION_CHECK_INTERVAL)),
                 CleanupKeys.interval(settings),
@@ -211,7 +215,7 @@ public record BrokerConfig(
             return listeners(settings).reachable();
         }
         Listeners shown = advertised.get();
-        if (shown.http().isPresent()) {
+        if (shown.http().isPresent() || shown.https().isPresent()) {
             throw settings.wrong(
                     BrokerKeys.ADVERTISED_LISTENERS, "HTTP is not advertised; leave it out here, 'listeners' opens it");
         }
@@ -232,6 +236,10 @@ public record BrokerConfig(
 
     private static Optional<TlsFiles> raftTls(Settings settings) {
         return RaftTls.of(settings, raftTransport(settings));
+    }
+
+    private static SecuritySettings security(Settings settings) {
+        return SecurityKeys.of(settings, listeners(settings), advertised(settings), raftTransport(settings));
     }
 
     private static Control control(Settings settings) {

@@ -28,7 +28,7 @@ public final class BrokerKeys {
             "listeners",
             "GRPC://0.0.0.0:9094,INTERNAL://0.0.0.0:9095",
             "Addresses to bind: GRPC for clients and brokers, INTERNAL for Raft and, if wanted, HTTP for metrics and health,"
-                    + " as in HTTP://127.0.0.1:9096, and KAFKA for Kafka's clients, as in KAFKA://0.0.0.0:9092.");
+                    + " as in HTTP://127.0.0.1:9096, HTTPS for the same with TLS, and KAFKA for Kafka's clients, as in KAFKA://0.0.0.0:9092.");
     static final ConfigKey ADVERTISED_LISTENERS = text(
             "advertised.listeners",
             "",
@@ -401,7 +401,7 @@ public final class BrokerKeys {
                             COMMITS_WAITING,
                             METRICS_PARTITIONS,
                             METRICS_GROUPS),
-                    CleanupKeys.ALL.stream())
+                    Stream.concat(CleanupKeys.ALL.stream(), SecurityKeys.ALL.stream()))
             .toList();
 
     /** Names and aliases to keys. */

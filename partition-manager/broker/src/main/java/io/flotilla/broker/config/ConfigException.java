@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** What the operator must correct before the broker can start: all that is known to be wrong, and the remedy for each. */
-public final class ConfigException extends RuntimeException {
+public sealed class ConfigException extends RuntimeException permits OpenToAll {
     private static final long serialVersionUID = 1L;
 
     private final transient List<Complaint> complaints;

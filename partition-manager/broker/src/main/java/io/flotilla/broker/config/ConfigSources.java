@@ -23,6 +23,14 @@ public final class ConfigSources {
     /** Variables of that form with another reader: the command line, its script and its log. */
     private static final Set<String> OTHER_VARIABLES = Set.of(
             "FLOTILLA_BOOTSTRAP",
+            "FLOTILLA_PROFILE",
+            "FLOTILLA_USER",
+            "FLOTILLA_PASSWORD",
+            "FLOTILLA_PASSWORD_FILE",
+            "FLOTILLA_TLS",
+            "FLOTILLA_CLIENT_TLS_CA_FILE",
+            "FLOTILLA_CLIENT_TLS_CERTIFICATE_FILE",
+            "FLOTILLA_CLIENT_TLS_KEY_FILE",
             "FLOTILLA_LOG_LEVEL",
             "FLOTILLA_HEAP",
             "FLOTILLA_DIRECT_MEMORY",

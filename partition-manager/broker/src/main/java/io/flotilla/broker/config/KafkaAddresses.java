@@ -76,8 +76,8 @@ final class KafkaAddresses {
                     BrokerKeys.LISTENERS,
                     written.unusable(
                             guarded.get().name()
-                                    + " has clients prove who they are or encrypts, and here they connect in plain text",
-                            "if that will do, write listeners=" + converted));
+                                    + " has clients prove who they are or encrypts, which the setting security decides here",
+                            "set security=required with tls.*, or off if that will do, and write listeners=" + converted));
             return;
         }
         opened = first.map(KafkaListener::name);

@@ -63,12 +63,12 @@ final class KafkaSettings {
                             "remove the setting; topic.delete.grace.ms says for how long they can be undeleted"),
             "authorizer.class.name",
                     new Complaint(
-                            "there is no access control here: whoever reaches the broker may do everything",
-                            "remove the setting, and see to it that only those reach the broker who may"),
+                            "access control is built in here, and this does not turn it on",
+                            "remove the setting; security=required with tls.* turns it on"),
             "security.inter.broker.protocol",
                     new Complaint(
                             "it does not protect brokers here",
-                            "remove the setting; raft.tls.* does what there is of it"));
+                            "remove the setting; security=required with tls.* does"));
 
     private static final String METADATA = "the brokers named in cluster.seeds hold the metadata";
     private static final String MAJORITY =
@@ -92,7 +92,7 @@ final class KafkaSettings {
             Map.entry("brokers talk over the GRPC and INTERNAL listeners", """
                     inter.broker.listener.name inter.broker.protocol.version"""),
             Map.entry("each listener has one fixed protocol, its name", "listener.*"),
-            Map.entry("clients connect in plain text, without a password", """
+            Map.entry("TLS and logins go by the settings security and tls.*, and rights by `flotilla acl`", """
                     ssl.* sasl.* security.providers super.users allow.everyone.if.no.acl.found principal.builder.class
                     password.encoder.* delegation.token.* connection.failed.authentication.delay.ms
                     connections.max.reauth.ms"""),
@@ -103,7 +103,7 @@ final class KafkaSettings {
                     max.request.partition.size.limit request.timeout.ms fetch.* delete.records.*
                     producer.purgatory.*"""),
             Map.entry("groups are of one kind, those of consumers", "share.* group.share.* group.streams.*"),
-            Map.entry("there are no quotas", "quota.* client.quota.*"),
+            Map.entry("quotas are set with `flotilla quota` or kafka-configs", "quota.* client.quota.*"),
             Map.entry("there are no policies of topics", """
                     create.topic.policy.class.name alter.config.policy.class.name"""),
             Map.entry("partitions start new files by log.segment.bytes and log.roll.ms alone", "log.roll.*"),

@@ -4,19 +4,23 @@ import io.flotilla.protocol.address.HostPort;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A broker's listeners, as bound or as advertised.
  *
  * @param http  for whoever watches the broker; empty for none. Nobody asks a broker for it, so it is not advertised
  * @param kafka for Kafka's clients; empty for none
+ * @param https as {@code http}, with TLS and logins
  */
-public record Listeners(HostPort grpc, HostPort internal, Optional<HostPort> http, Optional<HostPort> kafka) {
-    private static final Set<String> NAMES = Set.of("GRPC", "INTERNAL", "HTTP", "KAFKA");
+public record Listeners(
+        HostPort grpc, HostPort internal, Optional<HostPort> http, Optional<HostPort> kafka, Optional<HostPort> https) {
+    private static final Set<String> NAMES = Set.of("GRPC", "INTERNAL", "HTTP", "KAFKA", "HTTPS");
     private static final String FORM =
             "write GRPC://host:port,INTERNAL://host:port and, if wanted, HTTP://host:port and KAFKA://host:port";
 
@@ -24,16 +28,28 @@ public record Listeners(HostPort grpc, HostPort internal, Optional<HostPort> htt
         if (grpc.equals(internal)) {
             throw new IllegalArgumentException("GRPC and INTERNAL are both " + grpc + "; give each its own port");
         }
-        List<HostPort> others = List.of(grpc, internal);
-        http.filter(others::contains).ifPresent(same -> {
-            throw new IllegalArgumentException("HTTP is " + same + " like another one; give each its own port");
-        });
-        kafka.filter(address ->
-                        others.contains(address) || http.filter(address::equals).isPresent())
-                .ifPresent(same -> {
-                    throw new IllegalArgumentException(
-                            "KAFKA is " + same + " like another one; give each its own port");
-                });
+        Set<HostPort> taken = new HashSet<>(List.of(grpc, internal));
+        take(taken, "HTTP", http);
+        take(taken, "KAFKA", kafka);
+        take(taken, "HTTPS", https);
+    }
+
+    public Listeners(HostPort grpc, HostPort internal, Optional<HostPort> http, Optional<HostPort> kafka) {
+        this(grpc, internal, http, kafka, Optional.empty());
+    }
+
+    private static void take(Set<HostPort> taken, String name, Optional<HostPort> address) {
+        if (address.isPresent() && !taken.add(address.get())) {
+            throw new IllegalArgumentException(
+                    name + " is " + address.get() + " like another one; give each its own port");
+        }
+    }
+
+    /** Every address, in the order of the components. */
+    List<HostPort> all() {
+        return Stream.of(Optional.of(grpc), Optional.of(internal), http, kafka, https)
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     /**
@@ -57,7 +73,8 @@ public record Listeners(HostPort grpc, HostPort internal, Optional<HostPort> htt
                 named(found, "GRPC"),
                 named(found, "INTERNAL"),
                 Optional.ofNullable(found.get("HTTP")),
-                Optional.ofNullable(found.get("KAFKA")));
+                Optional.ofNullable(found.get("KAFKA")),
+                Optional.ofNullable(found.get("HTTPS")));
     }
 
     /**

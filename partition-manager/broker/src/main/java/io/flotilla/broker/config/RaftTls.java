@@ -1,5 +1,6 @@
 package io.flotilla.broker.config;
 
+import io.flotilla.broker.access.SecurityMode;
 import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.raft.tls.TlsFiles;
 import io.flotilla.raftlog.raft.tls.TlsFiles.Part;
@@ -63,8 +64,21 @@ public final class RaftTls {
         };
     }
 
+    /** Gives Raft the files of {@code raft.tls.*}, which never take plain text, or else what {@code security} asks for. */
+    public static RaftSettings.Transport protect(BrokerConfig config, RaftSettings.Transport plain) {
+        boolean optional = config.security().mode() == SecurityMode.OPTIONAL;
+        return config.raftTls()
+                .map(plain::withTls)
+                .or(() -> config.security().tls().map(certificates -> plain.withTls(certificates.own(), optional)))
+                .orElse(plain);
+    }
+
     /** The setting at fault, its value and the remedy, for what showed only once the broker knew its cluster. */
-    public static String complaint(TlsFiles files, UnusableTlsFile unusable) {
-        return keyOf(unusable.part()).name() + " = '" + files.of(unusable.part()) + "': " + unusable.getMessage();
+    public static String complaint(BrokerConfig config, UnusableTlsFile unusable) {
+        Part part = unusable.part();
+        ConfigKey key = config.raftTls().isPresent() ? keyOf(part) : SecurityKeys.keyOf(part);
+        TlsFiles files =
+                config.raftTls().orElseGet(() -> config.security().tls().orElseThrow().own());
+        return key.name() + " = '" + files.of(part) + "': " + unusable.getMessage();
     }
 }

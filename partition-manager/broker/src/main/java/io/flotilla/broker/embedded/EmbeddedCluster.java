@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -28,12 +29,15 @@ public final class EmbeddedCluster implements AutoCloseable {
     private static final int SEEDS_MAX = 3;
 
     private final EmbeddedSettings settings;
+    private final IntFunction<Map<String, String>> ownSettings;
     private final EmbeddedPorts ports;
     private final FaultyNetwork network;
     private final SortedMap<Integer, Broker> running = new ConcurrentSkipListMap<>();
     private final boolean temporary;
 
-    private EmbeddedCluster(EmbeddedSettings settings, boolean temporary) throws IOException {
+    private EmbeddedCluster(EmbeddedSettings settings, IntFunction<Map<String, String>> ownSettings, boolean temporary)
+            throws IOException {
+        this.ownSettings = ownSettings;
         this.settings = settings;
         this.temporary = temporary;
         this.ports = EmbeddedPorts.of(settings);
@@ -46,8 +50,18 @@ public final class EmbeddedCluster implements AutoCloseable {
      * @throws IOException if a broker cannot start
      */
     public static EmbeddedCluster start(EmbeddedSettings settings) throws IOException {
+        return start(settings, nodeId -> Map.of());
+    }
+
+    /**
+     * The same with settings that differ between brokers, such as their certificates.
+     *
+     * @param ownSettings asked with a node id at each start of that broker; what it gives beats the overrides
+     */
+    public static EmbeddedCluster start(EmbeddedSettings settings, IntFunction<Map<String, String>> ownSettings)
+            throws IOException {
         Files.createDirectories(settings.dataDirectory());
-        return start(settings, false);
+        return start(settings, ownSettings, false);
     }
 
     /**
@@ -59,15 +73,15 @@ public final class EmbeddedCluster implements AutoCloseable {
     public static EmbeddedCluster startTemporary(int brokers, Map<String, String> overrides) throws IOException {
         Path folder = Files.createTempDirectory("flotilla-embedded-");
         try {
-            return start(new EmbeddedSettings(brokers, folder, 0, overrides), true);
+            return start(new EmbeddedSettings(brokers, folder, 0, overrides), nodeId -> Map.of(), true);
         } catch (Throwable failure) {
             TemporaryFolder.delete(folder);
             throw failure;
         }
     }
 
-    private static EmbeddedCluster start(EmbeddedSettings settings, boolean temporary) throws IOException {
-        EmbeddedCluster cluster = new EmbeddedCluster(settings, temporary);
+    private static EmbeddedCluster start(EmbeddedSettings settings, IntFunction<Map<String, String>> ownSettings, boolean temporary) throws IOException {
+        EmbeddedCluster cluster = new EmbeddedCluster(settings, ownSettings, temporary);
         try {
             for (int nodeId = 1; nodeId <= settings.brokers(); nodeId++) {
                 cluster.running.put(nodeId, cluster.startBroker(nodeId));
@@ -105,6 +119,7 @@ public final class EmbeddedCluster implements AutoCloseable {
                         .mapToObj(seed -> seed + "@127.0.0.1:" + ports.grpc(seed))
                         .collect(Collectors.joining(",")));
         config.putAll(settings.overrides());
+        config.putAll(ownSettings.apply(nodeId));
         return BrokerConfig.of(config);
     }
 

@@ -6,6 +6,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * What a member wants to read. A pattern lives as long as the member's stream; what is replicated are the names it matches,
@@ -23,9 +24,14 @@ public record Subscription(SortedSet<String> names, Optional<TopicPattern> patte
 
     /** The names, and those of the topics there are that the pattern matches. */
     public SortedSet<String> topics(MetadataImage image) {
+        return topics(image, any -> true);
+    }
+
+    /** The same for a member whose pattern is to match only the topics that it may know of. */
+    public SortedSet<String> topics(MetadataImage image, Predicate<String> visible) {
         NavigableSet<String> topics = new TreeSet<>(names);
         pattern.ifPresent(wanted ->
-                image.topics().keySet().stream().filter(wanted::matches).forEach(topics::add));
+                image.topics().keySet().stream().filter(wanted::matches).filter(visible).forEach(topics::add));
         return topics;
     }
 }

@@ -4,6 +4,9 @@ import io.flotilla.broker.concurrent.OpenStreams;
 import io.flotilla.broker.concurrent.WakeableTask;
 import io.flotilla.broker.produce.ByteBudget;
 import io.flotilla.broker.replica.PartitionName;
+import io.flotilla.metadata.access.Operation;
+import io.flotilla.metadata.access.QuotaKey;
+import io.flotilla.metadata.access.Resource;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.v1.AppendBatch;
@@ -17,6 +20,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -26,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One append stream: hands messages to its lanes and sends what these have to say, each in its turn. While a lane or the
- * broker's budget is full, the session requests no further message, so HTTP/2 flow control reaches the client.
+ * broker's budget is full, or the client past its quota, the session requests no further message, so HTTP/2 flow control reaches the client.
  *
  * <p>Threading: gRPC calls the observer methods one at a time; {@link #turn}, confined to its task, does all sending
  * and requesting.
@@ -39,6 +43,7 @@ final class AppendSession implements StreamObserver<AppendStreamRequest>, OpenSt
     private static final int ANSWERS_PER_TURN_MAX = 256;
 
     private final ServerCallStreamObserver<AppendStreamResponse> call;
+    private final Rights rights;
     private final BatchIntake intake;
     private final ByteBudget budget;
     private final ErrorAnswers errors;
@@ -88,6 +93,7 @@ final class AppendSession implements StreamObserver<AppendStreamRequest>, OpenSt
      */
     AppendSession(
             ServerCallStreamObserver<AppendStreamResponse> call,
+            Rights rights,
             BatchIntake intake,
             ByteBudget budget,
             ErrorAnswers errors,
@@ -96,6 +102,7 @@ final class AppendSession implements StreamObserver<AppendStreamRequest>, OpenSt
             int laneBytesMax,
             int lanesMax) {
         this.call = call;
+        this.rights = rights;
         this.intake = intake;
         this.budget = budget;
         this.errors = errors;
@@ -139,6 +146,7 @@ final class AppendSession implements StreamObserver<AppendStreamRequest>, OpenSt
         try {
             name = Payloads.name(wanted);
             requireRoomFor(number);
+            rights.require(Operation.WRITE, Resource.topic(name.topic()));
             Partition leading = intake.leading(name);
             PartitionName bound =
                     number == AppendLane.ONLY ? name : name.boundTo(leading.id().topicId());
@@ -167,11 +175,18 @@ final class AppendSession implements StreamObserver<AppendStreamRequest>, OpenSt
 
     private void append(int number, AppendBatch batch) {
         AppendLane lane = opened(number);
-        if (lane != null) {
-            lane.append(batch);
-            if (lane.isFull()) {
-                full.add(lane);
-            }
+        if (lane == null) {
+            return;
+        }
+        Optional<Refused> revoked = rights.refusal(Operation.WRITE, Resource.topic(lane.name().topic()));
+        if (revoked.isPresent()) {
+            refuse(number, lane.name(), revoked.get());
+            return;
+        }
+        rights.charge(QuotaKey.PRODUCER_BYTE_RATE, batch.getSerializedSize());
+        lane.append(batch);
+        if (lane.isFull()) {
+            full.add(lane);
         }
     }
 
@@ -318,7 +333,7 @@ final class AppendSession implements StreamObserver<AppendStreamRequest>, OpenSt
     }
 
     private void requestMore() {
-        if (!refusals.isEmpty() || isUnheard() || isALaneFull() || budget.whenAvailable(wake)) {
+        if (!refusals.isEmpty() || isUnheard() || isALaneFull() || rights.pauses(QuotaKey.PRODUCER_BYTE_RATE, wake) || budget.whenAvailable(wake)) {
             return; // the end of any of these wakes the task
         }
         long ahead = requested - received.get();

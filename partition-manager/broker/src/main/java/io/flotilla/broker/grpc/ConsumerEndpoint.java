@@ -1,11 +1,15 @@
 package io.flotilla.broker.grpc;
 
+import com.google.protobuf.Message;
 import io.flotilla.broker.concurrent.OpenStreams;
 import io.flotilla.broker.fetch.FetchService;
 import io.flotilla.broker.fetch.OffsetFinder;
 import io.flotilla.broker.fetch.OffsetFinder.Found;
 import io.flotilla.broker.fetch.OffsetFinder.Position;
 import io.flotilla.broker.replica.PartitionName;
+import io.flotilla.metadata.access.Operation;
+import io.flotilla.metadata.access.QuotaKey;
+import io.flotilla.metadata.access.Resource;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.v1.ConsumerServiceGrpc.ConsumerServiceImplBase;
@@ -24,6 +28,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
@@ -62,12 +67,13 @@ final class ConsumerEndpoint extends ConsumerServiceImplBase {
 
     @Override
     public void read(ReadRequest request, StreamObserver<ReadResponse> observer) {
+        Rights rights = Rights.current();
         // The wait is ended through the future that waits, so the answer is made in its callback, not in a stage of it.
         answers.send(
                 observer,
                 request.getPartition(),
                 name -> service.read(name, request.getOffset(), maxBytes(request.getMaxBytes()), maxWait(request)),
-                read -> response(request, read));
+                read -> charged(rights, response(request, read)));
     }
 
     private static ReadResponse response(ReadRequest request, FetchedBatches read) {
@@ -76,6 +82,11 @@ final class ConsumerEndpoint extends ConsumerServiceImplBase {
         return ReadResponse.newBuilder()
                 .setChunk(Chunks.of(name, read, request.getFormat(), request.getOffset(), maxBytes))
                 .build();
+    }
+
+    private static <T extends Message> T charged(Rights rights, T response) {
+        rights.charge(QuotaKey.CONSUMER_BYTE_RATE, response.getSerializedSize());
+        return response;
     }
 
     static int maxBytes(int maxBytes) {
@@ -94,7 +105,7 @@ final class ConsumerEndpoint extends ConsumerServiceImplBase {
     @Override
     public StreamObserver<ReadStreamRequest> readStream(StreamObserver<ReadStreamResponse> observer) {
         ServerCallStreamObserver<ReadStreamResponse> call = (ServerCallStreamObserver<ReadStreamResponse>) observer;
-        ReadSession session = new ReadSession(call, service, errors, streams, executor, timer, streamPartitionsMax);
+        ReadSession session = new ReadSession(call, Rights.current(), service, errors, streams, executor, timer, streamPartitionsMax);
         session.start();
         return session;
     }
@@ -120,13 +131,14 @@ final class ConsumerEndpoint extends ConsumerServiceImplBase {
 
     @Override
     public void get(GetRequest request, StreamObserver<GetResponse> observer) {
+        Rights rights = Rights.current();
         answers.send(
                 observer,
                 request.getPartition(),
                 name -> service.newestOf(name, request.getKey().toByteArray()),
-                found -> found.map(record -> GetResponse.newBuilder()
+                found -> found.map(record -> charged(rights, GetResponse.newBuilder()
                                 .setRecord(Chunks.positioned(record))
-                                .build())
+                                .build()))
                         .orElse(GetResponse.getDefaultInstance()));
     }
 
@@ -143,6 +155,10 @@ final class ConsumerEndpoint extends ConsumerServiceImplBase {
     }
 
     private CompletableFuture<Found> find(PartitionName name, OffsetQuery query) {
+        Optional<Refused> refusal = Rights.current().refusal(Operation.DESCRIBE, Resource.topic(name.topic()));
+        if (refusal.isPresent()) {
+            return CompletableFuture.failedFuture(refusal.get());
+        }
         return switch (query.getPositionCase()) {
             case EARLIEST -> offsets.find(name, Position.EARLIEST, 0);
             case LATEST -> offsets.find(name, Position.LATEST, 0);

@@ -10,6 +10,8 @@ import io.flotilla.protocol.error.NotLeader;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.v1.BrokerEndpoint;
 import io.flotilla.protocol.v1.TopicPartition;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
 import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
 import java.time.Duration;
@@ -49,6 +51,13 @@ public final class ErrorAnswers {
     /** The exception with which a call ends. */
     public StatusRuntimeException exception(Throwable failure, @Nullable PartitionName partition) {
         return StatusProto.toStatusRuntimeException(status(failure, partition));
+    }
+
+    /** Ends a call before its method has seen it. */
+    void close(ServerCall<?, ?> call, Throwable failure) {
+        StatusRuntimeException refusal = exception(failure, null);
+        Metadata trailers = refusal.getTrailers();
+        call.close(refusal.getStatus(), trailers == null ? new Metadata() : trailers);
     }
 
     /** The status inside a message of a stream that goes on. */

@@ -6,6 +6,8 @@ import io.flotilla.broker.group.GroupCoordinator;
 import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Topic;
+import io.flotilla.metadata.access.Operation;
+import io.flotilla.metadata.access.Resource;
 import io.flotilla.metadata.group.GroupCommand;
 import io.flotilla.metadata.group.GroupEntry;
 import io.flotilla.metadata.group.GroupMember;
@@ -24,6 +26,7 @@ import io.flotilla.protocol.v1.DescribeGroupRequest;
 import io.flotilla.protocol.v1.DescribeGroupResponse;
 import io.flotilla.protocol.v1.FetchOffsetsRequest;
 import io.flotilla.protocol.v1.FetchOffsetsResponse;
+import io.flotilla.protocol.v1.GroupDescription;
 import io.flotilla.protocol.v1.GroupServiceGrpc.GroupServiceImplBase;
 import io.flotilla.protocol.v1.JoinGroupRequest;
 import io.flotilla.protocol.v1.JoinGroupResponse;
@@ -68,7 +71,7 @@ final class GroupEndpoint extends GroupServiceImplBase {
     @Override
     public StreamObserver<JoinGroupRequest> joinGroup(StreamObserver<JoinGroupResponse> observer) {
         ServerCallStreamObserver<JoinGroupResponse> call = (ServerCallStreamObserver<JoinGroupResponse>) observer;
-        GroupSession session = new GroupSession(call, access, errors, streams, executor, CallerHost.current());
+        GroupSession session = new GroupSession(call, access, errors, streams, executor, Rights.current());
         session.start();
         return session;
     }
@@ -91,6 +94,7 @@ final class GroupEndpoint extends GroupServiceImplBase {
         List<GroupCommand.Position> positions = new ArrayList<>();
         for (int i = 0; i < request.getOffsetsCount(); i++) {
             try {
+                Rights.current().require(Operation.READ, Resource.topic(request.getOffsets(i).getPartition().getTopic()));
                 positions.add(GroupRequests.position(image, request.getOffsets(i)));
                 results.sent(i);
             } catch (LogException refused) {
@@ -107,13 +111,14 @@ final class GroupEndpoint extends GroupServiceImplBase {
 
     @Override
     public void fetchOffsets(FetchOffsetsRequest request, StreamObserver<FetchOffsetsResponse> observer) {
+        Rights rights = Rights.current();
         answers.send(observer, null, () -> {
             GroupCoordinator coordinator = access.coordinator();
-            return coordinator.read().thenApply(groups -> fetch(request, groups, coordinator.image()));
+            return coordinator.read().thenApply(groups -> fetch(request, groups, coordinator.image(), rights));
         });
     }
 
-    private static FetchOffsetsResponse fetch(FetchOffsetsRequest request, Groups groups, MetadataImage image) {
+    private static FetchOffsetsResponse fetch(FetchOffsetsRequest request, Groups groups, MetadataImage image, Rights rights) {
         FetchOffsetsResponse.Builder response = FetchOffsetsResponse.newBuilder();
         Optional<GroupEntry> entry = groups.group(request.getGroup());
         if (entry.isEmpty()) {
@@ -123,6 +128,7 @@ final class GroupEndpoint extends GroupServiceImplBase {
             entry.get().offsets().entrySet().stream()
                     .map(offset -> GroupDescriptions.committed(image, offset.getKey(), offset.getValue()))
                     .flatMap(Optional::stream)
+                    .filter(offset -> rights.seesTopic(offset.getPartition().getTopic()))
                     .sorted(Comparator.comparing((io.flotilla.protocol.v1.CommittedOffset offset) ->
                                     offset.getPartition().getTopic())
                             .thenComparingInt(offset -> offset.getPartition().getPartition()))
@@ -145,8 +151,11 @@ final class GroupEndpoint extends GroupServiceImplBase {
 
     @Override
     public void listGroups(ListGroupsRequest request, StreamObserver<ListGroupsResponse> observer) {
+        Rights rights = Rights.current();
         answers.send(observer, null, () -> access.coordinator().read().thenCompose(groups -> {
-            List<GroupEntry> all = groups.all();
+            List<GroupEntry> all = groups.all().stream()
+                    .filter(group -> rights.sees(Resource.CLUSTER) || rights.sees(Resource.group(group.name())))
+                    .toList();
             return (request.getWithLag() ? access.lags(all) : CompletableFuture.completedFuture(Map.<String, Long>of()))
                     .thenApply(lags -> ListGroupsResponse.newBuilder()
                             .addAllGroups(all.stream()
@@ -159,6 +168,7 @@ final class GroupEndpoint extends GroupServiceImplBase {
 
     @Override
     public void describeGroup(DescribeGroupRequest request, StreamObserver<DescribeGroupResponse> observer) {
+        Rights rights = Rights.current();
         answers.send(observer, null, () -> {
             GroupCoordinator coordinator = access.coordinator();
             return coordinator.read().thenCompose(groups -> {
@@ -169,10 +179,20 @@ final class GroupEndpoint extends GroupServiceImplBase {
                                         + "'; list the groups to find its name",
                                 Map.of("group", request.getGroup())));
                 return access.lag(group).thenApply(lags -> DescribeGroupResponse.newBuilder()
-                        .setDescription(GroupDescriptions.describe(group, coordinator.image(), coordinator, lags))
+                        .setDescription(seen(GroupDescriptions.describe(group, coordinator.image(), coordinator, lags), rights))
                         .build());
             });
         });
+    }
+
+    /** Leaves out the offsets of topics that the caller may not describe. */
+    private static GroupDescription seen(GroupDescription group, Rights rights) {
+        return group.toBuilder()
+                .clearPartitions()
+                .addAllPartitions(group.getPartitionsList().stream()
+                        .filter(partition -> rights.seesTopic(partition.getPartition().getTopic()))
+                        .toList())
+                .build();
     }
 
     @Override

@@ -8,6 +8,8 @@ import io.flotilla.broker.group.MemberKey;
 import io.flotilla.broker.group.MemberSession;
 import io.flotilla.broker.group.Subscription;
 import io.flotilla.metadata.MetadataImage;
+import io.flotilla.metadata.access.Operation;
+import io.flotilla.metadata.access.Resource;
 import io.flotilla.metadata.group.GroupLimits;
 import io.flotilla.metadata.group.GroupMember;
 import io.flotilla.metadata.group.MemberInfo;
@@ -15,6 +17,7 @@ import io.flotilla.protocol.error.NotLeader;
 import io.flotilla.protocol.v1.GoAway;
 import io.flotilla.protocol.v1.GoAwayReason;
 import io.flotilla.protocol.v1.GroupAssignment;
+import io.flotilla.protocol.v1.GroupSubscription;
 import io.flotilla.protocol.v1.JoinGroupHeartbeat;
 import io.flotilla.protocol.v1.JoinGroupOpen;
 import io.flotilla.protocol.v1.JoinGroupOpened;
@@ -43,7 +46,7 @@ final class GroupSession implements StreamObserver<JoinGroupRequest>, OpenStream
     private final GroupAccess access;
     private final ErrorAnswers errors;
     private final OpenStreams streams;
-    private final String host;
+    private final Rights rights;
     private final WakeableTask task;
 
     /** At most the one message that was requested. */
@@ -73,12 +76,12 @@ final class GroupSession implements StreamObserver<JoinGroupRequest>, OpenStream
             ErrorAnswers errors,
             OpenStreams streams,
             Executor executor,
-            String host) {
+            Rights rights) {
         this.call = call;
         this.access = access;
         this.errors = errors;
         this.streams = streams;
-        this.host = host;
+        this.rights = rights;
         this.task = new WakeableTask(executor, this::turn);
     }
 
@@ -200,7 +203,7 @@ final class GroupSession implements StreamObserver<JoinGroupRequest>, OpenStream
         if (ours == null || member == null || wanted == null || wanted.pattern().isEmpty()) {
             return false;
         }
-        SortedSet<String> topics = wanted.topics(ours.image());
+        SortedSet<String> topics = wanted.topics(ours.image(), rights::seesTopic);
         boolean asBefore = ours.member(member)
                 .map(now -> now.topics().equals(topics))
                 .orElse(true); // or it is none any more, which it is to be told
@@ -261,6 +264,9 @@ final class GroupSession implements StreamObserver<JoinGroupRequest>, OpenStream
         if (ours == null || member == null) {
             throw GroupRequests.invalid("the first message of the stream must be open");
         }
+        if (!request.hasLeave()) { // who has lost its right may still make room
+            rights.require(Operation.READ, Resource.group(member.group()));
+        }
         return switch (request.getRequestCase()) {
             case HEARTBEAT -> {
                 ours.heard(member);
@@ -272,10 +278,9 @@ final class GroupSession implements StreamObserver<JoinGroupRequest>, OpenStream
             case ACKNOWLEDGE ->
                 ours.acknowledge(member, request.getAcknowledge().getAssignmentVersion());
             case SUBSCRIBE -> {
-                Subscription wanted =
-                        GroupRequests.subscription(request.getSubscribe().getSubscription());
+                Subscription wanted = permitted(request.getSubscribe().getSubscription());
                 subscription = wanted;
-                yield ours.subscribe(member, wanted.topics(ours.image()));
+                yield ours.subscribe(member, wanted.topics(ours.image(), rights::seesTopic));
             }
             case LEAVE -> ours.leave(member, request.getLeave().getKeepPlace()).thenRun(() -> left = true);
             case OPEN, REQUEST_NOT_SET -> throw GroupRequests.invalid("a message of the stream is empty");
@@ -283,20 +288,27 @@ final class GroupSession implements StreamObserver<JoinGroupRequest>, OpenStream
     }
 
     private CompletableFuture<Void> open(JoinGroupOpen open) {
+        rights.require(Operation.READ, Resource.group(open.getGroup()));
         GroupCoordinator ours = access.coordinator();
-        MemberInfo info = GroupRequests.member(open, host, ours.settings());
-        Subscription wanted = GroupRequests.subscription(open.getSubscription());
+        MemberInfo info = GroupRequests.member(open, rights.who().host(), ours.settings());
+        Subscription wanted = permitted(open.getSubscription());
         subscription = wanted;
         coordinator = ours;
         key = new MemberKey(open.getGroup(), open.getMemberId());
         return ours.open(
                         open.getGroup(),
                         info,
-                        wanted.topics(ours.image()),
+                        wanted.topics(ours.image(), rights::seesTopic),
                         open.getMemberEpoch() > 0,
                         open.getAssignmentVersion(),
                         this)
                 .thenRun(() -> ours.starts().told(open.getGroup(), GroupRequests.start(open.getStart())));
+    }
+
+    private Subscription permitted(GroupSubscription asked) {
+        Subscription wanted = GroupRequests.subscription(asked);
+        wanted.names().forEach(topic -> rights.require(Operation.DESCRIBE, Resource.topic(topic)));
+        return wanted;
     }
 
     /** Says what has changed for the member since it was told last. */

@@ -10,7 +10,7 @@ final class GrpcCodes {
     static Status.Code of(ErrorCode code) {
         return switch (code) { // no default: a new code must be placed to compile
             case INTERNAL -> Status.Code.INTERNAL;
-            case UNKNOWN_TOPIC, UNKNOWN_PARTITION, UNKNOWN_BROKER, UNKNOWN_OPERATION, UNKNOWN_GROUP ->
+            case UNKNOWN_TOPIC, UNKNOWN_PARTITION, UNKNOWN_BROKER, UNKNOWN_OPERATION, UNKNOWN_GROUP, UNKNOWN_USER ->
                 Status.Code.NOT_FOUND;
             case TOPIC_ALREADY_EXISTS -> Status.Code.ALREADY_EXISTS;
             case INVALID_TOPIC_NAME,
@@ -36,7 +36,10 @@ final class GrpcCodes {
                     FENCED_MEMBER_EPOCH,
                     GROUP_NOT_EMPTY,
                     GROUP_FULL,
-                    INSTANCE_IN_USE -> Status.Code.FAILED_PRECONDITION;
+                    INSTANCE_IN_USE,
+                    SECURITY_DISABLED -> Status.Code.FAILED_PRECONDITION;
+            case NOT_AUTHENTICATED -> Status.Code.UNAUTHENTICATED;
+            case NOT_AUTHORIZED -> Status.Code.PERMISSION_DENIED;
             case OVERLOADED, DISK_FULL -> Status.Code.RESOURCE_EXHAUSTED;
             case UNSUPPORTED_VERSION -> Status.Code.UNIMPLEMENTED;
         };

@@ -1,5 +1,6 @@
 package io.flotilla.broker.grpc;
 
+import io.flotilla.broker.access.Security;
 import io.flotilla.broker.concurrent.OpenStreams;
 import io.flotilla.broker.config.BrokerConfig;
 import io.flotilla.broker.config.BrokerConfig.Limits;
@@ -15,9 +16,11 @@ import io.flotilla.broker.service.DataServices;
 import io.flotilla.protocol.address.HostPort;
 import io.flotilla.raftlog.partition.PartitionHost;
 import io.grpc.BindableService;
+import io.grpc.InsecureServerCredentials;
 import io.grpc.Server;
-import io.grpc.ServerInterceptors;
+import io.grpc.ServerCredentials;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
+import io.grpc.netty.InternalNettyServerCredentials;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
@@ -28,6 +31,7 @@ import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * The gRPC port: brokers' talk, health and reflection from the start, clients' services once {@link #open}ed.
@@ -67,6 +71,7 @@ public final class GrpcEdge implements AutoCloseable {
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
 
     private final Server server;
+    private final Security security;
     private final OpeningRegistry registry;
     private final HealthStatusManager health;
     private final OpenStreams streams;
@@ -78,6 +83,7 @@ public final class GrpcEdge implements AutoCloseable {
 
     private GrpcEdge(
             Server server,
+            Security security,
             OpeningRegistry registry,
             HealthStatusManager health,
             OpenStreams streams,
@@ -87,6 +93,7 @@ public final class GrpcEdge implements AutoCloseable {
             ExecutorService executor,
             ScheduledExecutorService timer) {
         this.server = server;
+        this.security = security;
         this.registry = registry;
         this.health = health;
         this.streams = streams;
@@ -109,6 +116,7 @@ public final class GrpcEdge implements AutoCloseable {
     public static GrpcEdge listen(
             BrokerConfig config,
             BrokerNetwork network,
+            Security security,
             BindableService internal,
             OpenStreams streams,
             ErrorAnswers errors,
@@ -121,7 +129,7 @@ public final class GrpcEdge implements AutoCloseable {
         OpeningRegistry registry = new OpeningRegistry(errors);
         HealthStatusManager health = new HealthStatusManager();
         health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, ServingStatus.NOT_SERVING);
-        Server server = network.serving(NettyServerBuilder.forAddress(socketAddress(address)))
+        Server server = network.serving(NettyServerBuilder.forAddress(socketAddress(address), credentials(security)))
                 .executor(executor)
                 .maxInboundMessageSize(REQUEST_BYTES_MAX)
                 .maxInboundMetadataSize(HEADER_BYTES_MAX)
@@ -133,6 +141,7 @@ public final class GrpcEdge implements AutoCloseable {
                 .permitKeepAliveWithoutCalls(true)
                 .handshakeTimeout(HANDSHAKE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .intercept(new CallTimes(metrics))
+                .intercept(new CallGate(security, errors, executor, timer)) // the last one sees a call first
                 .addService(internal)
                 .addService(health.getHealthService())
                 .addService(ProtoReflectionServiceV1.newInstance())
@@ -147,7 +156,13 @@ public final class GrpcEdge implements AutoCloseable {
                             + "; stop the process that uses the port, or choose another one",
                     notBound);
         }
-        return new GrpcEdge(server, registry, health, streams, errors, metrics, budget, executor, timer);
+        return new GrpcEdge(server, security, registry, health, streams, errors, metrics, budget, executor, timer);
+    }
+
+    private static ServerCredentials credentials(Security security) {
+        return security.tls()
+                .map(tls -> InternalNettyServerCredentials.create(new TlsOrPlain(tls, security.audit())))
+                .orElseGet(InsecureServerCredentials::create);
     }
 
     private static InetSocketAddress socketAddress(HostPort address) {
@@ -169,10 +184,12 @@ public final class GrpcEdge implements AutoCloseable {
             GroupAccess groups,
             BrokerLinks links) {
         Limits limits = config.limits();
+        Needs needs = MethodNeeds.table(metadata::image);
+        Consumer<BindableService> serve = service -> registry.add(needs.guard(service.bindService(), errors));
         Descriptions descriptions = new Descriptions(partitions::find);
         BatchIntake intake =
                 new BatchIntake(services.produce(), appendBudget, new Payloads(Clock.systemUTC()), metrics);
-        registry.add(new ProducerEndpoint(
+        serve.accept(new ProducerEndpoint(
                         intake,
                         services.producerIds(),
                         appendBudget,
@@ -180,29 +197,24 @@ public final class GrpcEdge implements AutoCloseable {
                         streams,
                         executor,
                         limits.appendStreamInFlightBytesMax(),
-                        limits.appendStreamPartitionsMax())
-                .bindService());
-        registry.add(new ConsumerEndpoint(
+                        limits.appendStreamPartitionsMax()));
+        serve.accept(new ConsumerEndpoint(
                         services.fetch(),
                         services.offsets(),
                         errors,
                         streams,
                         executor,
                         timer,
-                        limits.readStreamPartitionsMax())
-                .bindService());
+                        limits.readStreamPartitionsMax()));
         TopicChanges changes = new TopicChanges(metadata, config.topicDefaults(), Clock.systemUTC(), executor);
-        registry.add(new TopicEndpoint(
-                        metadata, services.replicas(), descriptions, changes, Clock.systemUTC(), errors, executor)
-                .bindService());
+        serve.accept(new TopicEndpoint(
+                        metadata, services.replicas(), descriptions, changes, Clock.systemUTC(), errors, executor));
         ControlRequests requests = new ControlRequests(metadata, Clock.systemUTC(), executor);
-        registry.add(new ClusterEndpoint(config.nodeId(), metadata, partitions::all, requests, errors, executor)
-                .bindService());
-        registry.add(new PartitionEndpoint(requests, new PartitionRecovery(requests, links), errors, executor)
-                .bindService());
-        registry.add(new OperationEndpoint(requests, errors, executor).bindService());
-        registry.add(ServerInterceptors.intercept(
-                new GroupEndpoint(groups, Clock.systemUTC(), errors, streams, executor), new CallerHost()));
+        serve.accept(new ClusterEndpoint(config.nodeId(), metadata, partitions::all, requests, errors, executor));
+        serve.accept(new PartitionEndpoint(requests, new PartitionRecovery(requests, links), errors, executor));
+        serve.accept(new OperationEndpoint(requests, errors, executor));
+        serve.accept(new GroupEndpoint(groups, Clock.systemUTC(), errors, streams, executor));
+        serve.accept(new AccessEndpoint(security.admin(), errors, executor));
         // Ends with the timer; a look that fails is a bug, and no caller could do anything about it.
         var unused = timer.scheduleWithFixedDelay(
                 streams::look, LOOK_INTERVAL.toMillis(), LOOK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);

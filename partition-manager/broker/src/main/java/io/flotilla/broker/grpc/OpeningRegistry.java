@@ -3,14 +3,11 @@ package io.flotilla.broker.grpc;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
 import io.grpc.HandlerRegistry;
-import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
-import io.grpc.StatusException;
-import io.grpc.protobuf.StatusProto;
 import io.grpc.util.MutableHandlerRegistry;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -58,13 +55,11 @@ final class OpeningRegistry extends HandlerRegistry {
                 .setResponseMarshaller(Bytes.INSTANCE)
                 .build();
         return ServerMethodDefinition.create(descriptor, (call, headers) -> {
-            StatusException refusal = StatusProto.toStatusException(errors.status(
+            errors.close(
+                    call,
                     new Refused(
                             ErrorCode.BROKER_NOT_AVAILABLE,
-                            "the broker is starting and has not found its cluster yet; retry, or ask another broker"),
-                    null));
-            Metadata trailers = refusal.getTrailers();
-            call.close(refusal.getStatus(), trailers == null ? new Metadata() : trailers);
+                            "the broker is starting and has not found its cluster yet; retry, or ask another broker"));
             return new ServerCall.Listener<>() {};
         });
     }

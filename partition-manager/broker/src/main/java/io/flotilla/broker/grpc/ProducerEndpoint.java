@@ -72,7 +72,7 @@ final class ProducerEndpoint extends ProducerServiceImplBase {
     public StreamObserver<AppendStreamRequest> appendStream(StreamObserver<AppendStreamResponse> observer) {
         ServerCallStreamObserver<AppendStreamResponse> call = (ServerCallStreamObserver<AppendStreamResponse>) observer;
         AppendSession session =
-                new AppendSession(call, intake, budget, errors, streams, executor, laneBytesMax, lanesMax);
+                new AppendSession(call, Rights.current(), intake, budget, errors, streams, executor, laneBytesMax, lanesMax);
         session.start();
         return session;
     }

@@ -4,6 +4,9 @@ import io.flotilla.broker.concurrent.OpenStreams;
 import io.flotilla.broker.concurrent.WakeableTask;
 import io.flotilla.broker.fetch.FetchService;
 import io.flotilla.broker.replica.PartitionName;
+import io.flotilla.metadata.access.Operation;
+import io.flotilla.metadata.access.QuotaKey;
+import io.flotilla.metadata.access.Resource;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.Refused;
@@ -27,6 +30,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -55,6 +59,7 @@ final class ReadSession implements StreamObserver<ReadStreamRequest>, OpenStream
     private static final Duration HEARTBEAT_MAX = Duration.ofMinutes(5);
 
     private final ServerCallStreamObserver<ReadStreamResponse> call;
+    private final Rights rights;
     private final FetchService service;
     private final ErrorAnswers errors;
     private final OpenStreams streams;
@@ -91,6 +96,7 @@ final class ReadSession implements StreamObserver<ReadStreamRequest>, OpenStream
 
     ReadSession(
             ServerCallStreamObserver<ReadStreamResponse> call,
+            Rights rights,
             FetchService service,
             ErrorAnswers errors,
             OpenStreams streams,
@@ -98,6 +104,7 @@ final class ReadSession implements StreamObserver<ReadStreamRequest>, OpenStream
             ScheduledExecutorService timer,
             int partitionsMax) {
         this.call = call;
+        this.rights = rights;
         this.service = service;
         this.errors = errors;
         this.streams = streams;
@@ -222,6 +229,7 @@ final class ReadSession implements StreamObserver<ReadStreamRequest>, OpenStream
             return;
         }
         try {
+            rights.require(Operation.READ, Resource.topic(name.topic()));
             Partition replica = service.replica(name);
             AssignedPartition partition = new AssignedPartition(
                     name.boundTo(replica.id().topicId()),
@@ -254,6 +262,9 @@ final class ReadSession implements StreamObserver<ReadStreamRequest>, OpenStream
                 task.wake();
                 return;
             }
+            if (rights.pauses(QuotaKey.CONSUMER_BYTE_RATE, task::wake)) {
+                return;
+            }
             AssignedPartition candidate = candidates.poll();
             if (candidate == null) {
                 return;
@@ -268,6 +279,11 @@ final class ReadSession implements StreamObserver<ReadStreamRequest>, OpenStream
 
     /** Sends the partition's next chunk. Returns whether there may be more. */
     private boolean serve(AssignedPartition reading) {
+        Optional<Refused> revoked = rights.refusal(Operation.READ, Resource.topic(reading.name().topic()));
+        if (revoked.isPresent()) {
+            endUnlessNotReady(reading, revoked.get());
+            return false;
+        }
         try {
             FetchedBatches read = service.readNow(reading.name(), reading.nextOffset(), chunkBytesMax);
             if (!read.batches().hasRemaining()) {
@@ -300,6 +316,7 @@ final class ReadSession implements StreamObserver<ReadStreamRequest>, OpenStream
         call.onNext(ReadStreamResponse.newBuilder().setChunk(chunk).build());
         reading.readOnFrom(chunk.getNextOffset());
         bytesSent += Chunks.creditBytes(chunk);
+        rights.charge(QuotaKey.CONSUMER_BYTE_RATE, chunk.getSerializedSize());
         idleSinceHeartbeat = false;
     }
 
@@ -330,6 +347,7 @@ final class ReadSession implements StreamObserver<ReadStreamRequest>, OpenStream
     private void endLostPartitions() {
         for (AssignedPartition reading : List.copyOf(assigned.values())) {
             try {
+                rights.require(Operation.READ, Resource.topic(reading.name().topic()));
                 service.leading(reading.name());
             } catch (LogException refused) {
                 endUnlessNotReady(reading, refused);

@@ -134,9 +134,14 @@ final class TopicEndpoint extends TopicServiceImplBase {
     public void listTopics(ListTopicsRequest request, StreamObserver<ListTopicsResponse> observer) {
         answers.send(observer, null, () -> {
             ListTopicsResponse.Builder response = ListTopicsResponse.newBuilder();
-            metadata.image().topics().values().forEach(topic -> response.addTopics(summary(topic)));
+            seenIn(metadata.image()).forEach(topic -> response.addTopics(summary(topic)));
             return CompletableFuture.completedFuture(response.build());
         });
+    }
+
+    private static List<Topic> seenIn(MetadataImage image) {
+        Rights rights = Rights.current();
+        return image.topics().values().stream().filter(topic -> rights.seesTopic(topic.name())).toList();
     }
 
     @Override
@@ -146,6 +151,7 @@ final class TopicEndpoint extends TopicServiceImplBase {
             long nowMillis = clock.millis();
             ListDeletedTopicsResponse.Builder response = ListDeletedTopicsResponse.newBuilder();
             metadata.image().deletedTopics().values().stream()
+                    .filter(deleted -> Rights.current().seesTopic(deleted.topic().name()))
                     .sorted(Comparator.comparing(
                                     (DeletedTopic deleted) -> deleted.topic().name())
                             .thenComparing(DeletedTopic::deletedAtMillis, Comparator.reverseOrder()))
@@ -178,7 +184,7 @@ final class TopicEndpoint extends TopicServiceImplBase {
         answers.send(observer, null, () -> {
             MetadataImage image = metadata.image();
             List<Topic> topics = request.getNamesCount() == 0
-                    ? List.copyOf(image.topics().values())
+                    ? seenIn(image)
                     : request.getNamesList().stream()
                             .map(name -> PartitionName.topicIn(image, name))
                             .toList();

@@ -28,16 +28,21 @@ public record HealthReport(List<Problem> problems) {
      * {@code {"status":"ok"}}, or {@code {"status":"not ok","problems":[{"subject":"…","reason":"…"}],"untold":0}}.
      */
     public String toJson() {
+        return toJson(PROBLEMS_TOLD_MAX);
+    }
+
+    /** The same with so many problems at most, and the number of the others. */
+    public String toJson(int toldMax) {
         if (isGood()) {
             return "{\"status\":\"ok\"}\n";
         }
         String told = problems.stream()
-                .limit(PROBLEMS_TOLD_MAX)
+                .limit(toldMax)
                 .map(problem ->
                         "{\"subject\":" + quoted(problem.subject()) + ",\"reason\":" + quoted(problem.reason()) + "}")
                 .collect(Collectors.joining(","));
         return "{\"status\":\"not ok\",\"problems\":[" + told + "],\"untold\":"
-                + Math.max(0, problems.size() - PROBLEMS_TOLD_MAX) + "}\n";
+                + Math.max(0, problems.size() - toldMax) + "}\n";
     }
 
     private static String quoted(String text) {

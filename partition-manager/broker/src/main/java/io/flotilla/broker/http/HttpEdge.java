@@ -2,11 +2,16 @@ package io.flotilla.broker.http;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsExchange;
+import com.sun.net.httpserver.HttpsParameters;
+import com.sun.net.httpserver.HttpsServer;
 import io.flotilla.protocol.address.HostPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -14,7 +19,9 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,13 +59,13 @@ public final class HttpEdge implements AutoCloseable {
     private final HostPort address;
     private final HttpServer server;
     private final ThreadPoolExecutor threads;
-    private final SortedMap<String, Supplier<HttpAnswer>> pages;
+    private final SortedMap<String, Function<HttpVisitor, HttpAnswer>> pages;
 
     private HttpEdge(
             HostPort address,
             HttpServer server,
             ThreadPoolExecutor threads,
-            SortedMap<String, Supplier<HttpAnswer>> pages) {
+            SortedMap<String, Function<HttpVisitor, HttpAnswer>> pages) {
         this.address = address;
         this.server = server;
         this.threads = threads;
@@ -77,13 +84,37 @@ public final class HttpEdge implements AutoCloseable {
      * @param pages by path
      * @throws IOException naming address, setting and remedy if the port cannot be opened
      */
-    public static HttpEdge listen(HostPort address, SortedMap<String, Supplier<HttpAnswer>> pages) throws IOException {
-        HttpServer server;
+    public static HttpEdge listen(HostPort address, SortedMap<String, Function<HttpVisitor, HttpAnswer>> pages) throws IOException {
+        return listen(address, "HTTP", HttpServer.create(), pages);
+    }
+
+    /**
+     * The same with TLS.
+     *
+     * @param engines makes one for each connection, with all its settings
+     */
+    public static HttpEdge listen(
+            HostPort address, Supplier<SSLEngine> engines, SortedMap<String, Function<HttpVisitor, HttpAnswer>> pages)
+            throws IOException {
+        HttpsServer server = HttpsServer.create();
+        server.setHttpsConfigurator(new HttpsConfigurator(new RenewedContext(engines)) {
+            @Override
+            public void configure(HttpsParameters parameters) {
+                parameters.setSSLParameters(engines.get().getSSLParameters());
+            }
+        });
+        return listen(address, "HTTPS", server, pages);
+    }
+
+    private static HttpEdge listen(
+            HostPort address, String name, HttpServer server, SortedMap<String, Function<HttpVisitor, HttpAnswer>> pages)
+            throws IOException {
         try {
-            server = HttpServer.create(socketAddress(address), BACKLOG);
+            server.bind(socketAddress(address), BACKLOG);
         } catch (IOException notBound) {
+            server.stop(0);
             throw new IOException(
-                    "cannot listen on " + address + " (setting listeners, HTTP): " + notBound.getMessage()
+                    "cannot listen on " + address + " (setting listeners, " + name + "): " + notBound.getMessage()
                             + "; stop the process that uses the port, or choose another one",
                     notBound);
         }
@@ -115,7 +146,10 @@ public final class HttpEdge implements AutoCloseable {
     private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             HttpAnswer answer =
-                    answer(exchange.getRequestMethod(), exchange.getRequestURI().getPath());
+                    answer(exchange.getRequestMethod(), exchange.getRequestURI().getPath(), visitorOf(exchange));
+            if (answer.status() == 401) {
+                exchange.getResponseHeaders().set("WWW-Authenticate", "Basic realm=\"flotilla\", charset=\"UTF-8\"");
+            }
             if (answer.status() == 405) {
                 exchange.getResponseHeaders().set("Allow", "GET, HEAD");
             }
@@ -130,8 +164,15 @@ public final class HttpEdge implements AutoCloseable {
         }
     }
 
-    private HttpAnswer answer(String method, String path) {
-        Supplier<HttpAnswer> page = pages.get(path);
+    private static HttpVisitor visitorOf(HttpExchange exchange) {
+        return new HttpVisitor(
+                exchange.getRemoteAddress().getAddress().getHostAddress(),
+                exchange instanceof HttpsExchange encrypted ? Optional.of(encrypted.getSSLSession()) : Optional.empty(),
+                Optional.ofNullable(exchange.getRequestHeaders().getFirst("Authorization")));
+    }
+
+    private HttpAnswer answer(String method, String path, HttpVisitor visitor) {
+        Function<HttpVisitor, HttpAnswer> page = pages.get(path);
         if (page == null) {
             return new HttpAnswer(
                     404,
@@ -142,7 +183,7 @@ public final class HttpEdge implements AutoCloseable {
             return new HttpAnswer(405, HttpAnswer.PLAIN_TEXT, path + " takes GET and HEAD, not " + method + "\n");
         }
         try {
-            return page.get();
+            return page.apply(visitor);
         } catch (RuntimeException bug) { // outermost: whoever watches must learn that there is something to look at
             LOG.error("a page could not be made path={}", path, bug);
             return new HttpAnswer(

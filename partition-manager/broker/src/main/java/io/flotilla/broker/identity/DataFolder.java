@@ -16,10 +16,13 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -76,6 +79,18 @@ public final class DataFolder implements AutoCloseable {
         } catch (Throwable failure) { // the lock must not outlive a folder that was refused
             lockFile.close();
             throw failure;
+        }
+    }
+
+    /** Keeps other users of this machine from the records, and from what proves passwords. */
+    public void makePrivate() {
+        try {
+            Set<PosixFilePermission> mode = Files.getPosixFilePermissions(path);
+            if (mode.retainAll(PosixFilePermissions.fromString("rwx------"))) {
+                Files.setPosixFilePermissions(path, mode);
+            }
+        } catch (IOException | UnsupportedOperationException notOurs) {
+            LOG.warn("others may read the data folder; have its owner run chmod 700 on it path={}: {}", path, notOurs.toString());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.flotilla.broker.identity;
 
+import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.protocol.address.HostPort;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerId;
@@ -11,12 +12,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /** The bytes of {@code meta.properties}; the format stands in the package's description. */
 final class MetaProperties {
-    private static final List<String> VERSIONS = List.of("1", "2", "3");
+    /** A folder's version is the feature level that its cluster has reached. */
+    private static final List<String> VERSIONS = IntStream.rangeClosed(FeatureLevels.FIRST, FeatureLevels.SUPPORTED.max())
+            .mapToObj(Integer::toString)
+            .toList();
+
     private static final String CHECKSUM = "crc32c=";
 
     private MetaProperties() {}

@@ -54,6 +54,7 @@ import io.flotilla.raftlog.raft.PeerId;
 import io.grpc.Context;
 import io.grpc.Context.CancellableContext;
 import io.grpc.ManagedChannel;
+import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -98,6 +99,7 @@ public final class BrokerLinks implements AutoCloseable {
     private final VoterContacts contacts;
     private final Executor executor;
     private final BrokerNetwork network;
+    private final BiConsumer<NettyChannelBuilder, HostPort> protection;
 
     /** One for each address a broker of the cluster had while this process lives. */
     private final Map<HostPort, ManagedChannel> channels = new ConcurrentHashMap<>();
@@ -106,8 +108,14 @@ public final class BrokerLinks implements AutoCloseable {
      * @param contacts where brokers are reached that the metadata does not name (yet)
      * @param executor runs callbacks
      * @param network  that connections go through
+     * @param protection decides between TLS and plain text for the channel to an address
      */
-    public BrokerLinks(VoterContacts contacts, Executor executor, BrokerNetwork network) {
+    public BrokerLinks(
+            VoterContacts contacts,
+            Executor executor,
+            BrokerNetwork network,
+            BiConsumer<NettyChannelBuilder, HostPort> protection) {
+        this.protection = protection;
         this.contacts = contacts;
         this.executor = executor;
         this.network = network;
@@ -353,9 +361,9 @@ public final class BrokerLinks implements AutoCloseable {
     }
 
     private ManagedChannel connect(HostPort address) {
-        return network.channelTo(address)
-                .usePlaintext()
-                .executor(executor)
+        NettyChannelBuilder channel = network.channelTo(address);
+        protection.accept(channel, address);
+        return channel.executor(executor)
                 .maxInboundMessageSize(MESSAGE_BYTES_MAX)
                 .keepAliveTime(KEEPALIVE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)
                 .keepAliveTimeout(KEEPALIVE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)

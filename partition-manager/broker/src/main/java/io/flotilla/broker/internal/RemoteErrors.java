@@ -52,6 +52,9 @@ final class RemoteErrors {
                 details = info.getMetadataMap();
             }
         }
+        if (code.equals(Optional.of(ErrorCode.NOT_AUTHENTICATED))) { // it is no client's fault, and may be mended
+            code = Optional.of(ErrorCode.BROKER_NOT_AVAILABLE);
+        }
         return new Refused(
                 code.orElse(ErrorCode.BROKER_NOT_AVAILABLE),
                 broker + ": "

@@ -242,6 +242,36 @@ public enum Metric {
             "What came over the Raft port and was not let in, by reason; the log tells from whom.",
             "reason"),
 
+    ACCESS_REFUSED(
+            "flotilla_access_refused_total",
+            COUNTER,
+            "1",
+            "Connections and requests that were refused, by what they lacked: tls, login, rule or quota. Not with"
+                    + " security=off.",
+            "lack"),
+    ACCESS_WOULD_REFUSE(
+            "flotilla_access_would_refuse_total",
+            COUNTER,
+            "1",
+            "The same for what security=optional lets pass and required would refuse.",
+            "lack"),
+    QUOTA_PAUSES(
+            "flotilla_quota_pauses_total",
+            COUNTER,
+            "1",
+            "Times a client was made to pause because it was past a byte rate.",
+            "quota"),
+    CERTIFICATE_END(
+            "flotilla_certificate_end_timestamp_seconds",
+            GAUGE,
+            "seconds",
+            "When the first of the certificates in use ends, the broker's or an authority's, in seconds since 1970."),
+    CERTIFICATE_FILES_BAD(
+            "flotilla_certificate_files_bad",
+            GAUGE,
+            "1",
+            "1 while the files of tls.* cannot be used, so that those from before serve and a restart would fail."),
+
     METADATA_VERSION(
             "flotilla_metadata_version",
             GAUGE,

@@ -252,7 +252,7 @@ class KafkaFileTest {
                 "log.cleanup.policy=squeeze | unknown | compact,delete",
                 "delete.topic.enable=false | can be deleted | topic.delete.grace.ms",
                 "unclean.leader.election.enable=true | never elected | remove",
-                "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer | no access control |"
+                "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer | access control is built in |"
                         + " remove",
                 "log.retention.hours=week | no length of time | write",
                 "log.retention.hours=-2 | out of range | from -1",
@@ -281,7 +281,7 @@ class KafkaFileTest {
     void shouldRefuseListenersThatProtectInKafka() {
         assertThatThrownBy(() -> load(SERVER.replace("listeners=PLAINTEXT://:9092", "listeners=SASL_SSL://h:9092")))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageContainingAll("SASL_SSL", "plain text", "listeners=GRPC://h:9094,INTERNAL://h:9095");
+                .hasMessageContainingAll("SASL_SSL", "security=required", "listeners=GRPC://h:9094,INTERNAL://h:9095");
     }
 
     @Test

@@ -43,6 +43,7 @@ class AppendSessionTest {
         ReplicaLookup lookup = new ReplicaLookup(replicas, replicas::find);
         AppendSession opened = new AppendSession(
                 call,
+                OpenRights.ofAnybody(),
                 new BatchIntake(
                         new ProduceService(lookup, Optional::empty),
                         budget,

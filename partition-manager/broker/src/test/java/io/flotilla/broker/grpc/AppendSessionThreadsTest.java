@@ -97,6 +97,7 @@ class AppendSessionThreadsTest {
         ProduceService service = new ProduceService(new ReplicaLookup(replicas, replicas::find), Optional::empty);
         AppendSession session = new AppendSession(
                 call,
+                OpenRights.ofAnybody(),
                 new BatchIntake(service, budget, new Payloads(Clock.systemUTC()), metrics.clients()),
                 budget,
                 new ErrorAnswers(id -> Optional.empty(), code -> {}),

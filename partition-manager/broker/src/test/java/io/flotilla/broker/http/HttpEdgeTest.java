@@ -13,23 +13,23 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class HttpEdgeTest {
     private final HttpClient client = HttpClient.newHttpClient();
-    private final SortedMap<String, Supplier<HttpAnswer>> pages = new TreeMap<>();
+    private final SortedMap<String, Function<HttpVisitor, HttpAnswer>> pages = new TreeMap<>();
 
     @SuppressWarnings("NullAway.Init") // opened before each test
     private HttpEdge edge;
 
     @BeforeEach
     void open() throws IOException {
-        pages.put("/good", () -> HttpAnswer.json(200, "{\"ä\":1}"));
-        pages.put("/bad", () -> HttpAnswer.json(503, "{}"));
-        pages.put("/broken", () -> {
+        pages.put("/good", visitor -> HttpAnswer.json(200, "{\"ä\":1}"));
+        pages.put("/bad", visitor -> HttpAnswer.json(503, "{}"));
+        pages.put("/broken", visitor -> {
             throw new IllegalStateException("a bug");
         });
         edge = HttpEdge.listen(freeAddress(), pages);

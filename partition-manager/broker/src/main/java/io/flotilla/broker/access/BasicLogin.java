@@ -1,0 +1,45 @@
+package io.flotilla.broker.access;
+
+import io.flotilla.metadata.access.Principal;
+import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.protocol.error.Refused;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.concurrent.CompletableFuture;
+
+/** This class logs in by the header {@code authorization: Basic} (RFC 7617), which gRPC and HTTPS share. */
+public final class BasicLogin {
+    private static final String SCHEME = "Basic ";
+
+    private BasicLogin() {}
+
+    /** Fails with a {@code LogException}, which never repeats the header. */
+    public static CompletableFuture<Principal> of(Security security, String header, String host) {
+        if (!security.knowsUsers()) {
+            return CompletableFuture.failedFuture(new Refused(
+                    ErrorCode.BROKER_NOT_AVAILABLE,
+                    "the broker is starting and does not know its users yet; retry, or ask another broker"));
+        }
+        String pair = decoded(header);
+        int colon = pair.indexOf(':');
+        if (colon < 0) {
+            security.audit().refused(Audit.Lack.LOGIN, "a malformed login host=" + host);
+            return CompletableFuture.failedFuture(new Refused(
+                    ErrorCode.NOT_AUTHENTICATED,
+                    "the header 'authorization' is malformed; send 'Basic ' and user:password in Base64"));
+        }
+        return security.logins().byPassword(pair.substring(0, colon), pair.substring(colon + 1), host);
+    }
+
+    private static String decoded(String header) {
+        if (!header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
+            return "";
+        }
+        try {
+            return new String(
+                    Base64.getDecoder().decode(header.substring(SCHEME.length()).strip()), StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException notBase64) {
+            return "";
+        }
+    }
+}

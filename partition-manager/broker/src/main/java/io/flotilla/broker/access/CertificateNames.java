@@ -1,0 +1,87 @@
+package io.flotilla.broker.access;
+
+import io.flotilla.metadata.access.Principal;
+import io.flotilla.raftlog.raft.tls.PeerCertificate;
+import io.flotilla.raftlog.raft.tls.Trust;
+import io.flotilla.thirdparty.kafka.common.security.ssl.SslPrincipalMapper;
+import java.io.IOException;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import javax.net.ssl.X509TrustManager;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This class tells whom a certificate speaks for. It checks the chain again after the handshake: that takes the authorities of
+ * brokers and of users alike, and one that resumes a session checks nothing.
+ */
+public final class CertificateNames {
+    private static final Logger LOG = LoggerFactory.getLogger(CertificateNames.class);
+
+    /** The words of the TLS 1.3 provider for "any kind of key". */
+    private static final String ANY_KEY = "UNKNOWN";
+
+    private final X509TrustManager brokers;
+    private final Optional<X509TrustManager> users;
+    private final SslPrincipalMapper mapper;
+
+    /** @param ofUsers empty if no user logs in by certificate */
+    CertificateNames(List<X509Certificate> ofBrokers, List<X509Certificate> ofUsers, String mappingRules) {
+        this.brokers = new BrokersOnly(new Trust(ofBrokers));
+        this.users = ofUsers.isEmpty() ? Optional.empty() : Optional.of(new Trust(ofUsers));
+        this.mapper = SslPrincipalMapper.fromRules(mappingRules);
+    }
+
+    /** @throws IllegalArgumentException if these are no rules that make a name of a subject */
+    public static String checkedRules(String rules) {
+        try {
+            SslPrincipalMapper unused = SslPrincipalMapper.fromRules(rules);
+            return rules;
+        } catch (IllegalArgumentException wrong) {
+            throw new IllegalArgumentException(
+                    "these are no rules (" + wrong.getMessage() + "); write DEFAULT or RULE:pattern/replacement/", wrong);
+        }
+    }
+
+    Principal principalOf(SSLSession session) {
+        Certificate[] shown;
+        try {
+            shown = session.getPeerCertificates();
+        } catch (SSLPeerUnverifiedException none) {
+            return Principal.ANONYMOUS;
+        }
+        return principalOf(Arrays.copyOf(shown, shown.length, X509Certificate[].class));
+    }
+
+    Principal principalOf(X509Certificate... chain) {
+        if (takes(brokers, chain)) {
+            return Principal.broker(PeerCertificate.nodesIn(chain[0]).get(0));
+        }
+        if (users.isEmpty() || !takes(users.get(), chain)) {
+            return Principal.ANONYMOUS;
+        }
+        String subject = chain[0].getSubjectX500Principal().getName();
+        try {
+            String name = mapper.getName(subject);
+            return name.isEmpty() ? Principal.ANONYMOUS : Principal.user(name);
+        } catch (IOException unmapped) { // the refusal that follows is audited
+            LOG.debug("ssl.principal.mapping.rules make no name of {}", Audit.shown(subject), unmapped);
+            return Principal.ANONYMOUS;
+        }
+    }
+
+    private static boolean takes(X509TrustManager trust, X509Certificate[] chain) {
+        try {
+            trust.checkClientTrusted(chain, ANY_KEY);
+            return true;
+        } catch (CertificateException ofAnother) {
+            return false;
+        }
+    }
+}

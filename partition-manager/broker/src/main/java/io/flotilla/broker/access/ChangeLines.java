@@ -1,0 +1,45 @@
+package io.flotilla.broker.access;
+
+import io.flotilla.metadata.access.AccessChange;
+import io.flotilla.metadata.access.QuotaSubject;
+import io.flotilla.metadata.access.Rule;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** This class words a change for the audit, a line for each user, rule or quota, without any key. */
+final class ChangeLines implements AccessChange.Cases<List<String>> {
+    @Override
+    public List<String> setUser(AccessChange.SetUser change) {
+        return List.of("password of User:" + change.name() + " set=" + change.set().keySet() + " removed=" + change.remove());
+    }
+
+    @Override
+    public List<String> deleteUser(AccessChange.DeleteUser change) {
+        return List.of("deleted User:" + change.name() + " with its rules and quotas");
+    }
+
+    @Override
+    public List<String> changeRules(AccessChange.ChangeRules change) {
+        return Stream.concat(
+                        change.remove().stream().map(rule -> "removed the rule that " + words(rule)),
+                        change.add().stream().map(rule -> "added the rule that " + words(rule)))
+                .toList();
+    }
+
+    private static String words(Rule rule) {
+        return rule.principal() + " from " + rule.host() + (rule.allows() ? " may " : " may not ") + rule.operation() + " "
+                + rule.type() + (rule.prefixed() ? " prefix '" : " '") + rule.name() + "'";
+    }
+
+    @Override
+    public List<String> changeQuota(AccessChange.ChangeQuota change) {
+        QuotaSubject subject = change.subject();
+        return List.of("quota of" + words("user", subject.user()) + words("client", subject.clientId()) + " set="
+                + change.set() + " removed=" + change.remove());
+    }
+
+    private static String words(String kind, Optional<String> name) {
+        return name.map(text -> " " + kind + "=" + (text.isEmpty() ? "<default>" : text)).orElse("");
+    }
+}

@@ -1,0 +1,163 @@
+package io.flotilla.broker.access;
+
+import io.flotilla.broker.access.Audit.Lack;
+import io.flotilla.metadata.access.Acls;
+import io.flotilla.metadata.access.Operation;
+import io.flotilla.metadata.access.Principal;
+import io.flotilla.metadata.access.Resource;
+import io.flotilla.metadata.access.Rule;
+import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.protocol.error.Refused;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The guard decides whether a caller may do something, and audits what it refuses. With {@code security=off} it refuses nothing
+ * but changes of access; with {@code optional} it audits what {@code required} would refuse, and lets it pass.
+ */
+public final class Guard {
+    private static final String PLAIN_TEXT =
+            "this port wants TLS: set `tls.ca.file` in the profile, or `security.protocol=SASL_SSL` for a Kafka client";
+
+    private static final String NO_LOGIN = "this broker wants a login: give a user and a password, or a certificate that"
+            + " an authority in its tls.clients.ca.file has signed";
+
+    private final SecurityMode mode;
+    private final Supplier<Acls> acls;
+    private final Audit audit;
+
+    Guard(SecurityMode mode, Supplier<Acls> acls, Audit audit) {
+        this.mode = mode;
+        this.acls = acls;
+        this.audit = audit;
+    }
+
+    /** Says why the caller may not, in the same words whether or not the resource exists. */
+    public Optional<Refused> refusal(Requester who, Operation operation, Resource resource) {
+        return mode == SecurityMode.OFF || permits(who, operation, resource)
+                ? Optional.empty()
+                : refused(who, operation, resource, mode == SecurityMode.REQUIRED);
+    }
+
+    /** Tells the same without an audit, for lists that leave out what the caller is not to see. */
+    public boolean shows(Requester who, Operation operation, Resource resource) {
+        return mode != SecurityMode.REQUIRED || permits(who, operation, resource);
+    }
+
+    /** Whoever may write to any topic gets a producer id (KIP-679). */
+    public Optional<Refused> refusalOfProducerId(Requester who) {
+        if (mode == SecurityMode.OFF
+                || acls.get().permitsAny(who.principal(), who.host(), Operation.WRITE, Resource.Type.TOPIC)
+                || permits(who, Operation.IDEMPOTENT_WRITE, Resource.CLUSTER)) {
+            return Optional.empty();
+        }
+        return refused(
+                who,
+                Operation.IDEMPOTENT_WRITE,
+                Resource.CLUSTER,
+                "Write any topic",
+                "; it is allowed by `" + GrantHint.of(who.principal().name(), Operation.WRITE, Resource.topic("TOPIC")) + "`",
+                mode == SecurityMode.REQUIRED);
+    }
+
+    /** A topic is created by who may Create it, or may Create on the cluster. */
+    public Optional<Refused> refusalOfCreation(Requester who, String topic) {
+        return mode == SecurityMode.OFF || permits(who, Operation.CREATE, Resource.CLUSTER)
+                ? Optional.empty()
+                : refusal(who, Operation.CREATE, Resource.topic(topic));
+    }
+
+    /** Refuses a caller that has not logged in. */
+    public Optional<Refused> refusalOfStranger(Requester who, boolean encrypted) {
+        if (mode == SecurityMode.OFF || who.principal().kind() != Principal.Kind.ANONYMOUS) {
+            return Optional.empty();
+        }
+        String what = (encrypted ? "a client without a login" : "a client in plain text") + from(who);
+        return noted(encrypted ? Lack.LOGIN : Lack.TLS, what, mode == SecurityMode.REQUIRED)
+                ? Optional.of(new Refused(ErrorCode.NOT_AUTHENTICATED, encrypted ? NO_LOGIN : PLAIN_TEXT))
+                : Optional.empty();
+    }
+
+    /** Refuses what brokers say to each other to everybody else. */
+    public Optional<Refused> refusalOfOutsider(Requester who) {
+        if (mode == SecurityMode.OFF || who.principal().kind() == Principal.Kind.BROKER) {
+            return Optional.empty();
+        }
+        String what = "a call between brokers without a broker's certificate" + from(who);
+        return noted(Lack.LOGIN, what, mode == SecurityMode.REQUIRED)
+                ? Optional.of(new Refused(
+                        ErrorCode.NOT_AUTHENTICATED,
+                        "only brokers may call this, by their certificates: give the calling broker security=required and"
+                                + " its tls.* settings"))
+                : Optional.empty();
+    }
+
+    /** Users, rules and quotas are guarded by the rules with {@code optional} too: what is planted then would stay. */
+    public Optional<Refused> refusalOfAdministration(Requester who, Operation operation) {
+        if (mode == SecurityMode.OFF) {
+            return Optional.of(new Refused(
+                    ErrorCode.SECURITY_DISABLED,
+                    "there are no users, rules or quotas at a broker with security=off; start the brokers with"
+                            + " security=optional or required"));
+        }
+        return permits(who, operation, Resource.CLUSTER)
+                ? Optional.empty()
+                : refused(who, operation, Resource.CLUSTER, true);
+    }
+
+    private boolean permits(Requester who, Operation operation, Resource resource) {
+        return acls.get().permits(who.principal(), who.host(), operation, resource);
+    }
+
+    private Optional<Refused> refused(Requester who, Operation operation, Resource resource, boolean enforced) {
+        return refused(who, operation, resource, operation + " " + words(resource), remedy(who, operation, resource), enforced);
+    }
+
+    private Optional<Refused> refused(
+            Requester who, Operation operation, Resource resource, String deed, String remedy, boolean enforced) {
+        boolean anonymous = who.principal().kind() == Principal.Kind.ANONYMOUS;
+        String principal = Audit.shown(who.principal().text());
+        String what = principal + " may not " + deed;
+        // A stranger's connection is audited already; each thing that it does would only bury what users lack.
+        if ((anonymous && !enforced) || !noted(Lack.RULE, what + from(who), enforced)) {
+            return Optional.empty();
+        }
+        return Optional.of(new Refused(
+                ErrorCode.NOT_AUTHORIZED,
+                what + (anonymous ? "; log in, with a profile or, on a broker's machine, with --broker" : remedy),
+                Map.of(
+                        "principal", principal,
+                        "operation", operation.toString(),
+                        "resource_type", resource.type().name(),
+                        "resource_name", Audit.shown(resource.name()))));
+    }
+
+    private String remedy(Requester who, Operation operation, Resource resource) {
+        Optional<Rule> denial = acls.get().deciding(who.principal(), who.host(), operation, resource);
+        return denial.isPresent()
+                ? "; a rule denies it, which `flotilla acl check` names"
+                : "; it is allowed by `" + GrantHint.of(who.principal().name(), operation, resource) + "`";
+    }
+
+    private static String words(Resource resource) {
+        return resource.type() == Resource.Type.CLUSTER
+                ? "the cluster"
+                : resource.type().name().toLowerCase(Locale.ROOT).replace('_', ' ') + " '"
+                        + Audit.shown(resource.name()) + "'";
+    }
+
+    private static String from(Requester who) {
+        return " host=" + who.host() + (who.clientId().isEmpty() ? "" : " client=" + Audit.shown(who.clientId()));
+    }
+
+    private boolean noted(Lack lack, String what, boolean enforced) {
+        if (enforced) {
+            audit.refused(lack, what);
+        } else {
+            audit.wouldRefuse(lack, what);
+        }
+        return enforced;
+    }
+}

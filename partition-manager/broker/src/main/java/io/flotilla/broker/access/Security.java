@@ -1,0 +1,168 @@
+package io.flotilla.broker.access;
+
+import io.flotilla.broker.metrics.Metric;
+import io.flotilla.broker.metrics.Samples;
+import io.flotilla.manager.ClusterMetadata;
+import io.flotilla.metadata.access.Access;
+import io.flotilla.metadata.access.Quotas;
+import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.protocol.error.Refused;
+import io.flotilla.raftlog.partition.Partition.Listening;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** All that one broker has to tell callers apart and keep them to their rights. It knows no user until it {@link #follow}s. */
+public final class Security implements AutoCloseable {
+    /** What a wrong password costs its address and user. */
+    private static final Duration WRONG_PASSWORD_PAUSE = Duration.ofSeconds(1);
+
+    /** Files are looked at so often even if nobody connects, so that bad ones are logged. */
+    private static final Duration LOOK_INTERVAL = Duration.ofSeconds(10);
+
+    private static final Duration SUM_INTERVAL = Duration.ofMinutes(1);
+
+    private final SecurityMode mode;
+    private final Optional<BrokerTls> tls;
+    private final Audit audit = new Audit();
+    private final Passwords passwords = new Passwords();
+    private final Guard guard;
+    private final Logins logins;
+    private final Sessions sessions;
+    private final Throttles throttles;
+    private final AccessAdmin admin;
+
+    /** One thread does all that is slow, so that logins cannot take the processors. {@link Logins} bounds its queue. */
+    private final ScheduledThreadPoolExecutor thread;
+
+    private volatile @Nullable ClusterMetadata metadata;
+    private volatile @Nullable Listening following;
+
+    private Security(SecurityMode mode, Optional<BrokerTls> tls, int nodeId) {
+        this.mode = mode;
+        this.tls = tls;
+        this.thread = new ScheduledThreadPoolExecutor(1, new DefaultThreadFactory("broker-" + nodeId + "-access", true));
+        Executor later = task -> {
+            var unused = thread.schedule(task, WRONG_PASSWORD_PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+        };
+        this.guard = new Guard(mode, () -> access().acls(), audit);
+        this.logins = new Logins(this::access, passwords, audit, thread, later);
+        this.sessions = new Sessions(this::access, audit, System::nanoTime);
+        this.throttles = new Throttles(this::quotas, System::nanoTime);
+        this.admin = new AccessAdmin(this::metadata, guard, passwords, audit, thread);
+    }
+
+    /**
+     * Reads the certificates, if there are to be any. The caller owns the result.
+     *
+     * @throws IOException if they cannot be used
+     */
+    public static Security open(SecuritySettings settings, int nodeId) throws IOException {
+        Optional<BrokerTls> tls =
+                settings.tls().isPresent() ? Optional.of(BrokerTls.open(settings.tls().get())) : Optional.empty();
+        Security security = new Security(settings.mode(), tls, nodeId);
+        if (tls.isPresent()) {
+            security.every(LOOK_INTERVAL, tls.get()::end);
+            security.every(LOOK_INTERVAL, security.throttles::tidy);
+            security.every(SUM_INTERVAL, security.audit::sumUp);
+        }
+        return security;
+    }
+
+    private void every(Duration interval, Runnable task) {
+        var unused =
+                thread.scheduleWithFixedDelay(task, interval.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** From now on users, rules and quotas are those of this metadata. */
+    public void follow(ClusterMetadata cluster) {
+        metadata = cluster;
+        if (mode != SecurityMode.OFF) {
+            following = cluster.listen(image -> {
+                sessions.follow();
+                passwords.keep(image.access().users());
+            });
+            sessions.follow();
+        }
+    }
+
+    /** Tells whether users are known yet; before that a login is neither good nor bad. */
+    public boolean knowsUsers() {
+        return metadata != null;
+    }
+
+    private ClusterMetadata metadata() {
+        ClusterMetadata known = metadata;
+        if (known == null) {
+            throw new Refused(ErrorCode.BROKER_NOT_AVAILABLE, "the broker is starting; retry, or ask another broker");
+        }
+        return known;
+    }
+
+    private Access access() {
+        ClusterMetadata known = metadata;
+        return known == null ? Access.NONE : known.image().access();
+    }
+
+    private Quotas quotas() {
+        return (mode == SecurityMode.OFF ? Access.NONE : access()).quotas();
+    }
+
+    public SecurityMode mode() {
+        return mode;
+    }
+
+    /** Empty with {@code security=off}. */
+    public Optional<BrokerTls> tls() {
+        return tls;
+    }
+
+    public Guard guard() {
+        return guard;
+    }
+
+    public Logins logins() {
+        return logins;
+    }
+
+    public Sessions sessions() {
+        return sessions;
+    }
+
+    public Throttles throttles() {
+        return throttles;
+    }
+
+    public AccessAdmin admin() {
+        return admin;
+    }
+
+    public Audit audit() {
+        return audit;
+    }
+
+    /** Tells nothing with {@code security=off}. */
+    public void tell(Samples samples) {
+        tls.ifPresent(certificates -> {
+            samples.tell(Metric.CERTIFICATE_END, certificates.end().getEpochSecond());
+            samples.tell(Metric.CERTIFICATE_FILES_BAD, certificates.isOutdated());
+            audit.tell(samples);
+            throttles.tell(samples);
+        });
+    }
+
+    @Override
+    public void close() {
+        Listening listening = following;
+        if (listening != null) {
+            listening.close();
+        }
+        thread.shutdownNow();
+        audit.sumUp();
+    }
+}

@@ -1,0 +1,133 @@
+package io.flotilla.broker.access;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.flotilla.broker.access.Audit.Lack;
+import io.flotilla.metadata.access.Access;
+import io.flotilla.metadata.access.Principal;
+import io.flotilla.metadata.access.QuotaKey;
+import io.flotilla.metadata.access.Quotas;
+import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.protocol.error.Refused;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/** This class knows the connections of each user: it bounds their number, and ends them when the user is deleted. */
+public final class Sessions {
+    /** A login that was under way when its user went ends within this time. */
+    private static final Duration LOGIN_MAX = Duration.ofMinutes(1);
+
+    /** One connection of a user. */
+    public interface Session extends AutoCloseable {
+        /** May be called twice. */
+        @Override
+        void close();
+    }
+
+    private final Supplier<Access> access;
+    private final Audit audit;
+    private final LongSupplier nanos;
+
+    @GuardedBy("this")
+    private final Map<String, Set<Open>> byUser = new HashMap<>();
+
+    /** When users went, for as long as a login of theirs may be under way. */
+    @GuardedBy("this")
+    private final Map<String, Long> deletedAtNanos = new HashMap<>();
+
+    @GuardedBy("this")
+    private Access seen = Access.NONE;
+
+    Sessions(Supplier<Access> access, Audit audit, LongSupplier nanos) {
+        this.access = access;
+        this.audit = audit;
+        this.nanos = nanos;
+    }
+
+    /**
+     * Counts a connection that has logged in. The caller closes the session when the connection ends.
+     *
+     * @param end ends the connection; must be quick
+     * @throws Refused OVERLOADED if the user has {@code connections_max} already, NOT_AUTHENTICATED if it has just been deleted
+     */
+    public Session open(Principal principal, Runnable end) {
+        if (principal.kind() != Principal.Kind.USER) {
+            return () -> {};
+        }
+        String user = principal.name();
+        Access now = access.get();
+        long max = now.quotas()
+                .limitOf(QuotaKey.CONNECTIONS_MAX, user, "")
+                .map(Quotas.Limit::value)
+                .orElse(Long.MAX_VALUE);
+        synchronized (this) {
+            Long deleted = deletedAtNanos.get(user);
+            if (deleted != null && isRecent(deleted) && !now.users().containsKey(user)) {
+                throw new Refused(
+                        ErrorCode.NOT_AUTHENTICATED,
+                        Audit.shown(principal.text()) + " has been deleted; log in as another user");
+            }
+            if (byUser.getOrDefault(user, Set.of()).size() < max) {
+                Open opened = new Open(user, end);
+                byUser.computeIfAbsent(user, first -> new HashSet<>()).add(opened);
+                return opened;
+            }
+        }
+        String what = Audit.shown(principal.text()) + " has " + max + " connections to this broker already";
+        audit.refused(Lack.QUOTA, what);
+        throw new Refused(ErrorCode.OVERLOADED, what + "; close some, or raise its quota connections_max");
+    }
+
+    private boolean isRecent(long thenNanos) {
+        return nanos.getAsLong() - thenNanos < LOGIN_MAX.toNanos();
+    }
+
+    /** Ends the connections of the users that have gone since the last call. */
+    void follow() {
+        List<Open> ending = new ArrayList<>();
+        synchronized (this) {
+            Access now = access.get();
+            if (now.users() == seen.users()) {
+                return;
+            }
+            deletedAtNanos.values().removeIf(then -> !isRecent(then));
+            for (String user : seen.users().keySet()) {
+                if (!now.users().containsKey(user)) {
+                    deletedAtNanos.put(user, nanos.getAsLong());
+                    ending.addAll(byUser.getOrDefault(user, Set.of()));
+                    byUser.remove(user);
+                }
+            }
+            seen = now;
+        }
+        ending.forEach(session -> session.end.run());
+    }
+
+    private synchronized void closed(Open session) {
+        byUser.computeIfPresent(session.user, (user, open) -> {
+            open.remove(session);
+            return open.isEmpty() ? null : open;
+        });
+    }
+
+    private final class Open implements Session {
+        private final String user;
+        private final Runnable end;
+
+        Open(String user, Runnable end) {
+            this.user = user;
+            this.end = end;
+        }
+
+        @Override
+        public void close() {
+            closed(this);
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package io.flotilla.broker.access;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.flotilla.broker.metrics.Metric;
+import io.flotilla.broker.metrics.Samples;
+import io.flotilla.metadata.access.Principal;
+import io.flotilla.metadata.access.QuotaKey;
+import io.flotilla.metadata.access.QuotaSubject;
+import io.flotilla.metadata.access.Quotas;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * This class keeps callers to their byte rates. Each allowance fills at its rate, up to what a second brings; whoever takes more
+ * than it holds pauses until the debt is paid.
+ */
+public final class Throttles {
+    /** Clients take a longer silence for a dead broker. The rest of the debt stays. */
+    static final Duration PAUSE_MAX = Duration.ofSeconds(30);
+
+    /** Callers choose their client ids, so beyond this number new ones share one allowance. */
+    private static final int ALLOWANCES_MAX = 100_000;
+
+    private static final QuotaSubject OTHERS = new QuotaSubject(Optional.of(""), Optional.of(""));
+    private static final double NANOS_PER_SECOND = 1e9;
+
+    private record Whose(QuotaKey key, QuotaSubject subject) {}
+
+    private final Supplier<Quotas> quotas;
+    private final LongSupplier nanos;
+    private final Map<Whose, Allowance> allowances = new ConcurrentHashMap<>();
+    private final AtomicLong producersPaused = new AtomicLong();
+    private final AtomicLong consumersPaused = new AtomicLong();
+
+    Throttles(Supplier<Quotas> quotas, LongSupplier nanos) {
+        this.quotas = quotas;
+        this.nanos = nanos;
+    }
+
+    /**
+     * Counts bytes that were sent or received, and tells how long the caller is to pause.
+     *
+     * @param bytes 0 only asks
+     */
+    public Duration charge(Requester who, QuotaKey key, long bytes) {
+        Quotas now = quotas.get();
+        if (now.isEmpty() || who.principal().kind() == Principal.Kind.BROKER) {
+            return Duration.ZERO;
+        }
+        Optional<Quotas.Limit> limit = now.limitOf(key, who.principal().name(), who.clientId());
+        if (limit.isEmpty()) {
+            return Duration.ZERO;
+        }
+        Whose own = new Whose(key, limit.get().sharedBy());
+        Whose whose = allowances.size() < ALLOWANCES_MAX || allowances.containsKey(own) ? own : new Whose(key, OTHERS);
+        long rate = limit.get().value();
+        Duration pause = allowances
+                .computeIfAbsent(whose, first -> new Allowance(rate, nanos.getAsLong()))
+                .take(bytes, rate, nanos.getAsLong());
+        if (bytes > 0 && !pause.isZero()) {
+            (key == QuotaKey.PRODUCER_BYTE_RATE ? producersPaused : consumersPaused).incrementAndGet();
+        }
+        return pause;
+    }
+
+    /** Forgets the allowances that are full, since a new one is the same. */
+    void tidy() {
+        long now = nanos.getAsLong();
+        allowances.values().removeIf(allowance -> allowance.isFull(now));
+    }
+
+    void tell(Samples samples) {
+        for (QuotaKey key : List.of(QuotaKey.PRODUCER_BYTE_RATE, QuotaKey.CONSUMER_BYTE_RATE)) {
+            AtomicLong count = key == QuotaKey.PRODUCER_BYTE_RATE ? producersPaused : consumersPaused;
+            samples.tell(Metric.QUOTA_PAUSES, count.get(), key.text());
+        }
+    }
+
+    private static final class Allowance {
+        @GuardedBy("this")
+        private double bytes;
+
+        @GuardedBy("this")
+        private long bytesPerSecond;
+
+        @GuardedBy("this")
+        private long filledAtNanos;
+
+        Allowance(long bytesPerSecond, long nowNanos) {
+            this.bytes = (double) bytesPerSecond;
+            this.bytesPerSecond = bytesPerSecond;
+            this.filledAtNanos = nowNanos;
+        }
+
+        synchronized Duration take(long taken, long rate, long nowNanos) {
+            bytesPerSecond = rate;
+            fill(nowNanos);
+            bytes -= (double) taken;
+            double debtNanos = Math.max(0, -bytes) / (double) rate * NANOS_PER_SECOND;
+            return Duration.ofNanos((long) Math.min(debtNanos, (double) PAUSE_MAX.toNanos()));
+        }
+
+        synchronized boolean isFull(long nowNanos) {
+            fill(nowNanos);
+            return bytes >= (double) bytesPerSecond;
+        }
+
+        @GuardedBy("this")
+        private void fill(long nowNanos) {
+            long passed = Math.max(0, nowNanos - filledAtNanos);
+            bytes = Math.min((double) bytesPerSecond, bytes + (double) passed / NANOS_PER_SECOND * (double) bytesPerSecond);
+            filledAtNanos += passed;
+        }
+    }
+}

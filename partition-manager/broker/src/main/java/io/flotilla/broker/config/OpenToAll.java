@@ -1,0 +1,64 @@
+package io.flotilla.broker.config;
+
+import io.flotilla.broker.access.SecurityMode;
+import io.flotilla.protocol.address.HostPort;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/** A new broker would be open to other machines, and its operator has not said that this is meant. */
+public final class OpenToAll extends ConfigException {
+    private static final long serialVersionUID = 1L;
+
+    private static final String REMEDY = "set security=required with the files that `flotilla cert create` makes; or"
+            + " security=off on a network that you trust; or bind 127.0.0.1 in 'listeners'";
+
+    private OpenToAll(String why) {
+        super(why, REMEDY);
+    }
+
+    /**
+     * Judges a broker's start.
+     *
+     * @param hasCluster whether its data folder belongs to a cluster; such a broker starts, so that no upgrade stops anybody
+     * @return what its operator is to be warned of
+     * @throws OpenToAll if it must not start
+     */
+    public static Optional<String> check(BrokerConfig config, boolean hasCluster) {
+        if (config.security().mode() == SecurityMode.OPTIONAL) {
+            return Optional.of("security=optional: whoever reaches this broker may still read, write and delete"
+                    + " everything; set security=required once nothing more 'would be refused'");
+        }
+        if (config.security().mode() == SecurityMode.REQUIRED) {
+            return Optional.empty();
+        }
+        List<HostPort> open =
+                config.listeners().all().stream().filter(address -> !isLoopback(address)).toList();
+        String why = "whoever reaches " + (open.isEmpty() ? "this broker" : open.toString())
+                + " may read, write and delete everything";
+        if (config.security().said()) {
+            return Optional.of("security=off: " + why);
+        }
+        if (open.isEmpty()) {
+            return Optional.empty();
+        }
+        if (hasCluster) {
+            return Optional.of("'security' is not set, so " + why + "; " + REMEDY);
+        }
+        throw new OpenToAll("'security' is not set, and " + why);
+    }
+
+    /** Tells whether only this machine reaches an address. A name that leads nowhere is left to fail where it is bound. */
+    public static boolean isLoopback(HostPort address) {
+        if (address.isWildcard()) {
+            return false;
+        }
+        try {
+            return Arrays.stream(InetAddress.getAllByName(address.host())).allMatch(InetAddress::isLoopbackAddress);
+        } catch (UnknownHostException nowhere) {
+            return true;
+        }
+    }
+}

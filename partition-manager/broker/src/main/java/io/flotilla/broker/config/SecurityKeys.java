@@ -1,0 +1,124 @@
+package io.flotilla.broker.config;
+
+import io.flotilla.broker.access.CertificateNames;
+import io.flotilla.broker.access.OwnCertificate;
+import io.flotilla.broker.access.SecurityMode;
+import io.flotilla.broker.access.SecuritySettings;
+import io.flotilla.broker.access.SecuritySettings.Certificates;
+import io.flotilla.protocol.address.HostPort;
+import io.flotilla.raftlog.raft.RaftSettings;
+import io.flotilla.raftlog.raft.tls.TlsFiles;
+import io.flotilla.raftlog.raft.tls.TlsIdentity;
+import io.flotilla.raftlog.raft.tls.UnusableTlsFile;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** These settings of a broker say how closed it is, and where its certificates are. */
+final class SecurityKeys {
+    static final ConfigKey SECURITY = ConfigKey.text(
+            "security",
+            "",
+            "off: plain text, and everybody may do everything; required: TLS, logins and rules; optional: both, for the way"
+                    + " between. A new broker that listens beyond loopback must say one.");
+    static final ConfigKey CERTIFICATE = ConfigKey.file(
+            "tls.certificate.file",
+            "PEM file with this broker's certificate for all its ports; it names flotilla:broker/<node id> and the advertised"
+                    + " hosts.");
+    static final ConfigKey KEY =
+            ConfigKey.file("tls.key.file", "PEM file with that certificate's key, PKCS#8, not encrypted.");
+    static final ConfigKey BROKERS_CA = ConfigKey.file(
+            "tls.ca.file", "PEM file with the certificates of those who sign for brokers, of this cluster only.");
+    static final ConfigKey USERS_CA = ConfigKey.file(
+            "tls.clients.ca.file",
+            "PEM file with the certificates of those who sign for users; without it none logs in by certificate.");
+    static final ConfigKey MAPPING_RULES = ConfigKey.text(
+            "ssl.principal.mapping.rules",
+            "DEFAULT",
+            "Kafka's rules that make a user's name of a certificate's subject; DEFAULT takes all of it, as in CN=ann.");
+
+    static final List<ConfigKey> ALL = List.of(SECURITY, CERTIFICATE, KEY, BROKERS_CA, USERS_CA, MAPPING_RULES);
+
+    private SecurityKeys() {}
+
+    /** Checks all that can be checked before the broker knows its cluster. */
+    static SecuritySettings of(
+            Settings settings, Listeners bound, Listeners advertised, RaftSettings.Transport.Kind transport) {
+        Optional<SecurityMode> said = settings.parsed(SECURITY, SecurityKeys::mode);
+        if (said.isEmpty()) {
+            Stream.of(CERTIFICATE, KEY, BROKERS_CA, USERS_CA)
+                    .filter(key -> path(settings, key).isPresent())
+                    .findFirst()
+                    .ifPresent(key -> {
+                        throw settings.wrong(key, "it protects nothing by itself; set security=required, or optional or off");
+                    });
+        }
+        if (said.orElse(SecurityMode.OFF) == SecurityMode.OFF) {
+            if (bound.https().isPresent()) {
+                throw settings.wrong(
+                        BrokerKeys.LISTENERS, "HTTPS needs certificates; write HTTP, or set security=optional or required");
+            }
+            return new SecuritySettings(SecurityMode.OFF, said.isPresent(), Optional.empty());
+        }
+        if (transport != RaftSettings.Transport.Kind.NETTY) {
+            throw settings.wrong(BrokerKeys.RAFT_TRANSPORT, "it has no TLS, which 'security' asks for; choose netty");
+        }
+        return new SecuritySettings(said.get(), true, Optional.of(certificates(settings, advertised)));
+    }
+
+    private static Optional<SecurityMode> mode(String text) {
+        return text.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Arrays.stream(SecurityMode.values())
+                        .filter(mode -> mode.name().equals(text.toUpperCase(Locale.ROOT)))
+                        .findFirst()
+                        .orElseThrow(() ->
+                                new IllegalArgumentException("there is no such mode; write off, optional or required")));
+    }
+
+    private static Certificates certificates(Settings settings, Listeners advertised) {
+        Certificates certificates = new Certificates(
+                new TlsFiles(required(settings, CERTIFICATE), required(settings, KEY), required(settings, BROKERS_CA)),
+                path(settings, USERS_CA),
+                settings.parsed(MAPPING_RULES, CertificateNames::checkedRules),
+                settings.integer(BrokerKeys.NODE_ID),
+                Stream.concat(Stream.of(advertised.grpc()), advertised.kafka().stream())
+                        .map(HostPort::host)
+                        .distinct()
+                        .toList());
+        try {
+            TlsIdentity unused = OwnCertificate.load(certificates);
+        } catch (UnusableTlsFile unusable) {
+            throw settings.wrong(keyOf(unusable.part()), String.valueOf(unusable.getMessage()));
+        }
+        certificates.usersAuthorities().ifPresent(file -> {
+            try {
+                var unused = TlsIdentity.authoritiesIn(file);
+            } catch (UnusableTlsFile unusable) {
+                throw settings.wrong(USERS_CA, String.valueOf(unusable.getMessage()));
+            }
+        });
+        return certificates;
+    }
+
+    private static Optional<Path> path(Settings settings, ConfigKey key) {
+        return settings.parsed(key, text -> text.isEmpty() ? Optional.empty() : Optional.of(Path.of(text)));
+    }
+
+    private static Path required(Settings settings, ConfigKey key) {
+        return path(settings, key)
+                .orElseThrow(() -> settings.wrong(
+                        key, "'security' needs it; `flotilla cert create` makes the files and writes these settings"));
+    }
+
+    static ConfigKey keyOf(TlsFiles.Part part) {
+        return switch (part) {
+            case CERTIFICATE -> CERTIFICATE;
+            case KEY -> KEY;
+            case AUTHORITIES -> BROKERS_CA;
+        };
+    }
+}

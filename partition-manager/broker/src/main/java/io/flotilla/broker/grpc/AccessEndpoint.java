@@ -1,0 +1,182 @@
+package io.flotilla.broker.grpc;
+
+import io.flotilla.broker.access.AccessAdmin;
+import io.flotilla.broker.access.Audit;
+import io.flotilla.metadata.access.Access;
+import io.flotilla.metadata.access.AccessChange;
+import io.flotilla.metadata.access.Operation;
+import io.flotilla.metadata.access.Principal;
+import io.flotilla.metadata.access.QuotaSubject;
+import io.flotilla.metadata.access.Resource;
+import io.flotilla.metadata.access.Rule;
+import io.flotilla.metadata.access.ScramMechanism;
+import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.protocol.error.Refused;
+import io.flotilla.protocol.v1.AccessServiceGrpc.AccessServiceImplBase;
+import io.flotilla.protocol.v1.AddRulesRequest;
+import io.flotilla.protocol.v1.AddRulesResponse;
+import io.flotilla.protocol.v1.AlterQuotaRequest;
+import io.flotilla.protocol.v1.AlterQuotaResponse;
+import io.flotilla.protocol.v1.CheckAccessRequest;
+import io.flotilla.protocol.v1.CheckAccessResponse;
+import io.flotilla.protocol.v1.DeleteUserRequest;
+import io.flotilla.protocol.v1.DeleteUserResponse;
+import io.flotilla.protocol.v1.ListQuotasRequest;
+import io.flotilla.protocol.v1.ListQuotasResponse;
+import io.flotilla.protocol.v1.ListRulesRequest;
+import io.flotilla.protocol.v1.ListRulesResponse;
+import io.flotilla.protocol.v1.ListUsersRequest;
+import io.flotilla.protocol.v1.ListUsersResponse;
+import io.flotilla.protocol.v1.RemoveRulesRequest;
+import io.flotilla.protocol.v1.RemoveRulesResponse;
+import io.flotilla.protocol.v1.SetUserRequest;
+import io.flotilla.protocol.v1.SetUserResponse;
+import io.flotilla.protocol.v1.UserSummary;
+import io.grpc.stub.StreamObserver;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** This is {@code flotilla.v1.AccessService}; {@link MethodNeeds} has asked who may call it. */
+final class AccessEndpoint extends AccessServiceImplBase {
+    private final AccessAdmin admin;
+    private final UnaryAnswer answers;
+
+    AccessEndpoint(AccessAdmin admin, ErrorAnswers errors, Executor executor) {
+        this.admin = admin;
+        this.answers = new UnaryAnswer(errors, executor);
+    }
+
+    @Override
+    public void setUser(SetUserRequest request, StreamObserver<SetUserResponse> observer) {
+        answers.send(observer, null, () -> admin.setPassword(
+                        Rights.current().who(),
+                        request.getName(),
+                        request.getPassword(),
+                        request.getRandom(),
+                        request.getReplace())
+                .thenApply(done -> SetUserResponse.getDefaultInstance()));
+    }
+
+    @Override
+    public void listUsers(ListUsersRequest request, StreamObserver<ListUsersResponse> observer) {
+        tell(observer, access -> ListUsersResponse.newBuilder()
+                .addAllUsers(access.users().values().stream()
+                        .map(user -> UserSummary.newBuilder()
+                                .setName(user.name())
+                                .addAllMechanisms(user.keys().keySet().stream()
+                                        .sorted()
+                                        .map(ScramMechanism::mechanismName)
+                                        .toList())
+                                .build())
+                        .toList())
+                .build());
+    }
+
+    @Override
+    public void deleteUser(DeleteUserRequest request, StreamObserver<DeleteUserResponse> observer) {
+        answers.send(observer, null, () -> {
+            String name = request.getName();
+            Access access = admin.current();
+            String principal = Principal.user(name).text();
+            List<Rule> rules = access.acls().all().stream()
+                    .filter(rule -> rule.principal().equals(principal))
+                    .toList();
+            boolean hasQuota =
+                    access.quotas().all().keySet().stream().anyMatch(subject -> subject.user().equals(Optional.of(name)));
+            if (!access.users().containsKey(name) && rules.isEmpty() && !hasQuota) {
+                throw new Refused(
+                        ErrorCode.UNKNOWN_USER,
+                        "there is no user '" + Audit.shown(name) + "'; list the users to find its name",
+                        Map.of("user", Audit.shown(name)));
+            }
+            return change(new AccessChange.DeleteUser(name)).thenApply(done -> DeleteUserResponse.newBuilder()
+                    .addAllRules(WireAccess.messagesOf(rules))
+                    .build());
+        });
+    }
+
+    @Override
+    public void addRules(AddRulesRequest request, StreamObserver<AddRulesResponse> observer) {
+        answers.send(observer, null, () -> change(
+                        new AccessChange.ChangeRules(WireAccess.rulesOf(request.getRulesList()), List.of()))
+                .thenApply(done -> AddRulesResponse.getDefaultInstance()));
+    }
+
+    @Override
+    public void removeRules(RemoveRulesRequest request, StreamObserver<RemoveRulesResponse> observer) {
+        answers.send(observer, null, () -> {
+            List<Rule> wanted = WireAccess.rulesOf(request.getRulesList());
+            List<Rule> there = admin.current().acls().all().stream()
+                    .filter(new HashSet<>(wanted)::contains)
+                    .toList();
+            return change(new AccessChange.ChangeRules(List.of(), wanted))
+                    .thenApply(done -> RemoveRulesResponse.newBuilder()
+                            .addAllRules(WireAccess.messagesOf(there))
+                            .build());
+        });
+    }
+
+    @Override
+    public void listRules(ListRulesRequest request, StreamObserver<ListRulesResponse> observer) {
+        tell(observer, access -> ListRulesResponse.newBuilder()
+                .addAllRules(WireAccess.messagesOf(access.acls().all()))
+                .build());
+    }
+
+    @Override
+    public void checkAccess(CheckAccessRequest request, StreamObserver<CheckAccessResponse> observer) {
+        tell(observer, access -> {
+            Principal user = Principal.user(request.getUser());
+            Operation operation = WireAccess.operationOf(request.getOperationValue());
+            if (operation == Operation.ALL) {
+                throw new Refused(ErrorCode.INVALID_REQUEST, "no request needs ALL; ask for each operation by itself");
+            }
+            Resource resource = new Resource(WireAccess.typeOf(request.getResourceTypeValue()), request.getResourceName());
+            CheckAccessResponse.Builder answer = CheckAccessResponse.newBuilder()
+                    .setAllowed(access.acls().permits(user, request.getHost(), operation, resource));
+            access.acls()
+                    .deciding(user, request.getHost(), operation, resource)
+                    .ifPresent(rule -> answer.setRule(WireAccess.messageOf(rule)));
+            return answer.build();
+        });
+    }
+
+    @Override
+    public void alterQuota(AlterQuotaRequest request, StreamObserver<AlterQuotaResponse> observer) {
+        answers.send(observer, null, () -> {
+            QuotaSubject subject = WireAccess.subjectOf(request.getSubject());
+            AccessChange wanted = new AccessChange.ChangeQuota(
+                    subject,
+                    request.getSetMap().entrySet().stream()
+                            .collect(Collectors.toMap(
+                                    limit -> WireAccess.keyOf(limit.getKey()), Map.Entry::getValue, (one, other) -> other)),
+                    request.getRemoveList().stream().map(WireAccess::keyOf).collect(Collectors.toSet()));
+            return change(wanted).thenApply(done -> AlterQuotaResponse.newBuilder()
+                    .setQuota(WireAccess.messageOf(subject, admin.current().quotas().all().getOrDefault(subject, Map.of())))
+                    .build());
+        });
+    }
+
+    @Override
+    public void listQuotas(ListQuotasRequest request, StreamObserver<ListQuotasResponse> observer) {
+        tell(observer, access -> {
+            ListQuotasResponse.Builder response = ListQuotasResponse.newBuilder();
+            access.quotas().all().forEach((subject, limits) -> response.addQuotas(WireAccess.messageOf(subject, limits)));
+            return response.build();
+        });
+    }
+
+    private CompletableFuture<Void> change(AccessChange change) {
+        return admin.change(Rights.current().who(), change);
+    }
+
+    private <T> void tell(StreamObserver<T> observer, Function<Access, T> answer) {
+        answers.send(observer, null, () -> CompletableFuture.completedFuture(answer.apply(admin.current())));
+    }
+}

@@ -1,0 +1,66 @@
+package io.flotilla.broker.http;
+
+import java.security.SecureRandom;
+import java.util.function.Supplier;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLContextSpi;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLServerSocketFactory;
+import javax.net.ssl.SSLSessionContext;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManager;
+
+/** The JDK's server keeps one context for ever, so this one makes each engine of the certificates of its moment. */
+final class RenewedContext extends SSLContext {
+    RenewedContext(Supplier<SSLEngine> engines) {
+        super(new Engines(engines), null, "TLS");
+    }
+
+    private static final class Engines extends SSLContextSpi {
+        private final Supplier<SSLEngine> engines;
+
+        Engines(Supplier<SSLEngine> engines) {
+            this.engines = engines;
+        }
+
+        @Override
+        protected SSLEngine engineCreateSSLEngine() {
+            return engines.get();
+        }
+
+        @Override
+        protected SSLEngine engineCreateSSLEngine(String host, int port) {
+            return engines.get();
+        }
+
+        @Override
+        protected void engineInit(KeyManager[] keys, TrustManager[] trust, SecureRandom random) {
+            throw onlyEngines();
+        }
+
+        @Override
+        protected SSLSocketFactory engineGetSocketFactory() {
+            throw onlyEngines();
+        }
+
+        @Override
+        protected SSLServerSocketFactory engineGetServerSocketFactory() {
+            throw onlyEngines();
+        }
+
+        @Override
+        protected SSLSessionContext engineGetServerSessionContext() {
+            throw onlyEngines();
+        }
+
+        @Override
+        protected SSLSessionContext engineGetClientSessionContext() {
+            throw onlyEngines();
+        }
+
+        private static UnsupportedOperationException onlyEngines() {
+            return new UnsupportedOperationException("this context makes engines and nothing else");
+        }
+    }
+}

@@ -1,0 +1,124 @@
+package io.flotilla.broker.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.flotilla.metadata.access.Access;
+import io.flotilla.metadata.access.Acls;
+import io.flotilla.metadata.access.Principal;
+import io.flotilla.metadata.access.Quotas;
+import io.flotilla.metadata.access.ScramMechanism;
+import io.flotilla.metadata.access.User;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Logins run on threads that the test steps: one for checks, one for what follows the pause. */
+class LoginsTest {
+    private final Passwords passwords = new Passwords();
+    private final Queue<Runnable> checks = new ArrayDeque<>();
+    private final Queue<Runnable> paused = new ArrayDeque<>();
+    private final TreeMap<String, User> users = new TreeMap<>();
+    private final Logins logins = new Logins(
+            () -> new Access(new TreeMap<>(users), Acls.NONE, Quotas.NONE), passwords, new Audit(), checks::add, paused::add);
+
+    private void user(String name, String password) {
+        users.put(name, new User(name, passwords.keysOf(password, true)));
+    }
+
+    private static int run(Queue<Runnable> tasks) {
+        int count = 0;
+        for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
+            task.run();
+            count++;
+        }
+        return count;
+    }
+
+    private void letThePausePass() {
+        run(checks);
+        run(paused);
+        run(checks);
+    }
+
+    @Test
+    void shouldCheckOnceForManyClientsOfOneUser() {
+        user("ann", "good");
+
+        List<CompletableFuture<Principal>> all = IntStream.range(0, 100)
+                .mapToObj(client -> logins.byPassword("ann", "good", "10.0.0.1"))
+                .toList();
+
+        assertThat(run(checks)).isEqualTo(1);
+        assertThat(all).allSatisfy(login -> assertThat(login).isCompletedWithValue(Principal.user("ann")));
+        assertThat(logins.byPassword("ann", "good", "10.0.0.2")).isCompleted();
+    }
+
+    @Test
+    void shouldTellNothingToAnAddressThatGuessesUntilItsPauseIsOver() {
+        user("ann", "good");
+        var unused = logins.byPassword("ann", "good", "10.0.0.1");
+        letThePausePass();
+
+        CompletableFuture<Principal> wrong = logins.byPassword("ann", "bad", "10.0.0.9");
+        CompletableFuture<Principal> lucky = logins.byPassword("ann", "good", "10.0.0.9");
+        run(checks);
+
+        assertThat(wrong).isNotDone();
+        assertThat(lucky).isNotDone();
+        assertThat(logins.byPassword("ann", "good", "10.0.0.1")).isCompleted();
+        letThePausePass();
+        assertThat(wrong).isCompletedExceptionally();
+        assertThat(lucky).isCompleted();
+    }
+
+    @Test
+    void shouldForgetAPasswordThatWasReplaced() {
+        user("ann", "old");
+        var unused = logins.byPassword("ann", "old", "10.0.0.1");
+        letThePausePass();
+
+        user("ann", "new");
+        CompletableFuture<Principal> old = logins.byPassword("ann", "old", "10.0.0.1");
+        letThePausePass();
+
+        assertThat(old).isCompletedExceptionally();
+    }
+
+    @Test
+    void shouldTakeAUserThatArrivesDuringThePause() {
+        CompletableFuture<Principal> early = logins.byPassword("ann", "good", "10.0.0.1");
+        run(checks);
+
+        user("ann", "good");
+        letThePausePass();
+
+        assertThat(early).isCompletedWithValue(Principal.user("ann"));
+    }
+
+    @Test
+    void shouldBoundWhatWaitsAndStillKnowGoodPasswords() {
+        user("ann", "good");
+        var unused = logins.byPassword("ann", "good", "10.0.0.1");
+        letThePausePass();
+
+        long waiting = IntStream.range(0, Logins.LINES_MAX + 10)
+                .mapToObj(each -> logins.byPassword("nobody" + each, "bad", "10.0.0.9"))
+                .filter(login -> !login.isDone())
+                .count();
+
+        assertThat(waiting).isEqualTo(Logins.LINES_MAX);
+        assertThat(logins.byPassword("ann", "good", "10.0.0.1")).isCompleted();
+    }
+
+    @Test
+    void shouldShowTheSameSaltOfAnUnknownUserEachTime() {
+        byte[] salt = logins.keysOf("nobody", ScramMechanism.SHA_256).salt();
+
+        assertThat(logins.keysOf("nobody", ScramMechanism.SHA_256).salt()).isEqualTo(salt);
+        assertThat(logins.keysOf("another", ScramMechanism.SHA_256).salt()).isNotEqualTo(salt);
+    }
+}

@@ -1,0 +1,66 @@
+package io.flotilla.broker.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.flotilla.metadata.access.Principal;
+import io.flotilla.metadata.access.QuotaKey;
+import io.flotilla.metadata.access.QuotaSubject;
+import io.flotilla.metadata.access.Quotas;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ThrottlesTest {
+    private static final long RATE = 1_000_000;
+    private static final QuotaKey KEY = QuotaKey.PRODUCER_BYTE_RATE;
+
+    private final AtomicLong nanos = new AtomicLong();
+    private final Throttles throttles = new Throttles(
+            () -> Quotas.NONE.with(Map.of(new QuotaSubject(Optional.of(""), Optional.empty()), Map.of(KEY, RATE))), nanos::get);
+
+    private static Requester user(String name, String clientId) {
+        return new Requester(Principal.user(name), "10.0.0.1", clientId);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void shouldKeepACallerThatPausesAsToldToItsRate(long seed) {
+        Random random = new Random(seed);
+        long sent = 0;
+
+        while (nanos.get() < Duration.ofSeconds(200).toNanos()) {
+            int bytes = 1 + random.nextInt(1 << random.nextInt(21));
+            sent += bytes;
+            nanos.addAndGet(throttles.charge(user("ann", ""), KEY, bytes).toNanos());
+            throttles.tidy();
+        }
+
+        double seconds = (double) nanos.get() / 1e9;
+        assertThat((double) sent / seconds).as("seed %d", seed).isBetween(0.99 * RATE, 1.01 * RATE);
+    }
+
+    @Test
+    void shouldShareAnAllowanceBetweenTheClientsOfAUserOnly() {
+        assertThat(throttles.charge(user("ann", "one"), KEY, 3 * RATE)).isEqualTo(Duration.ofSeconds(2));
+
+        assertThat(throttles.charge(user("ann", "two"), KEY, 0)).isEqualTo(Duration.ofSeconds(2));
+        assertThat(throttles.charge(user("bob", "one"), KEY, RATE)).isZero();
+        assertThat(throttles.charge(user("ann", "one"), QuotaKey.CONSUMER_BYTE_RATE, 9 * RATE)).isZero();
+        assertThat(throttles.charge(new Requester(Principal.broker("1"), "", ""), KEY, 9 * RATE)).isZero();
+    }
+
+    @Test
+    void shouldKeepTheDebtThatOnePauseCannotPay() {
+        assertThat(throttles.charge(user("ann", ""), KEY, 41 * RATE)).isEqualTo(Throttles.PAUSE_MAX);
+
+        nanos.addAndGet(Throttles.PAUSE_MAX.toNanos());
+        throttles.tidy();
+
+        assertThat(throttles.charge(user("ann", ""), KEY, 0)).isEqualTo(Duration.ofSeconds(10));
+    }
+}

@@ -1,0 +1,25 @@
+package io.flotilla.broker.grpc;
+
+import io.flotilla.broker.access.Requester;
+import io.flotilla.broker.access.Security;
+import io.flotilla.broker.access.SecuritySettings;
+import io.flotilla.metadata.access.Principal;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.concurrent.Executors;
+
+/** A call at a broker with {@code security=off} has these rights; nothing of them starts a thread. */
+final class OpenRights {
+    private OpenRights() {}
+
+    static Rights ofAnybody() {
+        try {
+            return new Rights(
+                    new Requester(Principal.ANONYMOUS, "127.0.0.1", ""),
+                    Security.open(SecuritySettings.UNSAID, 1),
+                    Executors.newSingleThreadScheduledExecutor());
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package io.flotilla.broker.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.flotilla.broker.access.ClosedCluster;
+import io.flotilla.broker.access.Security;
+import io.flotilla.broker.access.SecurityMode;
+import io.flotilla.broker.access.SecuritySettings;
+import io.flotilla.broker.access.SecuritySettings.Certificates;
+import io.flotilla.broker.access.TestAuthority;
+import io.flotilla.broker.ports.FreePorts;
+import io.flotilla.metadata.access.Operation;
+import io.flotilla.metadata.access.Resource;
+import io.flotilla.metadata.access.Rule;
+import io.flotilla.raftlog.raft.tls.TlsFiles;
+import io.flotilla.raftlog.raft.tls.Trust;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ClosedPagesTest {
+    private static final HttpVisitor PLAIN = new HttpVisitor("10.0.0.1", Optional.empty(), Optional.empty());
+
+    @Test
+    void shouldShowMetricsOverTlsToWhoMayDescribeTheCluster(@TempDir Path folder) throws Exception {
+        List<Integer> ports = FreePorts.ofProcess().find(3, Set.of());
+        int https = ports.get(2);
+        Map<String, String> settings = Map.of(
+                "listeners", "GRPC://127.0.0.1:" + ports.get(0) + ",INTERNAL://127.0.0.1:" + ports.get(1) + ",HTTPS://127.0.0.1:" + https,
+                "cluster.seeds", "1@127.0.0.1:" + ports.get(0));
+        try (ClosedCluster closed = ClosedCluster.start(folder, 1, "required", settings)) {
+            closed.user("prometheus", "secret");
+            String login = ClosedCluster.basic("prometheus", "secret");
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, new TrustManager[] {new Trust(List.of(closed.signer().root().getCertificate()))}, null);
+            HttpClient client = HttpClient.newBuilder().sslContext(context).build();
+            String base = "https://127.0.0.1:" + https;
+
+            assertThat(get(client, base + "/healthz", "").statusCode()).isEqualTo(200);
+            assertThat(get(client, base + "/metrics", "").headers().firstValue("WWW-Authenticate")).isPresent();
+            assertThat(get(client, base + "/metrics", login).body()).contains("--operation describe --cluster");
+
+            closed.grant(new Rule(
+                    "User:prometheus", Rule.ANY, Operation.DESCRIBE, Resource.Type.CLUSTER, Resource.CLUSTER.name(), false, true));
+
+            assertThat(get(client, base + "/metrics", login).body())
+                    .contains("flotilla_access_refused_total{lack=\"rule\"} 1")
+                    .contains("flotilla_certificate_end_timestamp_seconds");
+        }
+    }
+
+    private static HttpResponse<String> get(HttpClient client, String address, String login) throws Exception {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address));
+        if (!login.isEmpty()) {
+            request.header("Authorization", login);
+        }
+        return client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    }
+
+    @Test
+    void shouldShowOnlyWhetherItIsWellInPlainTextBeyondLoopback(@TempDir Path folder) throws IOException {
+        TlsFiles files = new TestAuthority("ours").write(folder, TestAuthority.ofBroker(1));
+        Certificates certificates = new Certificates(files, Optional.empty(), "DEFAULT", 1, List.of("127.0.0.1"));
+        try (Security security = Security.open(new SecuritySettings(SecurityMode.REQUIRED, true, Optional.of(certificates)), 1)) {
+            PageGate beyond = new PageGate(security, false);
+            PageGate loopback = new PageGate(security, true);
+
+            assertThat(beyond.refusal(PLAIN).orElseThrow().body()).contains("HTTPS://");
+            assertThat(beyond.showsDetails(PLAIN)).isFalse();
+            assertThat(loopback.refusal(PLAIN)).isEmpty();
+            assertThat(loopback.showsDetails(PLAIN)).isTrue();
+        }
+    }
+}
