@@ -1,16 +1,21 @@
 package io.flotilla.cli;
 
+import io.flotilla.cli.failure.CommandFailed;
 import io.flotilla.cli.failure.ExitCode;
+import io.flotilla.cli.failure.Failure;
 import io.flotilla.cli.failure.Task;
 import io.flotilla.cli.output.OutputFormat;
 import io.flotilla.cli.output.Printer;
+import io.flotilla.cli.output.UsersText;
 import io.flotilla.client.Admin;
 import io.flotilla.client.ClientSettings;
 import io.flotilla.client.TopicSummary;
+import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -51,6 +56,11 @@ abstract class ClusterCommand implements Callable<Integer>, Task {
     /** Checks what single options cannot, before anything is connected; throws {@link #wrong}. */
     void checkArguments() {}
 
+    /** Names the options of {@code acl grant} that allow the whole command: a broker names only the first right that is missing. */
+    Optional<String> grant() {
+        return Optional.empty();
+    }
+
     /** Connects. Overridden by a command that waits for a cluster to come up. */
     Cluster connect(Cluster.Connector to, ClientSettings settings) {
         return to.connect(settings);
@@ -69,8 +79,22 @@ abstract class ClusterCommand implements Callable<Integer>, Task {
         try {
             return run(cluster);
         } catch (LogException refused) {
+            if (refused.code() == ErrorCode.NOT_AUTHORIZED && grant().isPresent()) {
+                throw withGrant(Failure.of(task(), refused), grant().get());
+            }
             throw new MistypedName(refused, spec, cluster.admin()).explained(task(), this::topicNames);
         }
+    }
+
+    private CommandFailed withGrant(Failure failure, String options) {
+        String user = settings()
+                .security()
+                .login()
+                .map(login -> UsersText.quoted(login.user()))
+                .orElse("USER");
+        String remedy = "all that this needs is `flotilla acl grant " + user + " " + options
+                + "` by an administrator, unless a rule denies it: `flotilla acl check` tells";
+        return new CommandFailed(new Failure(failure.what(), failure.why(), remedy, failure.exitCode()));
     }
 
     final ClientSettings settings() {

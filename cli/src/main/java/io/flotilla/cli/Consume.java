@@ -6,6 +6,7 @@ import io.flotilla.cli.failure.Failure;
 import io.flotilla.cli.output.ReaderWatch;
 import io.flotilla.cli.output.RecordPattern;
 import io.flotilla.cli.output.RecordSink;
+import io.flotilla.cli.output.UsersText;
 import io.flotilla.client.Admin;
 import io.flotilla.client.Consumer;
 import io.flotilla.client.ConsumerSettings;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
@@ -111,6 +113,12 @@ final class Consume extends ClusterCommand {
     @Override
     public String task() {
         return "consume topic " + topic;
+    }
+
+    @Override
+    Optional<String> grant() {
+        return Optional.of(
+                "--consume " + UsersText.quoted(topic) + (group == null ? "" : " --group " + UsersText.quoted(group)));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.flotilla.cli.failure.ExitCode;
 import io.flotilla.cli.failure.Failure;
 import io.flotilla.cli.output.RecordPattern;
 import io.flotilla.cli.output.RecordSink;
+import io.flotilla.cli.output.UsersText;
 import io.flotilla.client.ConsumerRecord;
 import io.flotilla.client.TopicPartition;
 import java.io.IOException;
@@ -41,6 +42,11 @@ final class Get extends ClusterCommand {
     @Override
     public String task() {
         return "get the key from topic " + topic;
+    }
+
+    @Override
+    Optional<String> grant() {
+        return Optional.of("--consume " + UsersText.quoted(topic));
     }
 
     @Override

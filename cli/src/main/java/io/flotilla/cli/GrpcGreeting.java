@@ -6,6 +6,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 
 /**
  * The first words of HTTP/2, which gRPC servers answer and others do not (RFC 9113, section 3.4). Kafka's port ends the
@@ -36,6 +37,19 @@ final class GrpcGreeting {
         } catch (SocketTimeoutException silent) {
             return true;
         } catch (SocketException ended) { // by a server that has not even read all of it
+            return false;
+        }
+    }
+
+    /**
+     * Whether the server speaks first, as one of gRPC in plain text does and none that takes TLS. Nothing is sent: a broker would
+     * audit a handshake that is broken off.
+     */
+    static boolean comesUnasked(Socket connected, Duration wait) throws IOException {
+        connected.setSoTimeout(Math.toIntExact(wait.toMillis()));
+        try {
+            return connected.getInputStream().read() >= 0;
+        } catch (SocketTimeoutException silent) {
             return false;
         }
     }

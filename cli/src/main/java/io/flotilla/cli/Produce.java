@@ -7,6 +7,7 @@ import io.flotilla.cli.input.InputNotes;
 import io.flotilla.cli.input.RecordLine;
 import io.flotilla.cli.input.RecordReader;
 import io.flotilla.cli.input.UnreadableInput;
+import io.flotilla.cli.output.UsersText;
 import io.flotilla.client.Producer;
 import io.flotilla.client.ProducerRecord;
 import io.flotilla.client.ProducerSettings;
@@ -15,6 +16,7 @@ import io.flotilla.protocol.record.Compression;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -89,6 +91,11 @@ final class Produce extends ClusterCommand {
     @Override
     public String task() {
         return "produce to topic " + topic;
+    }
+
+    @Override
+    Optional<String> grant() {
+        return Optional.of("--produce " + UsersText.quoted(topic));
     }
 
     @Override

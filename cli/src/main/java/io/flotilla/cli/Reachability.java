@@ -21,6 +21,8 @@ import java.util.stream.Collectors;
  * once and with its own reason. A name with several addresses is good if one of them is.
  */
 final class Reachability {
+    /** Every command with TLS waits so long. If a broker in plain text is slower, the client tells so after its timeout. */
+    private static final Duration SILENCE = Duration.ofMillis(100);
 
     private Reachability() {}
 
@@ -63,7 +65,7 @@ final class Reachability {
             String name = addresses.length == 1 ? broker.toString() : broker + " at " + address.getHostAddress();
             try (Socket socket = new Socket()) {
                 socket.connect(new InetSocketAddress(address, broker.port()), Math.toIntExact(timeout.toMillis()));
-                if (encrypted ? TlsGreeting.mayBeAnsweredBy(socket) : GrpcGreeting.mayBeAnsweredBy(socket)) {
+                if (encrypted ? !GrpcGreeting.comesUnasked(socket, SILENCE) : GrpcGreeting.mayBeAnsweredBy(socket)) {
                     return true;
                 }
                 reasons.add(name

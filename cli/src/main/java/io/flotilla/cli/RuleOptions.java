@@ -3,7 +3,6 @@ package io.flotilla.cli;
 import io.flotilla.cli.output.UsersText;
 import io.flotilla.client.AccessOperation;
 import io.flotilla.client.AccessResource;
-import io.flotilla.client.AccessResource.Type;
 import io.flotilla.client.AccessRule;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,10 +99,10 @@ final class RuleOptions {
                     + " --consume TOPIC or --manage TOPIC");
         }
         List<AccessRule> rules = new ArrayList<>(admin ? adminRules(user) : List.of());
-        rules.addAll(each(List.of(AccessOperation.WRITE), resources(Type.TOPIC, produced)));
-        rules.addAll(each(List.of(AccessOperation.READ), resources(Type.TOPIC, consumed)));
-        rules.addAll(each(List.of(AccessOperation.READ), resources(Type.GROUP, groups)));
-        rules.addAll(each(MANAGING, resources(Type.TOPIC, managed)));
+        rules.addAll(each(List.of(AccessOperation.WRITE), resources(AccessResource.Type.TOPIC, produced)));
+        rules.addAll(each(List.of(AccessOperation.READ), resources(AccessResource.Type.TOPIC, consumed)));
+        rules.addAll(each(List.of(AccessOperation.READ), resources(AccessResource.Type.GROUP, groups)));
+        rules.addAll(each(MANAGING, resources(AccessResource.Type.TOPIC, managed)));
         if (rules.isEmpty()) {
             throw wrong("no right is named; add --produce, --consume, --group, --manage, --admin or --operation");
         }
@@ -116,9 +115,9 @@ final class RuleOptions {
                     + " --admin a command of their own");
         }
         List<AccessResource> resources = new ArrayList<>(cluster ? List.of(AccessResource.CLUSTER) : List.of());
-        resources.addAll(resources(Type.TOPIC, topics));
-        resources.addAll(resources(Type.GROUP, groups));
-        resources.addAll(resources(Type.TRANSACTIONAL_ID, transactionalIds));
+        resources.addAll(resources(AccessResource.Type.TOPIC, topics));
+        resources.addAll(resources(AccessResource.Type.GROUP, groups));
+        resources.addAll(resources(AccessResource.Type.TRANSACTIONAL_ID, transactionalIds));
         if (resources.isEmpty()) {
             throw wrong("--operation lacks a resource; add --topic TOPIC, --group GROUP or --cluster");
         }
@@ -131,19 +130,19 @@ final class RuleOptions {
                 .toList();
     }
 
-    private List<AccessResource> resources(Type type, List<String> names) {
+    private List<AccessResource> resources(AccessResource.Type type, List<String> names) {
         return names.stream()
-                .map(name -> resource(type, type == Type.TOPIC ? name.strip() : name))
+                .map(name -> resource(type, type == AccessResource.Type.TOPIC ? name.strip() : name))
                 .toList();
     }
 
-    private AccessResource resource(Type type, String text) {
+    private AccessResource resource(AccessResource.Type type, String text) {
         boolean prefixed = text.length() > 1 && text.endsWith("*");
         String name = prefixed ? text.substring(0, text.length() - 1) : text;
         if (name.isEmpty()) {
             throw wrong("the name of a " + RuleKinds.word(type) + " is empty; write '*' for all of them");
         }
-        if (type == Type.TOPIC && !text.equals(AccessRule.ANY) && !name.matches("[A-Za-z0-9._-]+")) {
+        if (type == AccessResource.Type.TOPIC && !text.equals(AccessRule.ANY) && !name.matches("[A-Za-z0-9._-]+")) {
             throw wrong("no topic is called '" + UsersText.shown(text) + "'; use letters, digits, '.', '_' or '-', and a"
                     + " * only at the end");
         }

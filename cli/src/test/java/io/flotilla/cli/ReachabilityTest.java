@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.flotilla.cli.failure.CommandFailed;
-import io.flotilla.client.ClientSecurity;
 import io.flotilla.client.ClientSettings;
 import io.flotilla.protocol.dial.HostLookup;
 import io.grpc.Server;
@@ -16,6 +15,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -90,10 +90,10 @@ final class ReachabilityTest {
     }
 
     @Test
-    void shouldTellThatAPortSpeaksNoTls() throws IOException {
-        ClientSettings settings = at("127.0.0.1:" + grpcServer()).withSecurity(ClientSecurity.tls());
-
-        assertThatThrownBy(() -> Reachability.check(settings)).hasMessageContaining("speaks plain text");
+    void shouldHearAServerInPlainTextWithoutAskingIt() throws IOException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), grpcServer())) {
+            assertThat(GrpcGreeting.comesUnasked(socket, Duration.ofSeconds(30))).isTrue();
+        }
     }
 
     private static void assertRefused(int port) {
