@@ -75,6 +75,10 @@ class ErrorCodeTest {
                         Map.entry(ErrorCode.GROUP_NOT_EMPTY, Errors.NON_EMPTY_GROUP),
                         Map.entry(ErrorCode.GROUP_FULL, Errors.GROUP_MAX_SIZE_REACHED),
                         Map.entry(ErrorCode.INSTANCE_IN_USE, Errors.UNRELEASED_INSTANCE_ID),
-                        Map.entry(ErrorCode.OFFSET_METADATA_TOO_LARGE, Errors.OFFSET_METADATA_TOO_LARGE))));
+                        Map.entry(ErrorCode.OFFSET_METADATA_TOO_LARGE, Errors.OFFSET_METADATA_TOO_LARGE),
+                        Map.entry(ErrorCode.NOT_AUTHENTICATED, Errors.SASL_AUTHENTICATION_FAILED),
+                        Map.entry(ErrorCode.NOT_AUTHORIZED, Errors.CLUSTER_AUTHORIZATION_FAILED),
+                        Map.entry(ErrorCode.SECURITY_DISABLED, Errors.SECURITY_DISABLED),
+                        Map.entry(ErrorCode.UNKNOWN_USER, Errors.RESOURCE_NOT_FOUND))));
     }
 }
