@@ -1,9 +1,11 @@
 package io.flotilla.broker;
 
+import io.flotilla.broker.access.Security;
 import io.flotilla.broker.config.BrokerConfig;
 import io.flotilla.broker.group.GroupAccess;
 import io.flotilla.broker.internal.BrokerLinks;
 import io.flotilla.broker.kafka.Handlers;
+import io.flotilla.broker.kafka.access.AccessHandlers;
 import io.flotilla.broker.kafka.admin.AdminHandlers;
 import io.flotilla.broker.kafka.admin.MissingTopics;
 import io.flotilla.broker.kafka.codec.Api;
@@ -34,6 +36,7 @@ import io.flotilla.broker.kafka.groupadmin.GroupListHandler;
 import io.flotilla.broker.kafka.groupadmin.OffsetDeletionHandler;
 import io.flotilla.broker.kafka.net.KafkaLimits;
 import io.flotilla.broker.kafka.net.KafkaPort;
+import io.flotilla.broker.kafka.sasl.SaslHandlers;
 import io.flotilla.broker.metadata.BrokerMetadata;
 import io.flotilla.broker.metrics.ClientMetrics;
 import io.flotilla.broker.metrics.Metric;
@@ -84,14 +87,17 @@ final class KafkaEdge implements AutoCloseable {
     private final KafkaLimits limits;
     private final BrokerThreads threads;
     private final ByteBudget fetched;
+    private final Security security;
     private volatile @Nullable ClassicGroups members;
     private volatile @Nullable Listening following;
 
-    private KafkaEdge(Optional<KafkaPort> port, KafkaLimits limits, ByteBudget fetched, BrokerThreads threads) {
+    private KafkaEdge(
+            Optional<KafkaPort> port, KafkaLimits limits, ByteBudget fetched, BrokerThreads threads, Security security) {
         this.port = port;
         this.limits = limits;
         this.threads = threads;
         this.fetched = fetched;
+        this.security = security;
     }
 
     /**
@@ -99,13 +105,14 @@ final class KafkaEdge implements AutoCloseable {
      *
      * @param budget of bytes of batches received and not yet answered
      */
-    static KafkaEdge listen(Optional<HostPort> address, KafkaLimits limits, ByteBudget budget, BrokerThreads threads)
+    static KafkaEdge listen(
+            Optional<HostPort> address, KafkaLimits limits, ByteBudget budget, BrokerThreads threads, Security security)
             throws IOException {
         ByteBudget fetched = new ByteBudget(limits.fetchInFlightBytesMax());
         Optional<KafkaPort> port = address.isPresent()
-                ? Optional.of(KafkaPort.listen(address.get(), limits, budget, fetched, threads.requests()))
+                ? Optional.of(KafkaPort.listen(address.get(), limits, budget, fetched, threads.requests(), security))
                 : Optional.empty();
-        return new KafkaEdge(port, limits, fetched, threads);
+        return new KafkaEdge(port, limits, fetched, threads, security);
     }
 
     /** From now on clients are served. */
@@ -122,6 +129,8 @@ final class KafkaEdge implements AutoCloseable {
         addData(handlers, config, metadata, services, metrics, topics);
         AdminHandlers.addTopics(handlers, config, metadata, topics);
         AdminHandlers.addCluster(handlers, config, metadata, partitions, links);
+        AccessHandlers.add(handlers, security, metadata);
+        SaslHandlers.add(handlers, security.mode());
         port.ifPresent(opened -> {
             ClassicGroups classic = ClassicGroups.start(groups, threads.timer());
             members = classic;

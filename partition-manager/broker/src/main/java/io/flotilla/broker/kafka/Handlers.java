@@ -45,7 +45,9 @@ public final class Handlers {
         }
         long beganNanos = System.nanoTime();
         try {
-            CompletableFuture<Answer> answer = handler.answer(request.body(), caller);
+            CompletableFuture<Answer> answer = Needs.refusal(request, caller)
+                    .map(denied -> CompletableFuture.completedFuture(Answer.of(denied)))
+                    .orElseGet(() -> handler.answer(request.body(), caller));
             var unused = answer.thenRun(() -> metrics.called(request.api().metricName(), beganNanos));
             return answer;
         } catch (RuntimeException | Error bug) { // the connection counts on the future

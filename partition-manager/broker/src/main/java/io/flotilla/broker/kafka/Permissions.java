@@ -3,7 +3,7 @@ package io.flotilla.broker.kafka;
 import io.flotilla.thirdparty.kafka.common.acl.AclOperation;
 import java.util.stream.Stream;
 
-/** What the one who asks may do, as sets of bits: everything that there is, since nobody is kept from anything. */
+/** These sets of bits have all the operations of a kind of resource; {@link Rights} says which of them a caller may do. */
 public final class Permissions {
     public static final int OF_TOPIC = bits(
             AclOperation.READ,

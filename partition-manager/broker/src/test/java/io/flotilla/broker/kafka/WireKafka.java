@@ -1,6 +1,7 @@
 package io.flotilla.broker.kafka;
 
 import io.flotilla.protocol.address.HostPort;
+import io.flotilla.thirdparty.kafka.common.message.ApiMessageType;
 import io.flotilla.thirdparty.kafka.common.message.RequestHeaderData;
 import io.flotilla.thirdparty.kafka.common.message.ResponseHeaderData;
 import io.flotilla.thirdparty.kafka.common.protocol.ApiMessage;
@@ -20,7 +21,13 @@ final class WireKafka implements AutoCloseable {
     private int sent;
 
     WireKafka(HostPort address) throws IOException {
-        this.socket = new Socket(address.host(), address.port());
+        this(new Socket(address.host(), address.port()));
+    }
+
+    /** @param socket is closed with this */
+    WireKafka(Socket socket) throws IOException {
+        this.socket = socket;
+        socket.setTcpNoDelay(true);
         socket.setSoTimeout(Math.toIntExact(PATIENCE.toMillis()));
     }
 
@@ -54,8 +61,34 @@ final class WireKafka implements AutoCloseable {
         return answer;
     }
 
+    /** Waits for the answer to any request but ApiVersions from version 3 on, whose header is another. */
+    ApiMessage ask(ApiMessage request, int version) throws IOException {
+        ApiMessageType type = ApiMessageType.fromApiKey(request.apiKey());
+        boolean flexible = type.requestHeaderVersion((short) version) > 1;
+        return ask(request, version, flexible ? version : version + 1, type.newResponse());
+    }
+
+    /** Sends a frame without a header, and returns the one that comes back. */
+    byte[] askBare(byte[] token) throws IOException {
+        socket.getOutputStream()
+                .write(ByteBuffer.allocate(Integer.BYTES + token.length)
+                        .putInt(token.length)
+                        .put(token)
+                        .array());
+        DataInputStream in = new DataInputStream(socket.getInputStream());
+        return in.readNBytes(in.readInt());
+    }
+
+    /** Waits until the broker closes the connection or sends something. */
+    boolean isClosedByTheBroker() throws IOException {
+        return socket.getInputStream().read() < 0;
+    }
+
     @Override
     public void close() throws IOException {
-        socket.close();
+        if (!socket.isClosed()) {
+            socket.setSoTimeout(1); // TLS would wait for the last word of a broker that pauses
+            socket.close();
+        }
     }
 }

@@ -14,7 +14,7 @@ import io.flotilla.thirdparty.kafka.common.protocol.Errors;
 import java.util.Collections;
 import java.util.concurrent.CompletableFuture;
 
-/** These handlers answer requests about access rules as a Kafka broker without an authorizer does; tools go on after that. */
+/** These handlers answer for access rules with security off, as a Kafka broker without an authorizer does; tools go on after that. */
 public final class AclHandlers {
     private static final short DISABLED = Errors.SECURITY_DISABLED.code();
     private static final String WHY = "there are no access rules: whoever reaches a broker may do everything";

@@ -1,5 +1,6 @@
 package io.flotilla.broker.kafka.admin;
 
+import io.flotilla.broker.kafka.Denial;
 import io.flotilla.broker.kafka.data.DataErrors;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
@@ -20,6 +21,7 @@ final class AdminErrors {
             case INVALID_TOPIC_NAME -> Errors.INVALID_TOPIC_EXCEPTION;
             case INVALID_PARTITION_COUNT -> Errors.INVALID_PARTITIONS;
             case INVALID_REPLICATION_FACTOR -> Errors.INVALID_REPLICATION_FACTOR;
+            case NOT_AUTHORIZED -> Denial.errorOf(refused);
             case INVALID_CONFIG -> Errors.INVALID_CONFIG;
             case INVALID_REQUEST, CONFLICT -> Errors.INVALID_REQUEST;
             // It may have been made all the same, and clients do not try again after this one.

@@ -10,12 +10,9 @@ import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.raftlog.partition.PartitionHost;
 import io.flotilla.thirdparty.kafka.common.message.AlterConfigsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.AlterPartitionReassignmentsRequestData;
-import io.flotilla.thirdparty.kafka.common.message.CreateAclsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.CreatePartitionsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.CreateTopicsRequestData;
-import io.flotilla.thirdparty.kafka.common.message.DeleteAclsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.DeleteTopicsRequestData;
-import io.flotilla.thirdparty.kafka.common.message.DescribeAclsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.DescribeClusterRequestData;
 import io.flotilla.thirdparty.kafka.common.message.DescribeConfigsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.DescribeLogDirsRequestData;
@@ -71,9 +68,6 @@ public final class AdminHandlers {
                 .with(
                         Api.DESCRIBE_QUORUM,
                         DescribeQuorumRequestData.class,
-                        new QuorumHandler(metadata, links, Clock.systemUTC()))
-                .with(Api.DESCRIBE_ACLS, DescribeAclsRequestData.class, AclHandlers::describe)
-                .with(Api.CREATE_ACLS, CreateAclsRequestData.class, AclHandlers::create)
-                .with(Api.DELETE_ACLS, DeleteAclsRequestData.class, AclHandlers::delete);
+                        new QuorumHandler(metadata, links, Clock.systemUTC()));
     }
 }

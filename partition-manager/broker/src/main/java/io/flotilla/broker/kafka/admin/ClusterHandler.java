@@ -3,7 +3,6 @@ package io.flotilla.broker.kafka.admin;
 import io.flotilla.broker.kafka.Answer;
 import io.flotilla.broker.kafka.Caller;
 import io.flotilla.broker.kafka.Handler;
-import io.flotilla.broker.kafka.Permissions;
 import io.flotilla.broker.kafka.data.KafkaNodes;
 import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.metadata.BrokerRegistration;
@@ -55,7 +54,7 @@ public final class ClusterHandler implements Handler<DescribeClusterRequestData>
             }
         }
         if (request.includeClusterAuthorizedOperations()) {
-            answer.setClusterAuthorizedOperations(Permissions.OF_CLUSTER);
+            answer.setClusterAuthorizedOperations(caller.rights().onCluster());
         }
         return CompletableFuture.completedFuture(Answer.of(answer));
     }

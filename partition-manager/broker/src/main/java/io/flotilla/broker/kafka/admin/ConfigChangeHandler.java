@@ -3,6 +3,7 @@ package io.flotilla.broker.kafka.admin;
 import io.flotilla.broker.kafka.Answer;
 import io.flotilla.broker.kafka.Caller;
 import io.flotilla.broker.kafka.Handler;
+import io.flotilla.broker.kafka.Rights;
 import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.broker.topic.TopicAdmin;
 import io.flotilla.manager.ClusterMetadata;
@@ -12,6 +13,7 @@ import io.flotilla.metadata.Result;
 import io.flotilla.metadata.TextSetting;
 import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.TopicConfig;
+import io.flotilla.metadata.access.Operation;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.Refused;
@@ -56,7 +58,8 @@ public final class ConfigChangeHandler implements Handler<IncrementalAlterConfig
                     .setResourceType(resource.resourceType())
                     .setResourceName(resource.resourceName());
             answer.responses().add(result);
-            changes.add(alter(resource, request.validateOnly()).handle((changed, failure) -> fill(result, failure)));
+            changes.add(alter(resource, request.validateOnly(), caller.rights())
+                    .handle((changed, failure) -> fill(result, failure)));
         }
         return CompletableFuture.allOf(changes.toArray(CompletableFuture[]::new))
                 .thenApply(done -> Answer.of(answer));
@@ -71,7 +74,7 @@ public final class ConfigChangeHandler implements Handler<IncrementalAlterConfig
                     .setResourceType(whole.resourceType())
                     .setResourceName(whole.resourceName());
             answer.responses().add(result);
-            changes.add(alter(differences(whole), request.validateOnly())
+            changes.add(alter(differences(whole), request.validateOnly(), caller.rights())
                     .handle((changed, failure) -> failure == null
                             ? result
                             : result.setErrorCode(AdminErrors.of(failure).code())
@@ -97,8 +100,9 @@ public final class ConfigChangeHandler implements Handler<IncrementalAlterConfig
         return changes;
     }
 
-    private CompletableFuture<?> alter(AlterConfigsResource resource, boolean onlyPlanned) {
+    private CompletableFuture<?> alter(AlterConfigsResource resource, boolean onlyPlanned, Rights rights) {
         try {
+            Resource.require(rights, Operation.ALTER_CONFIGS, resource.resourceType(), resource.resourceName());
             if (resource.resourceType() == Resource.BROKER
                     && resource.configs().stream().allMatch(change -> change.configOperation() == DELETE)) {
                 return CompletableFuture.completedFuture(

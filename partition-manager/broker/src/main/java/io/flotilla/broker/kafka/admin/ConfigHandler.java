@@ -5,6 +5,7 @@ import io.flotilla.broker.kafka.Caller;
 import io.flotilla.broker.kafka.Handler;
 import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.manager.ClusterMetadata;
+import io.flotilla.metadata.access.Operation;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.Refused;
@@ -46,6 +47,8 @@ public final class ConfigHandler implements Handler<DescribeConfigsRequestData> 
                     .setResourceType(resource.resourceType())
                     .setResourceName(resource.resourceName());
             try {
+                Resource.require(
+                        caller.rights(), Operation.DESCRIBE_CONFIGS, resource.resourceType(), resource.resourceName());
                 List<String> keys = resource.configurationKeys();
                 Predicate<DescribeConfigsResourceResult> isAsked =
                         setting -> keys == null || keys.isEmpty() || keys.contains(setting.name());

@@ -3,11 +3,14 @@ package io.flotilla.broker.kafka.admin;
 import io.flotilla.broker.kafka.Answer;
 import io.flotilla.broker.kafka.Caller;
 import io.flotilla.broker.kafka.Handler;
+import io.flotilla.broker.kafka.Rights;
 import io.flotilla.broker.topic.TopicAdmin;
 import io.flotilla.metadata.MetadataCommand.AddPartitions;
 import io.flotilla.metadata.Outcome;
 import io.flotilla.metadata.Result;
 import io.flotilla.metadata.Topic;
+import io.flotilla.metadata.access.Operation;
+import io.flotilla.metadata.access.Resource;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.Refused;
@@ -41,14 +44,16 @@ public final class PartitionCreationHandler implements Handler<CreatePartitionsR
         for (CreatePartitionsTopic topic : topics) {
             CreatePartitionsTopicResult result = new CreatePartitionsTopicResult().setName(topic.name());
             answer.results().add(result);
-            changes.add(grow(topic, request.validateOnly()).handle((grown, failure) -> fill(result, failure)));
+            changes.add(grow(topic, request.validateOnly(), caller.rights())
+                    .handle((grown, failure) -> fill(result, failure)));
         }
         return CompletableFuture.allOf(changes.toArray(CompletableFuture[]::new))
                 .thenApply(done -> Answer.of(answer));
     }
 
-    private CompletableFuture<Topic> grow(CreatePartitionsTopic topic, boolean onlyPlanned) {
+    private CompletableFuture<Topic> grow(CreatePartitionsTopic topic, boolean onlyPlanned, Rights rights) {
         try {
+            rights.require(Operation.ALTER, Resource.topic(topic.name()));
             if (topic.assignments() != null) {
                 throw new Refused(
                         ErrorCode.INVALID_REQUEST,

@@ -3,11 +3,14 @@ package io.flotilla.broker.kafka.admin;
 import io.flotilla.broker.kafka.Answer;
 import io.flotilla.broker.kafka.Caller;
 import io.flotilla.broker.kafka.Handler;
+import io.flotilla.broker.kafka.Rights;
 import io.flotilla.broker.kafka.data.RequestedPartition;
 import io.flotilla.broker.topic.TopicAdmin;
 import io.flotilla.metadata.MetadataCommand.CreateTopic;
 import io.flotilla.metadata.Result;
 import io.flotilla.metadata.Topic;
+import io.flotilla.metadata.access.Operation;
+import io.flotilla.metadata.access.Resource;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.Refused;
@@ -17,6 +20,7 @@ import io.flotilla.thirdparty.kafka.common.message.CreateTopicsRequestData.Creat
 import io.flotilla.thirdparty.kafka.common.message.CreateTopicsResponseData;
 import io.flotilla.thirdparty.kafka.common.message.CreateTopicsResponseData.CreatableTopicConfigs;
 import io.flotilla.thirdparty.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
+import io.flotilla.thirdparty.kafka.common.protocol.Errors;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -45,13 +49,16 @@ public final class TopicCreationHandler implements Handler<CreateTopicsRequestDa
         List<CreatableTopic> wishes = NamedOnce.of(request.topics(), CreatableTopic::name, (name, refusal) -> {
             CreatableTopicResult result = new CreatableTopicResult().setName(name);
             answer.topics().add(result);
-            var unused = fill(result, null, refusal);
+            var unused = fill(result, null, refusal, caller.rights());
         });
         for (CreatableTopic wish : wishes) {
             CreatableTopicResult result = new CreatableTopicResult().setName(wish.name());
             answer.topics().add(result);
-            creations.add(
-                    create(wish, request.validateOnly()).handle((topic, failure) -> fill(result, topic, failure)));
+            creations.add(caller.rights()
+                    .denialOfCreation(wish.name())
+                    .map(denial -> CompletableFuture.<Topic>failedFuture(denial.asFailure()))
+                    .orElseGet(() -> create(wish, request.validateOnly()))
+                    .handle((topic, failure) -> fill(result, topic, failure, caller.rights())));
         }
         return CompletableFuture.allOf(creations.toArray(CompletableFuture[]::new))
                 .thenApply(done -> Answer.of(answer));
@@ -107,8 +114,11 @@ public final class TopicCreationHandler implements Handler<CreateTopicsRequestDa
     }
 
     private static @Nullable Void fill(
-            CreatableTopicResult result, @Nullable Topic topic, @Nullable Throwable failure) {
-        if (topic != null) {
+            CreatableTopicResult result, @Nullable Topic topic, @Nullable Throwable failure, Rights rights) {
+        if (topic != null && !rights.shows(Operation.DESCRIBE_CONFIGS, Resource.topic(topic.name()))) {
+            result.setTopicId(RequestedPartition.idOf(topic))
+                    .setTopicConfigErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code());
+        } else if (topic != null) {
             result.setTopicId(RequestedPartition.idOf(topic))
                     .setNumPartitions(topic.partitions().size())
                     .setReplicationFactor((short) topic.replicationFactor())

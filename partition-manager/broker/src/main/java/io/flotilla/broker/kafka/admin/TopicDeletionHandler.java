@@ -3,10 +3,12 @@ package io.flotilla.broker.kafka.admin;
 import io.flotilla.broker.kafka.Answer;
 import io.flotilla.broker.kafka.Caller;
 import io.flotilla.broker.kafka.Handler;
+import io.flotilla.broker.kafka.Rights;
 import io.flotilla.broker.kafka.data.RequestedPartition;
 import io.flotilla.broker.topic.TopicAdmin;
 import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.metadata.Result;
+import io.flotilla.metadata.access.Operation;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.Refused;
@@ -48,7 +50,7 @@ public final class TopicDeletionHandler implements Handler<DeleteTopicsRequestDa
             DeletableTopicResult result =
                     new DeletableTopicResult().setName(topic.name()).setTopicId(topic.topicId());
             answer.responses().add(result);
-            deletions.add(delete(topic, result).handle((deleted, failure) -> fill(result, failure)));
+            deletions.add(delete(topic, result, caller.rights()).handle((deleted, failure) -> fill(result, failure)));
         }
         return CompletableFuture.allOf(deletions.toArray(CompletableFuture[]::new))
                 .thenApply(done -> Answer.of(answer));
@@ -59,7 +61,8 @@ public final class TopicDeletionHandler implements Handler<DeleteTopicsRequestDa
         return name == null ? topic.topicId().toString() : name;
     }
 
-    private CompletableFuture<Result.TopicDeleted> delete(DeleteTopicState asked, DeletableTopicResult result) {
+    private CompletableFuture<Result.TopicDeleted> delete(
+            DeleteTopicState asked, DeletableTopicResult result, Rights rights) {
         try {
             boolean byId = !asked.topicId().equals(Uuid.ZERO_UUID);
             @Nullable String name = asked.name();
@@ -72,6 +75,7 @@ public final class TopicDeletionHandler implements Handler<DeleteTopicsRequestDa
                     ? name
                     : RequestedPartition.of(metadata.image(), "", asked.topicId(), 0)
                             .topic();
+            rights.requireOnTopic(Operation.DELETE, known, asked.topicId());
             result.setName(known);
             return topics.delete(topics.deletion(known, false)).thenApply(deleted -> {
                 result.setTopicId(RequestedPartition.idOf(deleted.topic()));

@@ -33,6 +33,14 @@ public final class AnswerWriter {
         return parts.all();
     }
 
+    /** Returns the frame of a token of SASL without a header, as it follows the first version of the handshake. */
+    public static List<ReferenceCounted> writeBare(ByteBuffer token) {
+        return List.of(Unpooled.wrappedBuffer(ByteBuffer.allocate(Integer.BYTES + token.remaining())
+                .putInt(token.remaining())
+                .put(token.duplicate())
+                .flip()));
+    }
+
     /** Writes into one buffer, and keeps the places where bytes of others come between. */
     private static final class Parts extends ByteBufferAccessor {
         private final List<ReferenceCounted> parts = new ArrayList<>();

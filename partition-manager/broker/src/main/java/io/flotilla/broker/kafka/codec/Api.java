@@ -50,7 +50,13 @@ public enum Api {
     DESCRIBE_QUORUM(ApiMessageType.DESCRIBE_QUORUM, 0, 0, 2),
     DESCRIBE_ACLS(ApiMessageType.DESCRIBE_ACLS, 1, 1, 3),
     CREATE_ACLS(ApiMessageType.CREATE_ACLS, 1, 1, 3),
-    DELETE_ACLS(ApiMessageType.DELETE_ACLS, 1, 1, 3);
+    DELETE_ACLS(ApiMessageType.DELETE_ACLS, 1, 1, 3),
+    SASL_HANDSHAKE(ApiMessageType.SASL_HANDSHAKE, 0, 0, 1),
+    SASL_AUTHENTICATE(ApiMessageType.SASL_AUTHENTICATE, 0, 0, 2),
+    DESCRIBE_CLIENT_QUOTAS(ApiMessageType.DESCRIBE_CLIENT_QUOTAS, 0, 0, 1),
+    ALTER_CLIENT_QUOTAS(ApiMessageType.ALTER_CLIENT_QUOTAS, 0, 0, 1),
+    DESCRIBE_USER_SCRAM_CREDENTIALS(ApiMessageType.DESCRIBE_USER_SCRAM_CREDENTIALS, 0, 0, 0),
+    ALTER_USER_SCRAM_CREDENTIALS(ApiMessageType.ALTER_USER_SCRAM_CREDENTIALS, 0, 0, 0);
 
     private static final Map<Short, Api> BY_KEY =
             Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(Api::key, Function.identity()));

@@ -34,6 +34,11 @@ public final class RequestReader {
                 : RequestKind.OTHER;
     }
 
+    /** Tells whether a frame holds this kind of request; cheap. */
+    public static boolean holds(ByteBuffer frame, Api api) {
+        return frame.remaining() >= START_BYTES && frame.getShort(frame.position() + KEY_AT) == api.key();
+    }
+
     /**
      * @param frame a frame without its length
      * @throws UnreadableRequest saying what is wrong with it

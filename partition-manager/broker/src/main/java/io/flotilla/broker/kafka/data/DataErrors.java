@@ -1,5 +1,6 @@
 package io.flotilla.broker.kafka.data;
 
+import io.flotilla.broker.kafka.Denial;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
 import java.util.concurrent.CompletionException;
@@ -30,6 +31,7 @@ public final class DataErrors {
             case UNKNOWN_TOPIC -> unknownTopic(refused);
             case UNKNOWN_PARTITION -> Errors.UNKNOWN_TOPIC_OR_PARTITION;
             case CORRUPT_BATCH -> Errors.CORRUPT_MESSAGE;
+            case NOT_AUTHORIZED -> Denial.errorOf(refused);
             case INVALID_RECORD -> Errors.INVALID_RECORD;
             case UNSUPPORTED_COMPRESSION -> Errors.UNSUPPORTED_COMPRESSION_TYPE;
             case UNSUPPORTED_VERSION -> Errors.UNSUPPORTED_FOR_MESSAGE_FORMAT;
@@ -58,6 +60,7 @@ public final class DataErrors {
             case STORAGE_FAILURE, DISK_FULL, CORRUPT_BATCH -> Errors.KAFKA_STORAGE_ERROR;
             case UNKNOWN_TOPIC -> unknownTopic(refused);
             case UNKNOWN_PARTITION -> Errors.UNKNOWN_TOPIC_OR_PARTITION;
+            case NOT_AUTHORIZED -> Denial.errorOf(refused);
             case OFFSET_OUT_OF_RANGE -> Errors.OFFSET_OUT_OF_RANGE;
             default -> Errors.UNKNOWN_SERVER_ERROR;
         };

@@ -8,6 +8,8 @@ import io.flotilla.broker.produce.ByteBudget;
 import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.metadata.MetadataImage;
+import io.flotilla.metadata.access.Operation;
+import io.flotilla.metadata.access.QuotaKey;
 import io.flotilla.protocol.error.NotLeader;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.thirdparty.kafka.common.message.FetchRequestData;
@@ -35,6 +37,9 @@ public final class FetchHandler implements Handler<FetchRequestData> {
     private static final int NO_EPOCH = 0;
     private static final int END_OF_SESSION = -1;
     private static final int VERSION_WITH_LEADERS = 16;
+
+    /** Pauses have a limit, and end with their connection; so a client that is further past its quota gets no records. */
+    private static final int OWED_MILLIS_MAX = 20_000;
 
     private final ClusterMetadata metadata;
     private final FetchService service;
@@ -68,6 +73,10 @@ public final class FetchHandler implements Handler<FetchRequestData> {
             return CompletableFuture.completedFuture(
                     Answer.of(new FetchResponseData().setErrorCode(Errors.FETCH_SESSION_ID_NOT_FOUND.code())));
         }
+        int owedMillis = caller.charge(QuotaKey.CONSUMER_BYTE_RATE, 0);
+        if (owedMillis > OWED_MILLIS_MAX) { // the one answer without partitions that consumers know
+            return CompletableFuture.completedFuture(Answer.of(new FetchResponseData().setThrottleTimeMs(owedMillis)));
+        }
         MetadataImage image = metadata.image();
         FetchResponseData answer = new FetchResponseData().setSessionId(NO_SESSION);
         List<Asked> asked = new ArrayList<>();
@@ -77,15 +86,12 @@ public final class FetchHandler implements Handler<FetchRequestData> {
             answer.responses().add(told);
             for (FetchPartition partition : topic.partitions()) {
                 try {
-                    asked.add(new Asked(
-                            told,
-                            new PartitionFetch(
-                                    service,
-                                    RequestedPartition.of(image, topic.topic(), topic.topicId(), partition.partition()),
-                                    partition,
-                                    budget)));
-                } catch (Refused unknown) {
-                    told.partitions().add(refusal(partition.partition(), DataErrors.ofRead(unknown)));
+                    PartitionName name =
+                            RequestedPartition.of(image, topic.topic(), topic.topicId(), partition.partition());
+                    caller.rights().requireOnTopic(Operation.READ, name.topic(), topic.topicId());
+                    asked.add(new Asked(told, new PartitionFetch(service, name, partition, budget)));
+                } catch (Refused refused) {
+                    told.partitions().add(refusal(partition.partition(), DataErrors.ofRead(refused)));
                 }
             }
         }
@@ -105,6 +111,7 @@ public final class FetchHandler implements Handler<FetchRequestData> {
         CompletableFuture<Answer> answered = found.thenCompose(done -> confirmed(asked))
                 .thenApply(sure -> {
                     asked.forEach(each -> tell(each, answer, caller));
+                    answer.setThrottleTimeMs(caller.charge(QuotaKey.CONSUMER_BYTE_RATE, round.bytesFound()));
                     return Answer.of(answer, close);
                 });
         var unused = answered.whenComplete((done, failure) -> {

@@ -66,6 +66,11 @@ final class FetchRound {
         return answer;
     }
 
+    /** Returns the bytes of all partitions, once the round has ended. */
+    int bytesFound() {
+        return bytes;
+    }
+
     private void look() {
         if (answer.isDone()) {
             giveBackIfCancelled();

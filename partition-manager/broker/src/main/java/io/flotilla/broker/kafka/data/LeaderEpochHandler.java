@@ -4,7 +4,10 @@ import io.flotilla.broker.fetch.FetchService;
 import io.flotilla.broker.kafka.Answer;
 import io.flotilla.broker.kafka.Caller;
 import io.flotilla.broker.kafka.Handler;
+import io.flotilla.broker.kafka.Rights;
 import io.flotilla.broker.replica.PartitionName;
+import io.flotilla.metadata.access.Operation;
+import io.flotilla.metadata.access.Resource;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.raftlog.partition.Partition;
 import io.flotilla.thirdparty.kafka.common.message.OffsetForLeaderEpochRequestData;
@@ -30,15 +33,18 @@ public final class LeaderEpochHandler implements Handler<OffsetForLeaderEpochReq
         OffsetForLeaderEpochResponseData answer = new OffsetForLeaderEpochResponseData();
         for (OffsetForLeaderTopic topic : request.topics()) {
             OffsetForLeaderTopicResult told = new OffsetForLeaderTopicResult().setTopic(topic.topic());
-            topic.partitions().forEach(partition -> told.partitions().add(endOf(topic.topic(), partition)));
+            topic.partitions().forEach(partition -> told.partitions().add(endOf(topic.topic(), partition, caller.rights())));
             answer.topics().add(told);
         }
         return CompletableFuture.completedFuture(Answer.of(answer));
     }
 
-    private EpochEndOffset endOf(String topic, OffsetForLeaderPartition asked) {
+    private EpochEndOffset endOf(String topic, OffsetForLeaderPartition asked, Rights rights) {
         EpochEndOffset result = new EpochEndOffset().setPartition(asked.partition());
         try {
+            if (!rights.shows(Operation.CLUSTER_ACTION, Resource.CLUSTER)) {
+                rights.require(Operation.DESCRIBE, Resource.topic(topic));
+            }
             Partition leading = service.leading(new PartitionName(topic, asked.partition()));
             Optional<Errors> mismatch = LeaderEpochCheck.mismatch(leading, asked.currentLeaderEpoch());
             if (mismatch.isPresent()) {

@@ -8,6 +8,8 @@ import io.flotilla.broker.kafka.Answer;
 import io.flotilla.broker.kafka.Caller;
 import io.flotilla.broker.kafka.Handler;
 import io.flotilla.broker.replica.PartitionName;
+import io.flotilla.metadata.access.Operation;
+import io.flotilla.metadata.access.Resource;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.thirdparty.kafka.common.message.ListOffsetsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
@@ -76,7 +78,7 @@ public final class ListOffsetsHandler implements Handler<ListOffsetsRequestData>
                 ListOffsetsPartitionResponse result =
                         new ListOffsetsPartitionResponse().setPartitionIndex(partition.partitionIndex());
                 told.partitions().add(result);
-                searches.add(search(topic.name(), partition, result, caller.version()));
+                searches.add(search(topic.name(), partition, result, caller));
             }
         }
         return CompletableFuture.allOf(searches.toArray(CompletableFuture[]::new))
@@ -84,13 +86,15 @@ public final class ListOffsetsHandler implements Handler<ListOffsetsRequestData>
     }
 
     private CompletableFuture<?> search(
-            String topic, ListOffsetsPartition asked, ListOffsetsPartitionResponse result, int version) {
+            String topic, ListOffsetsPartition asked, ListOffsetsPartitionResponse result, Caller caller) {
+        int version = caller.version();
         PartitionName name = new PartitionName(topic, asked.partitionIndex());
         Optional<Special> special = Special.of(asked.timestamp(), version);
         if (asked.timestamp() < 0 && special.isEmpty()) {
             return CompletableFuture.completedFuture(result.setErrorCode(Errors.UNSUPPORTED_VERSION.code()));
         }
         try {
+            caller.rights().require(Operation.DESCRIBE, Resource.topic(topic));
             Optional<Errors> mismatch = LeaderEpochCheck.mismatch(partitions.leading(name), asked.currentLeaderEpoch());
             if (mismatch.isPresent()) {
                 return CompletableFuture.completedFuture(

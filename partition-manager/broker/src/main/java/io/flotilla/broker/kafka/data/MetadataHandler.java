@@ -2,11 +2,14 @@ package io.flotilla.broker.kafka.data;
 
 import io.flotilla.broker.kafka.Answer;
 import io.flotilla.broker.kafka.Caller;
+import io.flotilla.broker.kafka.Denial;
 import io.flotilla.broker.kafka.Handler;
-import io.flotilla.broker.kafka.Permissions;
+import io.flotilla.broker.kafka.Rights;
 import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Topic;
+import io.flotilla.metadata.access.Operation;
+import io.flotilla.metadata.access.Resource;
 import io.flotilla.thirdparty.kafka.common.Uuid;
 import io.flotilla.thirdparty.kafka.common.message.MetadataRequestData;
 import io.flotilla.thirdparty.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
@@ -15,6 +18,8 @@ import io.flotilla.thirdparty.kafka.common.message.MetadataResponseData.Metadata
 import io.flotilla.thirdparty.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
 import io.flotilla.thirdparty.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,10 +53,19 @@ public final class MetadataHandler implements Handler<MetadataRequestData> {
 
     @Override
     public CompletableFuture<Answer> answer(MetadataRequestData request, Caller caller) {
-        List<String> missing = request.allowAutoTopicCreation() ? missingOf(request) : List.of();
-        return missing.isEmpty()
-                ? CompletableFuture.completedFuture(Answer.of(describe(request, caller, Map.of())))
-                : maker.make(missing).thenApply(refused -> Answer.of(describe(request, caller, refused)));
+        Rights rights = caller.rights();
+        Map<String, Errors> refused = new HashMap<>();
+        List<String> wanted = new ArrayList<>();
+        if (request.allowAutoTopicCreation() && !maker.equals(TopicMaker.NONE)) {
+            missingOf(request).stream().filter(rights::showsTopic).forEach(name -> rights.denialOfCreation(name)
+                    .ifPresentOrElse(denial -> refused.put(name, denial.error()), () -> wanted.add(name)));
+        }
+        return wanted.isEmpty()
+                ? CompletableFuture.completedFuture(Answer.of(describe(request, caller, refused)))
+                : maker.make(wanted).thenApply(failed -> {
+                    refused.putAll(failed);
+                    return Answer.of(describe(request, caller, refused));
+                });
     }
 
     private List<String> missingOf(MetadataRequestData request) {
@@ -84,16 +98,21 @@ public final class MetadataHandler implements Handler<MetadataRequestData> {
         Set<Integer> there = nodes.stream().map(KafkaNodes.Node::id).collect(Collectors.toUnmodifiableSet());
         List<MetadataRequestTopic> asked = request.topics();
         if (asked == null || (asked.isEmpty() && caller.version() == EMPTY_MEANS_ALL)) {
-            image.topics().values().forEach(topic -> answer.topics().add(described(topic, there)));
+            image.topics().values().stream()
+                    .filter(topic -> caller.rights().showsTopic(topic.name()))
+                    .forEach(topic -> answer.topics().add(described(topic, there)));
         } else {
             asked.stream().distinct().forEach(topic -> answer.topics()
                     .add(described(image, topic, there, refused, caller)));
         }
         if (request.includeTopicAuthorizedOperations()) {
-            answer.topics().forEach(topic -> topic.setTopicAuthorizedOperations(Permissions.OF_TOPIC));
+            answer.topics().stream()
+                    .filter(topic -> topic.name() != null)
+                    .forEach(topic ->
+                            topic.setTopicAuthorizedOperations(caller.rights().onTopic(topic.name())));
         }
         if (request.includeClusterAuthorizedOperations()) {
-            answer.setClusterAuthorizedOperations(Permissions.OF_CLUSTER);
+            answer.setClusterAuthorizedOperations(caller.rights().onCluster());
         }
         return answer;
     }
@@ -117,6 +136,15 @@ public final class MetadataHandler implements Handler<MetadataRequestData> {
         Optional<Topic> found = name == null
                 ? image.topic(new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits()))
                 : image.topic(name);
+        Optional<Denial> denial = found.map(Topic::name)
+                .or(() -> Optional.ofNullable(name))
+                .flatMap(meant -> caller.rights().denial(Operation.DESCRIBE, Resource.topic(meant)));
+        if (denial.isPresent()) { // it learns neither the id of a name nor the name of an id
+            return new MetadataResponseTopic()
+                    .setName(name)
+                    .setTopicId(id)
+                    .setErrorCode(denial.get().code());
+        }
         Errors unknown = name == null ? Errors.UNKNOWN_TOPIC_ID : refused.getOrDefault(name, unknown(name));
         return found.map(topic -> described(topic, there))
                 .orElseGet(() ->

@@ -3,11 +3,14 @@ package io.flotilla.broker.kafka.data;
 import io.flotilla.broker.kafka.Answer;
 import io.flotilla.broker.kafka.Caller;
 import io.flotilla.broker.kafka.Handler;
+import io.flotilla.broker.kafka.Rights;
 import io.flotilla.broker.metrics.ClientMetrics;
 import io.flotilla.broker.produce.ProduceService;
 import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.metadata.MetadataImage;
+import io.flotilla.metadata.access.Operation;
+import io.flotilla.metadata.access.QuotaKey;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.NotLeader;
@@ -62,7 +65,9 @@ public final class ProduceHandler implements Handler<ProduceRequestData> {
             return CompletableFuture.completedFuture(Answer.of(refusal(request)));
         }
         MetadataImage image = metadata.image();
-        ProduceResponseData answer = new ProduceResponseData();
+        // The bytes count before the next request can begin, which is before this one is answered.
+        ProduceResponseData answer = new ProduceResponseData()
+                .setThrottleTimeMs(caller.charge(QuotaKey.PRODUCER_BYTE_RATE, bytesOf(request)));
         List<CompletableFuture<?>> appends = new ArrayList<>();
         for (TopicProduceData topic : request.topicData()) {
             TopicProduceResponse told =
@@ -71,12 +76,22 @@ public final class ProduceHandler implements Handler<ProduceRequestData> {
             for (PartitionProduceData partition : topic.partitionData()) {
                 PartitionProduceResponse result = new PartitionProduceResponse().setIndex(partition.index());
                 told.partitionResponses().add(result);
-                appends.add(append(image, topic, partition)
+                appends.add(append(image, topic, partition, caller.rights())
                         .thenAccept(end -> fill(topic, partition, result, end, answer, caller)));
             }
         }
         return CompletableFuture.allOf(appends.toArray(CompletableFuture[]::new))
                 .thenApply(done -> request.acks() == NO_ANSWER ? silent(answer) : Answer.of(answer));
+    }
+
+    private static long bytesOf(ProduceRequestData request) {
+        long bytes = 0;
+        for (TopicProduceData topic : request.topicData()) {
+            for (PartitionProduceData partition : topic.partitionData()) {
+                bytes += partition.records() == null ? 0 : partition.records().sizeInBytes();
+            }
+        }
+        return bytes;
     }
 
     private static ProduceResponseData refusal(ProduceRequestData request) {
@@ -96,12 +111,13 @@ public final class ProduceHandler implements Handler<ProduceRequestData> {
     }
 
     private CompletableFuture<Appended> append(
-            MetadataImage image, TopicProduceData topic, PartitionProduceData partition) {
+            MetadataImage image, TopicProduceData topic, PartitionProduceData partition, Rights rights) {
         long beganNanos = System.nanoTime();
         CompletableFuture<Appended> appended;
         int bytes = 0;
         try {
             PartitionName name = RequestedPartition.of(image, topic.name(), topic.topicId(), partition.index());
+            rights.requireOnTopic(Operation.WRITE, name.topic(), topic.topicId());
             ByteBuffer batch = batchOf(partition);
             bytes = batch.remaining();
             long logStartOffset = service.leading(name).logStartOffset();

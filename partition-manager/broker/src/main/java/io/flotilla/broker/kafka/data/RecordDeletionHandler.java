@@ -4,7 +4,10 @@ import io.flotilla.broker.fetch.FetchService;
 import io.flotilla.broker.kafka.Answer;
 import io.flotilla.broker.kafka.Caller;
 import io.flotilla.broker.kafka.Handler;
+import io.flotilla.broker.kafka.Rights;
 import io.flotilla.broker.replica.PartitionName;
+import io.flotilla.metadata.access.Operation;
+import io.flotilla.metadata.access.Resource;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.raftlog.partition.Partition;
 import io.flotilla.thirdparty.kafka.common.message.DeleteRecordsRequestData;
@@ -42,7 +45,8 @@ public final class RecordDeletionHandler implements Handler<DeleteRecordsRequest
                 DeleteRecordsPartitionResult result =
                         new DeleteRecordsPartitionResult().setPartitionIndex(partition.partitionIndex());
                 told.partitions().add(result);
-                deletions.add(delete(new PartitionName(topic.name(), partition.partitionIndex()), partition.offset())
+                PartitionName name = new PartitionName(topic.name(), partition.partitionIndex());
+                deletions.add(delete(name, partition.offset(), caller.rights())
                         .handle((start, failure) -> fill(result, start, failure)));
             }
         }
@@ -50,8 +54,9 @@ public final class RecordDeletionHandler implements Handler<DeleteRecordsRequest
                 .thenApply(done -> Answer.of(answer));
     }
 
-    private CompletableFuture<Long> delete(PartitionName name, long offset) {
+    private CompletableFuture<Long> delete(PartitionName name, long offset, Rights rights) {
         try {
+            rights.require(Operation.DELETE, Resource.topic(name.topic()));
             Partition leading = service.leading(name);
             return leading.advanceLogStart(offset == HIGH_WATERMARK ? leading.highWatermark() : offset);
         } catch (LogException refused) {

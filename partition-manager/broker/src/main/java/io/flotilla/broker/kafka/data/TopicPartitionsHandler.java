@@ -2,11 +2,14 @@ package io.flotilla.broker.kafka.data;
 
 import io.flotilla.broker.kafka.Answer;
 import io.flotilla.broker.kafka.Caller;
+import io.flotilla.broker.kafka.Denial;
 import io.flotilla.broker.kafka.Handler;
-import io.flotilla.broker.kafka.Permissions;
+import io.flotilla.broker.kafka.Rights;
 import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Topic;
+import io.flotilla.metadata.access.Operation;
+import io.flotilla.metadata.access.Resource;
 import io.flotilla.thirdparty.kafka.common.message.DescribeTopicPartitionsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.DescribeTopicPartitionsRequestData.TopicRequest;
 import io.flotilla.thirdparty.kafka.common.message.DescribeTopicPartitionsResponseData;
@@ -36,7 +39,8 @@ public final class TopicPartitionsHandler implements Handler<DescribeTopicPartit
 
     @Override
     public CompletableFuture<Answer> answer(DescribeTopicPartitionsRequestData request, Caller caller) {
-        return CompletableFuture.completedFuture(Answer.of(isPlace(request) ? describe(request) : refusal(request)));
+        return CompletableFuture.completedFuture(
+                Answer.of(isPlace(request) ? describe(request, caller.rights()) : refusal(request)));
     }
 
     /** Whether a client that goes on where an answer ended names a place that can be among what it asks for. */
@@ -58,14 +62,16 @@ public final class TopicPartitionsHandler implements Handler<DescribeTopicPartit
         return answer;
     }
 
-    private DescribeTopicPartitionsResponseData describe(DescribeTopicPartitionsRequestData request) {
+    private DescribeTopicPartitionsResponseData describe(DescribeTopicPartitionsRequestData request, Rights rights) {
         MetadataImage image = metadata.image();
         Set<Integer> there =
                 KafkaNodes.in(image).stream().map(KafkaNodes.Node::id).collect(Collectors.toUnmodifiableSet());
         boolean all = request.topics().isEmpty();
         SortedSet<String> names = new TreeSet<>(
                 all
-                        ? image.topics().keySet()
+                        ? image.topics().keySet().stream()
+                                .filter(rights::showsTopic)
+                                .toList()
                         : request.topics().stream().map(TopicRequest::name).toList());
         DescribeTopicPartitionsRequestData.@Nullable Cursor from = request.cursor();
         int room = Math.max(1, Math.min(request.responsePartitionLimit(), PARTITIONS_MAX));
@@ -75,13 +81,15 @@ public final class TopicPartitionsHandler implements Handler<DescribeTopicPartit
                 return answer.setNextCursor(new Cursor().setTopicName(name).setPartitionIndex(0));
             }
             Optional<Topic> topic = image.topic(name);
-            if (topic.isEmpty()) {
-                answer.topics().add(unknown(name));
+            Optional<Denial> denial = rights.denial(Operation.DESCRIBE, Resource.topic(name));
+            if (denial.isPresent() || topic.isEmpty()) {
+                Errors error = denial.map(Denial::error).orElseGet(() -> MetadataHandler.unknown(name));
+                answer.topics().add(refused(name, error).setTopicAuthorizedOperations(rights.onTopic(name)));
                 continue;
             }
             int first = from != null && name.equals(from.topicName()) ? from.partitionIndex() : 0;
             DescribeTopicPartitionsResponseTopic told = described(topic.get(), first, room, there);
-            answer.topics().add(told);
+            answer.topics().add(told.setTopicAuthorizedOperations(rights.onTopic(name)));
             room -= told.partitions().size();
             int next = first + told.partitions().size();
             if (next < topic.get().partitions().size()) {
@@ -91,11 +99,8 @@ public final class TopicPartitionsHandler implements Handler<DescribeTopicPartit
         return answer;
     }
 
-    private static DescribeTopicPartitionsResponseTopic unknown(String name) {
-        return new DescribeTopicPartitionsResponseTopic()
-                .setName(name)
-                .setErrorCode(MetadataHandler.unknown(name).code())
-                .setTopicAuthorizedOperations(Permissions.OF_TOPIC);
+    private static DescribeTopicPartitionsResponseTopic refused(String name, Errors error) {
+        return new DescribeTopicPartitionsResponseTopic().setName(name).setErrorCode(error.code());
     }
 
     private static DescribeTopicPartitionsResponseTopic described(
@@ -103,7 +108,6 @@ public final class TopicPartitionsHandler implements Handler<DescribeTopicPartit
         return new DescribeTopicPartitionsResponseTopic()
                 .setName(topic.name())
                 .setTopicId(RequestedPartition.idOf(topic))
-                .setTopicAuthorizedOperations(Permissions.OF_TOPIC)
                 .setPartitions(topic.partitions().stream()
                         .skip(first)
                         .limit(countMax)

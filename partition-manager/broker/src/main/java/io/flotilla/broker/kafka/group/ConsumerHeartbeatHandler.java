@@ -51,11 +51,11 @@ public final class ConsumerHeartbeatHandler implements Handler<ConsumerGroupHear
             ConsumerGroupHeartbeatRequestData request, Caller caller) {
         MemberKey key = new MemberKey(request.groupId(), request.memberId());
         if (request.memberEpoch() == JOINS) {
-            return members.join(request.groupId(), infoOf(request, caller), Heartbeat.of(request))
+            return members.join(request.groupId(), infoOf(request, caller), Heartbeat.of(request), caller.rights())
                     .thenApply(ConsumerHeartbeatHandler::told);
         }
         return request.memberEpoch() > JOINS
-                ? members.hear(key, Heartbeat.of(request)).thenApply(ConsumerHeartbeatHandler::told)
+                ? members.hear(key, Heartbeat.of(request), caller.rights()).thenApply(ConsumerHeartbeatHandler::told)
                 : members.leave(key, request.memberEpoch() == KEEPS_PLACE)
                         .thenApply(gone -> new ConsumerGroupHeartbeatResponseData()
                                 .setMemberId(key.memberId())

@@ -2,9 +2,13 @@ package io.flotilla.broker.kafka.group;
 
 import io.flotilla.broker.kafka.Answer;
 import io.flotilla.broker.kafka.Caller;
+import io.flotilla.broker.kafka.Denial;
 import io.flotilla.broker.kafka.Handler;
+import io.flotilla.broker.kafka.Rights;
 import io.flotilla.broker.kafka.data.KafkaNodes;
 import io.flotilla.broker.metadata.BrokerMetadata;
+import io.flotilla.metadata.access.Operation;
+import io.flotilla.metadata.access.Resource;
 import io.flotilla.thirdparty.kafka.common.message.FindCoordinatorRequestData;
 import io.flotilla.thirdparty.kafka.common.message.FindCoordinatorResponseData;
 import io.flotilla.thirdparty.kafka.common.message.FindCoordinatorResponseData.Coordinator;
@@ -15,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 /** Names the broker that coordinates a group: for all of them it is the leader of the metadata. */
 public final class FindCoordinatorHandler implements Handler<FindCoordinatorRequestData> {
     private static final byte GROUP = 0;
+    private static final byte TRANSACTION = 1;
     private static final int NOBODY = -1;
 
     /** From this version on a request names many groups. */
@@ -31,15 +36,28 @@ public final class FindCoordinatorHandler implements Handler<FindCoordinatorRequ
         Coordinator found = coordinator(request.keyType());
         FindCoordinatorResponseData answer = new FindCoordinatorResponseData();
         if (caller.version() < MANY) {
-            answer.setErrorCode(found.errorCode())
-                    .setNodeId(found.nodeId())
-                    .setHost(found.host())
-                    .setPort(found.port());
+            Coordinator told = told(found, request.keyType(), request.key(), caller.rights());
+            answer.setErrorCode(told.errorCode())
+                    .setErrorMessage(told.errorMessage())
+                    .setNodeId(told.nodeId())
+                    .setHost(told.host())
+                    .setPort(told.port());
         } else {
-            request.coordinatorKeys()
-                    .forEach(key -> answer.coordinators().add(found.duplicate().setKey(key)));
+            request.coordinatorKeys().forEach(key -> answer.coordinators()
+                    .add(told(found, request.keyType(), key, caller.rights()).setKey(key)));
         }
         return CompletableFuture.completedFuture(Answer.of(answer));
+    }
+
+    private static Coordinator told(Coordinator found, byte keyType, String key, Rights rights) {
+        Optional<Denial> denial =
+                switch (keyType) {
+                    case GROUP -> rights.denial(Operation.DESCRIBE, Resource.group(key));
+                    case TRANSACTION -> rights.denial(Operation.DESCRIBE, Resource.transactionalId(key));
+                    default -> Optional.empty(); // nobody is named for these
+                };
+        return denial.map(denied -> nobody(denied.error()).setErrorMessage(denied.message()))
+                .orElseGet(found::duplicate);
     }
 
     private Coordinator coordinator(byte keyType) {

@@ -1,5 +1,6 @@
 package io.flotilla.broker.kafka.group;
 
+import io.flotilla.broker.kafka.Denial;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
 import java.util.concurrent.CompletionException;
@@ -32,6 +33,7 @@ final class GroupErrors {
             case FENCED_MEMBER_EPOCH -> Errors.ILLEGAL_GENERATION;
             case OFFSET_METADATA_TOO_LARGE -> Errors.OFFSET_METADATA_TOO_LARGE;
             case CONFLICT -> Errors.INVALID_COMMIT_OFFSET_SIZE; // there is no room for more offsets
+            case NOT_AUTHORIZED -> Denial.errorOf(refused);
             case GROUP_FULL -> Errors.GROUP_MAX_SIZE_REACHED;
             case INVALID_REQUEST -> Errors.INVALID_GROUP_ID;
             default -> Errors.UNKNOWN_SERVER_ERROR;

@@ -1,8 +1,12 @@
 package io.flotilla.broker.kafka.group;
 
+import io.flotilla.broker.kafka.Denial;
+import io.flotilla.broker.kafka.Rights;
 import io.flotilla.broker.kafka.data.RequestedPartition;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Topic;
+import io.flotilla.metadata.access.Operation;
+import io.flotilla.metadata.access.Resource;
 import io.flotilla.metadata.group.CommittedOffset;
 import io.flotilla.metadata.group.GroupEntry;
 import io.flotilla.metadata.group.Groups;
@@ -28,9 +32,11 @@ final class GroupOffsets {
 
     private GroupOffsets() {}
 
-    static OffsetFetchResponseGroup of(Groups all, MetadataImage image, OffsetFetchRequestGroup asked) {
+    static OffsetFetchResponseGroup of(Groups all, MetadataImage image, OffsetFetchRequestGroup asked, Rights rights) {
         Optional<GroupEntry> entry = all.group(asked.groupId());
-        Errors refusal = refusalOf(entry, asked);
+        Errors refusal = rights.denial(Operation.DESCRIBE, Resource.group(asked.groupId()))
+                .map(Denial::error)
+                .orElseGet(() -> refusalOf(entry, asked));
         if (refusal != Errors.NONE) {
             return new OffsetFetchResponseGroup().setGroupId(asked.groupId()).setErrorCode(refusal.code());
         }
@@ -41,9 +47,11 @@ final class GroupOffsets {
                 .setGroupId(asked.groupId())
                 .setTopics(
                         topics == null
-                                ? everything(image, offsets)
+                                ? everything(image, offsets).stream()
+                                        .filter(topic -> rights.showsTopic(topic.name()))
+                                        .toList()
                                 : topics.stream()
-                                        .map(topic -> told(image, offsets, topic))
+                                        .map(topic -> told(image, offsets, topic, rights))
                                         .toList());
     }
 
@@ -76,17 +84,26 @@ final class GroupOffsets {
     }
 
     private static OffsetFetchResponseTopics told(
-            MetadataImage image, Map<PartitionId, CommittedOffset> offsets, OffsetFetchRequestTopics asked) {
+            MetadataImage image,
+            Map<PartitionId, CommittedOffset> offsets,
+            OffsetFetchRequestTopics asked,
+            Rights rights) {
         Uuid id = asked.topicId();
         boolean byId = !id.equals(Uuid.ZERO_UUID);
         Optional<Topic> topic = byId
                 ? image.topic(new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits()))
                 : image.topic(asked.name());
+        Optional<Denial> denial = (byId ? topic.map(Topic::name) : Optional.of(asked.name()))
+                .flatMap(name -> rights.denial(Operation.DESCRIBE, Resource.topic(name)));
         return new OffsetFetchResponseTopics()
                 .setName(asked.name())
                 .setTopicId(id)
                 .setPartitions(asked.partitionIndexes().stream()
                         .map(partition -> {
+                            if (denial.isPresent()) {
+                                return told(partition, null)
+                                        .setErrorCode(denial.get().code());
+                            }
                             OffsetFetchResponsePartitions result = told(
                                     partition,
                                     topic.filter(known ->

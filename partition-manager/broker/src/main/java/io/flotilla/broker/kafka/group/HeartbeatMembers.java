@@ -6,6 +6,7 @@ import io.flotilla.broker.group.GroupCoordinator;
 import io.flotilla.broker.group.MemberKey;
 import io.flotilla.broker.group.Subscription;
 import io.flotilla.broker.group.TopicPattern;
+import io.flotilla.broker.kafka.Rights;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.group.GroupEntry;
 import io.flotilla.metadata.group.GroupMember;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -54,20 +56,20 @@ public final class HeartbeatMembers {
     }
 
     /** A member comes, or comes back and has given up all that it read. */
-    CompletableFuture<MemberNews> join(String group, MemberInfo info, Heartbeat said) {
+    CompletableFuture<MemberNews> join(String group, MemberInfo info, Heartbeat said, Rights rights) {
         return access.ask(coordinator -> {
             Subscription wanted = said.subscription(Subscription.NONE);
             MemberKey key = new MemberKey(group, info.id());
             MetadataImage image = coordinator.image();
             return coordinator
-                    .join(group, info, wanted.topics(image), false)
+                    .join(group, info, topicsOf(wanted, image, rights), false)
                     .thenCompose(joined -> coordinator.acknowledge(key, Integer.MAX_VALUE))
                     .thenApply(done -> tell(coordinator, key, KnownMember.joining(wanted), image, true));
         });
     }
 
     /** A member gives a sign of life, and says what it has done. */
-    CompletableFuture<MemberNews> hear(MemberKey key, Heartbeat said) {
+    CompletableFuture<MemberNews> hear(MemberKey key, Heartbeat said, Rights rights) {
         return access.ask(coordinator -> {
             GroupMember before = member(coordinator, key);
             coordinator.heard(key);
@@ -80,7 +82,7 @@ public final class HeartbeatMembers {
             }
             KnownMember after = member.after(said);
             MetadataImage image = coordinator.image();
-            return follow(coordinator, key, member, after, image)
+            return follow(coordinator, key, member, after, image, rights)
                     .thenCompose(done -> coordinator.acknowledge(key, after.givenUpTo(member(coordinator, key))))
                     .thenApply(done -> tell(coordinator, key, after, image, said.complete()));
         });
@@ -142,16 +144,28 @@ public final class HeartbeatMembers {
 
     /** Has the member subscribe to what it wants by now, if that is something else. */
     private CompletableFuture<Void> follow(
-            GroupCoordinator coordinator, MemberKey key, KnownMember before, KnownMember after, MetadataImage image) {
+            GroupCoordinator coordinator,
+            MemberKey key,
+            KnownMember before,
+            KnownMember after,
+            MetadataImage image,
+            Rights rights) {
         boolean asBefore = after.subscription().equals(before.subscription())
                 && (after.subscription().pattern().isEmpty() || after.matched() == topicNames.versionIn(image));
         if (!asBefore) {
-            SortedSet<String> topics = after.subscription().topics(image);
+            SortedSet<String> topics = topicsOf(after.subscription(), image, rights);
             if (!topics.equals(member(coordinator, key).topics())) {
                 return coordinator.subscribe(key, topics);
             }
         }
         return CompletableFuture.completedFuture(null);
+    }
+
+    /** A pattern matches only topics that the member may know of. */
+    private static SortedSet<String> topicsOf(Subscription wanted, MetadataImage image, Rights rights) {
+        SortedSet<String> topics = new TreeSet<>(wanted.topics(image));
+        topics.removeIf(topic -> !wanted.names().contains(topic) && !rights.showsTopic(topic));
+        return topics;
     }
 
     private MemberNews tell(

@@ -5,8 +5,11 @@ import io.flotilla.broker.group.GroupCoordinator;
 import io.flotilla.broker.kafka.Answer;
 import io.flotilla.broker.kafka.Caller;
 import io.flotilla.broker.kafka.Handler;
+import io.flotilla.broker.kafka.Rights;
 import io.flotilla.broker.kafka.data.RequestedPartition;
+import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.metadata.MetadataImage;
+import io.flotilla.metadata.access.Operation;
 import io.flotilla.metadata.group.CommittedOffset;
 import io.flotilla.metadata.group.GroupCommand;
 import io.flotilla.metadata.group.GroupLimits;
@@ -50,15 +53,17 @@ public final class OffsetCommitHandler implements Handler<OffsetCommitRequestDat
             result.setErrorCode(error.code());
         }
 
-        /** @throws LogException if there is no such partition, or if the offset is none */
-        GroupCommand.Position position(MetadataImage image) {
+        /** @throws LogException if there is no such partition, if it may not be read, or if the offset is none */
+        GroupCommand.Position position(MetadataImage image, Rights rights) {
+            PartitionName name =
+                    RequestedPartition.of(image, topic.name(), topic.topicId(), partition.partitionIndex());
+            rights.requireOnTopic(Operation.READ, name.topic(), topic.topicId());
             if (partition.committedOffset() < 0) {
                 throw new Refused(ErrorCode.INVALID_REQUEST, "offset " + partition.committedOffset() + " is negative");
             }
             @Nullable String metadata = partition.committedMetadata();
             return new GroupCommand.Position(
-                    RequestedPartition.of(image, topic.name(), topic.topicId(), partition.partitionIndex())
-                            .idIn(image),
+                    name.idIn(image),
                     partition.committedOffset(),
                     Math.max(CommittedOffset.UNKNOWN_EPOCH, partition.committedLeaderEpoch()),
                     metadata == null ? "" : metadata);
@@ -128,7 +133,7 @@ public final class OffsetCommitHandler implements Handler<OffsetCommitRequestDat
         List<GroupCommand.Position> positions = new ArrayList<>();
         for (Wanted wanted : all) {
             try {
-                positions.add(wanted.position(image));
+                positions.add(wanted.position(image, caller.rights()));
                 sent.add(wanted);
             } catch (LogException refused) {
                 wanted.refuse(GroupErrors.of(refused));

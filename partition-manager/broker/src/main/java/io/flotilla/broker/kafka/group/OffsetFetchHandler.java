@@ -4,6 +4,7 @@ import io.flotilla.broker.group.GroupAccess;
 import io.flotilla.broker.kafka.Answer;
 import io.flotilla.broker.kafka.Caller;
 import io.flotilla.broker.kafka.Handler;
+import io.flotilla.broker.kafka.Rights;
 import io.flotilla.thirdparty.kafka.common.message.OffsetFetchRequestData;
 import io.flotilla.thirdparty.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import io.flotilla.thirdparty.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestTopic;
@@ -34,8 +35,9 @@ public final class OffsetFetchHandler implements Handler<OffsetFetchRequestData>
     @Override
     public CompletableFuture<Answer> answer(OffsetFetchRequestData request, Caller caller) {
         List<OffsetFetchRequestGroup> asked = caller.version() < MANY ? List.of(only(request)) : request.groups();
+        Rights rights = caller.rights();
         return groups.ask(coordinator -> coordinator.read().thenApply(all -> asked.stream()
-                        .map(group -> GroupOffsets.of(all, coordinator.image(), group))
+                        .map(group -> GroupOffsets.of(all, coordinator.image(), group, rights))
                         .toList()))
                 .exceptionally(failure -> asked.stream()
                         .map(group -> new OffsetFetchResponseGroup()

@@ -2,10 +2,13 @@ package io.flotilla.broker.kafka.group;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.flotilla.metadata.MetadataImage;
+import io.flotilla.metadata.access.Access;
+import io.flotilla.metadata.access.Acls;
 import java.util.Set;
 
 /**
- * Counts changes of the names of topics, so that patterns are looked for again only then, and not whenever a leader changes.
+ * Counts changes of the names of topics and of the rules for who may see them, so that patterns are looked for again only then,
+ * and not whenever a leader changes.
  *
  * <p>Threading: safe.
  */
@@ -19,15 +22,19 @@ final class TopicNames {
     private Set<String> names = Set.of();
 
     @GuardedBy("this")
+    private Acls acls = Access.NONE.acls();
+
+    @GuardedBy("this")
     private long changes;
 
-    /** The same number for images whose topics have the same names, if no others were asked for in between. */
+    /** The same number for images whose topics have the same names and rules, if no others were asked for in between. */
     synchronized long versionIn(MetadataImage image) {
         if (image.version() != imageVersion) {
             imageVersion = image.version();
             Set<String> now = image.topics().keySet();
-            if (!now.equals(names)) {
+            if (!now.equals(names) || !image.access().acls().equals(acls)) {
                 names = now;
+                acls = image.access().acls();
                 changes++;
             }
         }

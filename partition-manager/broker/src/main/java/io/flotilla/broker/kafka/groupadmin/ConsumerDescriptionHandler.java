@@ -4,9 +4,11 @@ import io.flotilla.broker.group.MemberKey;
 import io.flotilla.broker.kafka.Answer;
 import io.flotilla.broker.kafka.Caller;
 import io.flotilla.broker.kafka.Handler;
-import io.flotilla.broker.kafka.Permissions;
+import io.flotilla.broker.kafka.Rights;
 import io.flotilla.broker.kafka.group.HeartbeatMembers;
 import io.flotilla.metadata.MetadataImage;
+import io.flotilla.metadata.access.Operation;
+import io.flotilla.metadata.access.Resource;
 import io.flotilla.metadata.group.ConsumerGroup;
 import io.flotilla.metadata.group.GroupMember;
 import io.flotilla.raftlog.partition.PartitionId;
@@ -26,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Describes groups whose partitions the cluster shares out. For all others clients ask in the words of the classic protocol. */
 public final class ConsumerDescriptionHandler implements Handler<ConsumerGroupDescribeRequestData> {
@@ -43,14 +46,20 @@ public final class ConsumerDescriptionHandler implements Handler<ConsumerGroupDe
     public CompletableFuture<Answer> answer(ConsumerGroupDescribeRequestData request, Caller caller) {
         return directory
                 .ask((coordinator, groups) -> CompletableFuture.completedFuture(request.groupIds().stream()
-                        .map(name -> described(name, directory.find(coordinator, groups, name), coordinator.image()))
+                        .map(name -> caller.rights()
+                                .denial(Operation.DESCRIBE, Resource.group(name))
+                                .map(denial -> refused(name, denial.error()).setErrorMessage(denial.message()))
+                                .orElseGet(() -> described(
+                                        name, directory.find(coordinator, groups, name), coordinator.image())))
+                        .map(group -> unlessItNamesHiddenTopics(group, caller.rights()))
                         .toList()))
                 .exceptionally(failure -> request.groupIds().stream()
                         .map(name -> refused(name, GroupAdminErrors.ofQuestion(failure)))
                         .toList())
                 .thenApply(described -> {
                     if (request.includeAuthorizedOperations()) {
-                        described.forEach(group -> group.setAuthorizedOperations(Permissions.OF_GROUP));
+                        described.forEach(group ->
+                                group.setAuthorizedOperations(caller.rights().onGroup(group.groupId())));
                     }
                     return Answer.of(new ConsumerGroupDescribeResponseData().setGroups(described));
                 });
@@ -65,6 +74,21 @@ public final class ConsumerDescriptionHandler implements Handler<ConsumerGroupDe
                                         ? GroupDescriptionHandler.whyMissing(name)
                                         : "group '" + name
                                                 + "' has no members among whom the cluster shares partitions out"));
+    }
+
+    private static DescribedGroup unlessItNamesHiddenTopics(DescribedGroup group, Rights rights) {
+        boolean shown = group.members().stream()
+                .flatMap(member -> Stream.concat(
+                        member.subscribedTopicNames().stream(),
+                        Stream.of(member.assignment(), member.targetAssignment())
+                                .flatMap(assignment -> assignment.topicPartitions().stream())
+                                .map(TopicPartitions::topicName)))
+                .allMatch(rights::showsTopic);
+        return shown
+                ? group
+                : refused(group.groupId(), Errors.TOPIC_AUTHORIZATION_FAILED)
+                        .setErrorMessage("members of group '" + group.groupId() + "' read topics on which you lack the"
+                                + " right Describe; ask who administers the cluster for it");
     }
 
     private static DescribedGroup refused(String name, Errors error) {

@@ -1,5 +1,6 @@
 package io.flotilla.broker.kafka.groupadmin;
 
+import io.flotilla.broker.kafka.Denial;
 import io.flotilla.broker.kafka.data.DataErrors;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
@@ -24,6 +25,7 @@ final class GroupAdminErrors {
             case NOT_LEADER, BROKER_NOT_AVAILABLE -> Errors.NOT_COORDINATOR;
             // After it they ask the same broker again.
             case LEADER_NOT_READY, OVERLOADED -> Errors.COORDINATOR_LOAD_IN_PROGRESS;
+            case NOT_AUTHORIZED -> Denial.errorOf(refused);
             case UNKNOWN_GROUP -> Errors.GROUP_ID_NOT_FOUND;
             case GROUP_NOT_EMPTY -> Errors.NON_EMPTY_GROUP;
             case UNKNOWN_TOPIC, UNKNOWN_PARTITION -> Errors.UNKNOWN_TOPIC_OR_PARTITION;

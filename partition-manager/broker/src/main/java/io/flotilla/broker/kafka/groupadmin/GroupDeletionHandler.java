@@ -3,7 +3,10 @@ package io.flotilla.broker.kafka.groupadmin;
 import io.flotilla.broker.group.GroupCoordinator;
 import io.flotilla.broker.kafka.Answer;
 import io.flotilla.broker.kafka.Caller;
+import io.flotilla.broker.kafka.Denial;
 import io.flotilla.broker.kafka.Handler;
+import io.flotilla.metadata.access.Operation;
+import io.flotilla.metadata.access.Resource;
 import io.flotilla.metadata.group.GroupCommand;
 import io.flotilla.metadata.group.Groups;
 import io.flotilla.thirdparty.kafka.common.message.DeleteGroupsRequestData;
@@ -12,6 +15,7 @@ import io.flotilla.thirdparty.kafka.common.message.DeleteGroupsResponseData.Dele
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Forgets groups without members, with their offsets. */
@@ -29,6 +33,11 @@ public final class GroupDeletionHandler implements Handler<DeleteGroupsRequestDa
         for (String name : request.groupsNames().stream().distinct().toList()) {
             DeletableGroupResult result = new DeletableGroupResult().setGroupId(name);
             answer.results().add(result);
+            Optional<Denial> denial = caller.rights().denial(Operation.DELETE, Resource.group(name));
+            if (denial.isPresent()) {
+                result.setErrorCode(denial.get().code());
+                continue;
+            }
             deletions.add(directory
                     .ask((coordinator, groups) -> delete(coordinator, groups, name))
                     .exceptionally(GroupAdminErrors::ofChange)

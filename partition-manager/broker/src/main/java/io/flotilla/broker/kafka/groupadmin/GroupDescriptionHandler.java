@@ -3,13 +3,16 @@ package io.flotilla.broker.kafka.groupadmin;
 import io.flotilla.broker.group.GroupCoordinator;
 import io.flotilla.broker.kafka.Answer;
 import io.flotilla.broker.kafka.Caller;
+import io.flotilla.broker.kafka.Denial;
 import io.flotilla.broker.kafka.Handler;
-import io.flotilla.broker.kafka.Permissions;
+import io.flotilla.metadata.access.Operation;
+import io.flotilla.metadata.access.Resource;
 import io.flotilla.metadata.group.Groups;
 import io.flotilla.thirdparty.kafka.common.message.DescribeGroupsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.DescribeGroupsResponseData;
 import io.flotilla.thirdparty.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -32,7 +35,7 @@ public final class GroupDescriptionHandler implements Handler<DescribeGroupsRequ
     public CompletableFuture<Answer> answer(DescribeGroupsRequestData request, Caller caller) {
         return directory
                 .ask((coordinator, groups) -> CompletableFuture.completedFuture(request.groups().stream()
-                        .map(name -> described(coordinator, groups, name, caller.version()))
+                        .map(name -> described(coordinator, groups, name, caller))
                         .toList()))
                 .exceptionally(failure -> request.groups().stream()
                         .map(name -> new DescribedGroup()
@@ -42,13 +45,24 @@ public final class GroupDescriptionHandler implements Handler<DescribeGroupsRequ
                         .toList())
                 .thenApply(described -> {
                     if (request.includeAuthorizedOperations()) {
-                        described.forEach(group -> group.setAuthorizedOperations(Permissions.OF_GROUP));
+                        described.forEach(group ->
+                                group.setAuthorizedOperations(caller.rights().onGroup(group.groupId())));
                     }
                     return Answer.of(new DescribeGroupsResponseData().setGroups(described));
                 });
     }
 
-    private DescribedGroup described(GroupCoordinator coordinator, Groups groups, String name, short version) {
+    private DescribedGroup described(GroupCoordinator coordinator, Groups groups, String name, Caller caller) {
+        Optional<Denial> denial = caller.rights().denial(Operation.DESCRIBE, Resource.group(name));
+        if (denial.isPresent()) {
+            return new DescribedGroup()
+                    .setGroupId(name)
+                    .setErrorCode(denial.get().code())
+                    .setErrorMessage(
+                            caller.version() < MISSING_IS_AN_ERROR
+                                    ? null
+                                    : denial.get().message());
+        }
         return directory
                 .find(coordinator, groups, name)
                 .map(group -> new DescribedGroup()
@@ -57,7 +71,7 @@ public final class GroupDescriptionHandler implements Handler<DescribeGroupsRequ
                         .setProtocolType(group.type())
                         .setProtocolData(MemberDescriptions.protocol(group))
                         .setMembers(MemberDescriptions.of(group, coordinator.image())))
-                .orElseGet(() -> missing(name, version));
+                .orElseGet(() -> missing(name, caller.version()));
     }
 
     private static DescribedGroup missing(String name, short version) {

@@ -3,7 +3,10 @@ package io.flotilla.broker.kafka.groupadmin;
 import io.flotilla.broker.kafka.Answer;
 import io.flotilla.broker.kafka.Caller;
 import io.flotilla.broker.kafka.Handler;
+import io.flotilla.broker.kafka.Rights;
 import io.flotilla.broker.kafka.data.DataErrors;
+import io.flotilla.metadata.access.Operation;
+import io.flotilla.metadata.access.Resource;
 import io.flotilla.protocol.error.NotLeader;
 import io.flotilla.thirdparty.kafka.common.message.ListGroupsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.ListGroupsResponseData;
@@ -22,11 +25,15 @@ public final class GroupListHandler implements Handler<ListGroupsRequestData> {
 
     @Override
     public CompletableFuture<Answer> answer(ListGroupsRequestData request, Caller caller) {
+        Rights rights = caller.rights();
+        boolean seesAll = rights.shows(Operation.DESCRIBE, Resource.CLUSTER);
         return directory
                 .ask((coordinator, groups) -> CompletableFuture.completedFuture(new ListGroupsResponseData()
                         .setGroups(directory.all(coordinator, groups).stream()
                                 .filter(group -> isWanted(group.state(), request.statesFilter()))
                                 .filter(group -> isWanted(group.kind(), request.typesFilter()))
+                                .filter(group ->
+                                        seesAll || rights.shows(Operation.DESCRIBE, Resource.group(group.name())))
                                 .map(GroupListHandler::told)
                                 .toList())))
                 .exceptionally(failure -> new ListGroupsResponseData()

@@ -3,9 +3,13 @@ package io.flotilla.broker.kafka.groupadmin;
 import io.flotilla.broker.group.GroupCoordinator;
 import io.flotilla.broker.kafka.Answer;
 import io.flotilla.broker.kafka.Caller;
+import io.flotilla.broker.kafka.Denial;
 import io.flotilla.broker.kafka.Handler;
+import io.flotilla.broker.kafka.Rights;
 import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.metadata.MetadataImage;
+import io.flotilla.metadata.access.Operation;
+import io.flotilla.metadata.access.Resource;
 import io.flotilla.metadata.group.GroupCommand;
 import io.flotilla.metadata.group.GroupEntry;
 import io.flotilla.metadata.group.Groups;
@@ -19,6 +23,7 @@ import io.flotilla.thirdparty.kafka.common.message.OffsetDeleteResponseData.Offs
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -34,14 +39,14 @@ public final class OffsetDeletionHandler implements Handler<OffsetDeleteRequestD
     @Override
     public CompletableFuture<Answer> answer(OffsetDeleteRequestData request, Caller caller) {
         return directory
-                .ask((coordinator, groups) -> delete(coordinator, groups, request))
+                .ask((coordinator, groups) -> delete(coordinator, groups, request, caller.rights()))
                 .exceptionally(failure -> new OffsetDeleteResponseData()
                         .setErrorCode(GroupAdminErrors.ofChange(failure).code()))
                 .thenApply(Answer::of);
     }
 
     private static CompletableFuture<OffsetDeleteResponseData> delete(
-            GroupCoordinator coordinator, Groups groups, OffsetDeleteRequestData request) {
+            GroupCoordinator coordinator, Groups groups, OffsetDeleteRequestData request, Rights rights) {
         Set<String> read = groups.group(request.groupId())
                 .map(OffsetDeletionHandler::topicsOf)
                 .orElse(Set.of());
@@ -50,11 +55,13 @@ public final class OffsetDeletionHandler implements Handler<OffsetDeleteRequestD
         for (OffsetDeleteRequestTopic topic : request.topics()) {
             OffsetDeleteResponseTopic told = new OffsetDeleteResponseTopic().setName(topic.name());
             answer.topics().add(told);
+            Optional<Denial> denial = rights.denial(Operation.READ, Resource.topic(topic.name()));
             topic.partitions().forEach(partition -> {
                 PartitionName name = new PartitionName(topic.name(), partition.partitionIndex());
-                Errors error = read.contains(topic.name())
-                        ? Errors.GROUP_SUBSCRIBED_TO_TOPIC
-                        : add(name, coordinator.image(), partitions);
+                Errors error = denial.map(Denial::error)
+                        .orElseGet(() -> read.contains(topic.name())
+                                ? Errors.GROUP_SUBSCRIBED_TO_TOPIC
+                                : add(name, coordinator.image(), partitions));
                 told.partitions()
                         .add(new OffsetDeleteResponsePartition()
                                 .setPartitionIndex(partition.partitionIndex())

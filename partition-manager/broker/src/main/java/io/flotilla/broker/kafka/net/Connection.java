@@ -5,6 +5,7 @@ import io.flotilla.broker.concurrent.WakeableTask;
 import io.flotilla.broker.kafka.Answer;
 import io.flotilla.broker.kafka.Caller;
 import io.flotilla.broker.kafka.Handlers;
+import io.flotilla.broker.kafka.Pace;
 import io.flotilla.broker.kafka.codec.AnswerWriter;
 import io.flotilla.broker.kafka.codec.KafkaRequest;
 import io.flotilla.broker.kafka.codec.RequestReader;
@@ -24,6 +25,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +48,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private final ByteBudget fetched;
     private final int requestsMax;
     private final String host;
+    private final Function<KafkaRequest, Caller> callers;
+    private final Pace pace;
     private final WakeableTask starter;
 
     @GuardedBy("this")
@@ -65,22 +70,40 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /** Whether an answer is on its way; for the event loop alone. */
     private boolean writing;
 
+    /** Whether a look at the end of a pause is scheduled; for the event loop alone. */
+    private boolean resumesLater;
+
     /**
+     * @param callers     say who asks
+     * @param pace        that the callers have
      * @param fetched     of bytes read and not taken by clients
      * @param requestsMax requests that are read before their answers have left, 1 or more
      * @param threads     run handlers
      */
     Connection(
-            Channel channel, FrameGate gate, Handlers handlers, ByteBudget fetched, int requestsMax, Executor threads) {
+            Channel channel,
+            FrameGate gate,
+            Handlers handlers,
+            Function<KafkaRequest, Caller> callers,
+            Pace pace,
+            ByteBudget fetched,
+            int requestsMax,
+            Executor threads) {
         this.channel = channel;
         this.gate = gate;
         this.handlers = handlers;
         this.fetched = fetched;
         this.requestsMax = requestsMax;
-        this.host = channel.remoteAddress() instanceof InetSocketAddress address
+        this.host = hostOf(channel);
+        this.callers = callers;
+        this.pace = pace;
+        this.starter = new WakeableTask(threads, this::begin);
+    }
+
+    static String hostOf(Channel channel) {
+        return channel.remoteAddress() instanceof InetSocketAddress address
                 ? address.getAddress().getHostAddress()
                 : String.valueOf(channel.remoteAddress());
-        this.starter = new WakeableTask(threads, this::begin);
     }
 
     @Override
@@ -89,12 +112,18 @@ final class Connection extends ChannelInboundHandlerAdapter {
         boolean full;
         synchronized (this) {
             line.arrived(frame, RequestReader.kindOf(frame.bytes()));
-            full = line.size() >= requestsMax;
+            full = isFull();
         }
         if (full) {
             gate.hold(true);
         }
         starter.wake();
+    }
+
+    /** Requests that wait for a pause to end would keep memory that others need, so a slowed client gets one at a time. */
+    @GuardedBy("this")
+    private boolean isFull() {
+        return line.size() >= (pace.isSlowed() ? 1 : requestsMax);
     }
 
     private void begin() {
@@ -104,7 +133,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private synchronized RequestLine.@Nullable Turn<Frame, Outgoing> next() {
-        return ended ? null : line.next().orElse(null);
+        return ended || pace.pauseNanos() > 0 ? null : line.next().orElse(null);
     }
 
     private void begin(RequestLine.Turn<Frame, Outgoing> turn) {
@@ -120,8 +149,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         if (!turn.appends()) {
             turn.frame().release(); // the request has what it needs of it
         }
-        CompletableFuture<Answer> answer =
-                handlers.answer(request, new Caller(request.clientId(), host, request.version()));
+        CompletableFuture<Answer> answer = handlers.answer(request, callers.apply(request));
         synchronized (this) {
             underWay.put(turn, answer);
         }
@@ -202,11 +230,22 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private void left(RequestLine.Turn<Frame, Outgoing> turn, Answer answer) {
         turn.frame().release();
         answer.left().run();
+        synchronized (this) {
+            line.left(turn);
+        }
+        goOn();
+    }
+
+    private void goOn() {
+        long pauseNanos = pace.pauseNanos();
+        if (pauseNanos > 0) {
+            pause(pauseNanos);
+            return;
+        }
         boolean room;
         boolean more;
         synchronized (this) {
-            line.left(turn);
-            room = line.size() < requestsMax;
+            room = !isFull();
             more = line.hasWaiting();
         }
         if (room) {
@@ -214,6 +253,18 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
         if (more) {
             starter.wake();
+        }
+    }
+
+    private void pause(long nanos) {
+        gate.hold(true);
+        if (!resumesLater) {
+            resumesLater = true;
+            Runnable resume = () -> {
+                resumesLater = false;
+                goOn();
+            };
+            var unused = channel.eventLoop().schedule(resume, nanos, TimeUnit.NANOSECONDS);
         }
     }
 
@@ -237,7 +288,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private synchronized boolean isIdle() {
-        return line.size() == 0;
+        return line.size() == 0 && !resumesLater;
     }
 
     /** Appends that have come are done all the same: a client that waits for no answer closes as soon as it has sent them. */

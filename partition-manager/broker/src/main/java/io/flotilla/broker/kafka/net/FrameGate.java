@@ -25,6 +25,12 @@ final class FrameGate extends ChannelInboundHandlerAdapter {
     /** Kind, version and number of a request. */
     private static final int FRAME_BYTES_MIN = 8;
 
+    /** A token of SASL can be shorter than any request; a frame must still be longer than what {@link #start} has of it. */
+    private static final int TOKEN_BYTES_MIN = 3;
+
+    /** Who has not logged in gets so much, which is little even if all connections are such. */
+    private static final int LOGIN_BYTES_MAX = 8 << 10;
+
     /** A request that appends nothing does not wait for memory if it is no larger: reading goes on when appends are stuck. */
     private static final int SMALL_BYTES_MAX = 1 << 20;
 
@@ -47,6 +53,8 @@ final class FrameGate extends ChannelInboundHandlerAdapter {
     private @Nullable ChannelHandlerContext own;
     private boolean waiting;
     private boolean held;
+    private boolean refused;
+    private boolean loginOnly;
 
     /** Counts frames that have begun. */
     private long number;
@@ -86,6 +94,11 @@ final class FrameGate extends ChannelInboundHandlerAdapter {
         }
     }
 
+    /** From the next frame on, takes only such as a login needs, or all again. */
+    void takeLoginOnly(boolean wanted) {
+        loginOnly = wanted;
+    }
+
     /** Called by any thread when there may be memory again. */
     private void wake() {
         ChannelHandlerContext context = own;
@@ -112,7 +125,7 @@ final class FrameGate extends ChannelInboundHandlerAdapter {
     }
 
     private boolean isOpen() {
-        return !held && !waiting;
+        return !held && !waiting && !refused;
     }
 
     private void take(ChannelHandlerContext context, ByteBuf part) {
@@ -137,7 +150,7 @@ final class FrameGate extends ChannelInboundHandlerAdapter {
         while (start.hasRemaining() && part.isReadable()) {
             start.put(part.readByte());
             int size = start.getInt(0);
-            if (start.position() == Integer.BYTES && (size < FRAME_BYTES_MIN || size > frameBytesMax)) {
+            if (start.position() == Integer.BYTES && !takes(size)) {
                 refuse(context, size);
                 return null;
             }
@@ -149,6 +162,12 @@ final class FrameGate extends ChannelInboundHandlerAdapter {
         boolean waits = size > SMALL_BYTES_MAX || start.getShort(Integer.BYTES) == Api.PRODUCE.key();
         number++;
         return new Frame(size, start.slice(Integer.BYTES, Short.BYTES), waits, budget, overdraft);
+    }
+
+    private boolean takes(int size) {
+        return loginOnly
+                ? size >= TOKEN_BYTES_MIN && size <= LOGIN_BYTES_MAX
+                : size >= FRAME_BYTES_MIN && size <= frameBytesMax;
     }
 
     /** Whoever stands still in the middle of a frame, or nearly so, must not keep others from sending theirs. */
@@ -184,14 +203,16 @@ final class FrameGate extends ChannelInboundHandlerAdapter {
     }
 
     private void refuse(ChannelHandlerContext context, int size) {
+        String taken = loginOnly
+                ? LOGIN_BYTES_MAX + " are taken before a login (security.protocol=SASL_SSL)"
+                : FRAME_BYTES_MIN + " to " + frameBytesMax + " are taken (setting socket.request.max.bytes)";
         LOG.warn(
                 "closing a Kafka connection: {} client={}",
                 Strangers.nameOf(size)
                         .map(other -> "the client speaks " + other)
-                        .orElse("its request has " + size + " bytes, " + FRAME_BYTES_MIN + " to " + frameBytesMax
-                                + " are taken (setting socket.request.max.bytes)"),
+                        .orElse("its request has " + size + " bytes, " + taken),
                 context.channel().remoteAddress());
-        held = true; // nothing behind it can be told apart
+        refused = true; // nothing behind it can be told apart, and with TLS the channel takes a while to close
         var unused = context.close();
     }
 

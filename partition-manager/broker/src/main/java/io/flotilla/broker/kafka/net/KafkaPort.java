@@ -1,5 +1,7 @@
 package io.flotilla.broker.kafka.net;
 
+import io.flotilla.broker.access.Security;
+import io.flotilla.broker.access.SecurityMode;
 import io.flotilla.broker.kafka.Handlers;
 import io.flotilla.broker.produce.ByteBudget;
 import io.flotilla.protocol.address.HostPort;
@@ -61,9 +63,27 @@ public final class KafkaPort implements AutoCloseable {
     public static KafkaPort listen(
             HostPort address, KafkaLimits limits, ByteBudget budget, ByteBudget fetched, Executor requests)
             throws IOException {
+        return listen(address, limits, new Pipelines(limits, budget, fetched, requests, Optional.empty()));
+    }
+
+    /** Takes the port as the other method does, for clients that speak TLS and log in as far as {@code security} wants it. */
+    public static KafkaPort listen(
+            HostPort address,
+            KafkaLimits limits,
+            ByteBudget budget,
+            ByteBudget fetched,
+            Executor requests,
+            Security security)
+            throws IOException {
+        return security.mode() == SecurityMode.OFF
+                ? listen(address, limits, budget, fetched, requests)
+                : listen(address, limits, new Pipelines(limits, budget, fetched, requests, Optional.of(security)));
+    }
+
+    private static KafkaPort listen(HostPort address, KafkaLimits limits, Pipelines pipelines) throws IOException {
         EventLoopGroup loops = new MultiThreadIoEventLoopGroup(
                 THREADS, new DefaultThreadFactory("kafka-" + address.port(), true), NioIoHandler.newFactory());
-        KafkaPort port = new KafkaPort(limits, new Pipelines(limits, budget, fetched, requests), loops);
+        KafkaPort port = new KafkaPort(limits, pipelines, loops);
         var bound = new ServerBootstrap()
                 .group(loops)
                 .channel(NioServerSocketChannel.class)

@@ -3,34 +3,41 @@ package io.flotilla.broker.kafka.net;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.FileRegion;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCounted;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One answer on its way to the socket. The channel copies the buffers that it is given, so it gets no more of them until it has
- * sent those before; what it sends from files costs no memory.
+ * sent those before; what it sends from files costs no memory. With TLS, files go through one small buffer at a time.
  *
  * <p>Threading: confined to the connection's event loop.
  */
 final class Outlet {
     private static final int COPIED_BYTES_MAX = 1 << 20;
+    private static final int SLICE_BYTES_MAX = 64 << 10;
 
     private final Channel channel;
+    private final boolean encrypted;
     private final Deque<ReferenceCounted> parts;
     private final Consumer<Optional<Throwable>> done;
 
     private Outlet(Channel channel, Collection<? extends ReferenceCounted> parts, Consumer<Optional<Throwable>> done) {
         this.channel = channel;
+        this.encrypted = channel.pipeline().get(SslHandler.class) != null;
         this.parts = new ArrayDeque<>(parts);
         this.done = done;
     }
 
     /**
-     * An answer that is shorter than {@value #COPIED_BYTES_MAX} bytes is given to the channel before this returns.
+     * An answer without files that is shorter than {@value #COPIED_BYTES_MAX} bytes is given to the channel before this returns.
      *
      * @param parts at least one buffer or file region, which this releases
      * @param done  called once, when all has left, or with what kept it from that
@@ -42,6 +49,7 @@ final class Outlet {
 
     private void sendOn() {
         int copied = 0;
+        int sliced = 0;
         ChannelFuture last;
         do {
             ReferenceCounted part = parts.remove();
@@ -52,17 +60,40 @@ final class Outlet {
                     part = bytes.readRetainedSlice(count);
                 }
                 copied += count;
+            } else if (encrypted && part instanceof FileRegion region) {
+                try {
+                    ByteBuf slice = sliceOf(region);
+                    sliced += slice.readableBytes();
+                    part = slice;
+                } catch (IOException | RuntimeException unreadable) {
+                    end(unreadable);
+                    return;
+                }
             }
             last = channel.write(part);
-        } while (copied < COPIED_BYTES_MAX && !parts.isEmpty());
+        } while (copied < COPIED_BYTES_MAX && sliced < SLICE_BYTES_MAX && !parts.isEmpty());
         channel.flush();
         var unused = last.addListener(written -> {
             if (written.isSuccess() && !parts.isEmpty()) {
                 sendOn();
                 return;
             }
-            parts.forEach(ReferenceCounted::release);
-            done.accept(Optional.ofNullable(written.cause()));
+            end(written.cause());
         });
+    }
+
+    /** What is left of the region stays the next part. */
+    private ByteBuf sliceOf(FileRegion region) throws IOException {
+        parts.addFirst(region);
+        ByteBuf slice = RegionSlice.next(region, SLICE_BYTES_MAX, channel.alloc());
+        if (region.transferred() == region.count()) {
+            parts.remove().release();
+        }
+        return slice;
+    }
+
+    private void end(@Nullable Throwable failure) {
+        parts.forEach(ReferenceCounted::release);
+        done.accept(Optional.ofNullable(failure));
     }
 }

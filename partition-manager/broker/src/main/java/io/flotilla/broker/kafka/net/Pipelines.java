@@ -1,12 +1,26 @@
 package io.flotilla.broker.kafka.net;
 
+import io.flotilla.broker.access.Requester;
+import io.flotilla.broker.access.Security;
+import io.flotilla.broker.kafka.Caller;
+import io.flotilla.broker.kafka.ClientLog;
 import io.flotilla.broker.kafka.Handlers;
+import io.flotilla.broker.kafka.Pace;
+import io.flotilla.broker.kafka.Rights;
+import io.flotilla.broker.kafka.codec.KafkaRequest;
 import io.flotilla.broker.produce.ByteBudget;
+import io.flotilla.metadata.access.Principal;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.ssl.OptionalSslHandler;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateHandler;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * Sets connections up, with what those of one port share.
@@ -22,17 +36,22 @@ final class Pipelines {
     private final Overdraft overdraft = new Overdraft();
     private final ByteBudget fetched;
     private final Executor requests;
+    private final Optional<Security> security;
+    private final ClientLog log = new ClientLog();
 
     /**
      * @param budget   of bytes received and not yet answered
      * @param fetched  of bytes read and not taken by clients
      * @param requests runs requests
+     * @param security empty if it is off
      */
-    Pipelines(KafkaLimits limits, ByteBudget budget, ByteBudget fetched, Executor requests) {
+    Pipelines(
+            KafkaLimits limits, ByteBudget budget, ByteBudget fetched, Executor requests, Optional<Security> security) {
         this.limits = limits;
         this.budget = budget;
         this.fetched = fetched;
         this.requests = requests;
+        this.security = security;
     }
 
     /** Has what {@code channel} asks answered by {@code handlers}. */
@@ -40,8 +59,46 @@ final class Pipelines {
         FrameGate gate = new FrameGate(budget, overdraft, limits.requestBytesMax());
         channel.pipeline()
                 .addLast(new IdleStateHandler(
-                        true, 0, STILL_MAX.toMillis(), limits.idleMax().toMillis(), TimeUnit.MILLISECONDS))
+                        true, 0, STILL_MAX.toMillis(), limits.idleMax().toMillis(), TimeUnit.MILLISECONDS));
+        String host = Connection.hostOf(channel);
+        if (security.isEmpty()) {
+            Function<KafkaRequest, Caller> callers = request -> new Caller(request.clientId(), host, request.version());
+            channel.pipeline().addLast(gate, connection(channel, gate, handlers, callers, Pace.FREE));
+            return;
+        }
+        Security checks = security.get();
+        Pace pace = Pace.under(checks.throttles());
+        Function<Principal, Connection> connections = principal -> connection(
+                channel,
+                gate,
+                handlers,
+                request -> new Caller(
+                        request.clientId(),
+                        host,
+                        request.version(),
+                        Rights.of(new Requester(principal, host, request.clientId()), checks.guard()),
+                        pace),
+                pace);
+        channel.pipeline()
+                .addLast(tlsIfSpoken(checks.tls().orElseThrow().forKafka()))
                 .addLast(gate)
-                .addLast(new Connection(channel, gate, handlers, fetched, limits.requestsMax(), requests));
+                .addLast(new Reception(gate, handlers, checks, log, host, requests, connections));
+    }
+
+    private Connection connection(
+            Channel channel, FrameGate gate, Handlers handlers, Function<KafkaRequest, Caller> callers, Pace pace) {
+        return new Connection(channel, gate, handlers, callers, pace, fetched, limits.requestsMax(), requests);
+    }
+
+    /** The first bytes tell TLS from plain text. Request threads compute the handshake, so that the loops go on serving. */
+    private OptionalSslHandler tlsIfSpoken(SslContext certificate) {
+        return new OptionalSslHandler(certificate) {
+            @Override
+            protected SslHandler newSslHandler(ChannelHandlerContext context, SslContext tls) {
+                SslHandler handler = tls.newHandler(context.alloc(), requests);
+                handler.setHandshakeTimeoutMillis(Reception.LOGIN_TIME_MAX.toMillis());
+                return handler;
+            }
+        };
     }
 }

@@ -22,6 +22,7 @@ import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -71,7 +72,7 @@ class ConnectionTest {
             appends.incrementAndGet();
             return CompletableFuture.completedFuture(Answer.NONE);
         });
-        new Pipelines(limits, received, fetched, requests).serve(channel, handlers);
+        new Pipelines(limits, received, fetched, requests, Optional.empty()).serve(channel, handlers);
     }
 
     private static ByteBuf request(Api api, int version, byte... body) {

@@ -1,0 +1,45 @@
+package io.flotilla.broker.kafka;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This log says why clients are turned away. A client that is set up wrongly comes back many times a second, so each reason is
+ * told once a minute for each address, and only so many lines in all.
+ *
+ * <p>Threading: safe for all threads.
+ */
+public final class ClientLog {
+    private static final Logger LOG = LoggerFactory.getLogger(ClientLog.class);
+    private static final Duration PERIOD = Duration.ofMinutes(1);
+    private static final int LINES_MAX = 20;
+    private static final int REASON_LENGTH_MAX = 500;
+
+    @GuardedBy("this")
+    private final Set<String> told = new HashSet<>();
+
+    @GuardedBy("this")
+    private long beganNanos = System.nanoTime();
+
+    /** @param reason may hold what the client has sent */
+    public void turnedAway(String host, String reason) {
+        String text =
+                reason.substring(0, Math.min(reason.length(), REASON_LENGTH_MAX)).replaceAll("\\p{Cc}", "?");
+        if (isNews(host + " " + text)) {
+            LOG.warn("refusing a Kafka client: {} (told once a minute) client={}", text, host);
+        }
+    }
+
+    private synchronized boolean isNews(String line) {
+        long nowNanos = System.nanoTime();
+        if (nowNanos - beganNanos >= PERIOD.toNanos()) {
+            beganNanos = nowNanos;
+            told.clear();
+        }
+        return told.size() < LINES_MAX && told.add(line);
+    }
+}

@@ -1,0 +1,43 @@
+package io.flotilla.broker.kafka;
+
+import io.flotilla.metadata.access.Resource;
+import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.protocol.error.LogException;
+import io.flotilla.protocol.error.Refused;
+import io.flotilla.thirdparty.kafka.common.protocol.Errors;
+import java.util.Map;
+
+/**
+ * A denial tells one of Kafka's clients that it lacks a right.
+ *
+ * @param error   says on which kind of resource
+ * @param message names the rule that would help
+ */
+public record Denial(Errors error, String message) {
+    private static final String ERROR = "kafka_error";
+
+    static Denial on(Resource.Type type, Refused refused) {
+        Errors error =
+                switch (type) {
+                    case TOPIC -> Errors.TOPIC_AUTHORIZATION_FAILED;
+                    case GROUP -> Errors.GROUP_AUTHORIZATION_FAILED;
+                    case CLUSTER -> Errors.CLUSTER_AUTHORIZATION_FAILED;
+                    case TRANSACTIONAL_ID -> Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
+                };
+        return new Denial(error, String.valueOf(refused.getMessage()));
+    }
+
+    /** Returns the error of a failure that {@link #asFailure} made; all others are about the cluster. */
+    public static Errors errorOf(LogException notAuthorized) {
+        return Errors.valueOf(notAuthorized.details().getOrDefault(ERROR, Errors.CLUSTER_AUTHORIZATION_FAILED.name()));
+    }
+
+    public short code() {
+        return error.code();
+    }
+
+    /** Lets the denial take the way of a handler's other failures. */
+    public Refused asFailure() {
+        return new Refused(ErrorCode.NOT_AUTHORIZED, message, Map.of(ERROR, error.name()));
+    }
+}

@@ -1,0 +1,52 @@
+package io.flotilla.broker.kafka;
+
+import io.flotilla.broker.access.Requester;
+import io.flotilla.broker.access.Throttles;
+import io.flotilla.metadata.access.QuotaKey;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This class keeps the time until which one connection begins no request, because its client is past a quota. The client is
+ * told that time as well, and those that ignore it are slowed all the same (KIP-219).
+ *
+ * <p>Threading: charged by one thread at a time, and read by any.
+ */
+public final class Pace {
+    /** Connections with this pace never pause. */
+    public static final Pace FREE = new Pace(null);
+
+    private final @Nullable Throttles throttles;
+    private volatile long resumesAtNanos;
+    private volatile boolean slowed;
+
+    private Pace(@Nullable Throttles throttles) {
+        this.throttles = throttles;
+    }
+
+    public static Pace under(Throttles throttles) {
+        return new Pace(throttles);
+    }
+
+    Duration charge(Requester requester, QuotaKey quota, long bytes) {
+        if (throttles == null) {
+            return Duration.ZERO;
+        }
+        Duration pause = throttles.charge(requester, quota, bytes);
+        if (!pause.isZero()) {
+            resumesAtNanos = System.nanoTime() + pause.toNanos();
+        }
+        slowed = !pause.isZero();
+        return pause;
+    }
+
+    /** Tells whether the last bytes that were counted went past a quota. */
+    public boolean isSlowed() {
+        return slowed;
+    }
+
+    /** Returns how long the connection has yet to pause, which is 0 mostly. */
+    public long pauseNanos() {
+        return slowed ? Math.max(0, resumesAtNanos - System.nanoTime()) : 0;
+    }
+}

@@ -1,0 +1,50 @@
+package io.flotilla.broker.kafka.access;
+
+import io.flotilla.broker.access.Security;
+import io.flotilla.broker.access.SecurityMode;
+import io.flotilla.broker.kafka.Handlers;
+import io.flotilla.broker.kafka.admin.AclHandlers;
+import io.flotilla.broker.kafka.codec.Api;
+import io.flotilla.manager.ClusterMetadata;
+import io.flotilla.thirdparty.kafka.common.message.AlterClientQuotasRequestData;
+import io.flotilla.thirdparty.kafka.common.message.AlterUserScramCredentialsRequestData;
+import io.flotilla.thirdparty.kafka.common.message.CreateAclsRequestData;
+import io.flotilla.thirdparty.kafka.common.message.DeleteAclsRequestData;
+import io.flotilla.thirdparty.kafka.common.message.DescribeAclsRequestData;
+import io.flotilla.thirdparty.kafka.common.message.DescribeClientQuotasRequestData;
+import io.flotilla.thirdparty.kafka.common.message.DescribeUserScramCredentialsRequestData;
+
+/** This class says who answers the requests about users, rules and quotas. */
+public final class AccessHandlers {
+    private AccessHandlers() {}
+
+    public static void add(Handlers handlers, Security security, ClusterMetadata metadata) {
+        Administration administration = new Administration(security, metadata);
+        if (security.mode() == SecurityMode.OFF) {
+            handlers.with(Api.DESCRIBE_ACLS, DescribeAclsRequestData.class, AclHandlers::describe)
+                    .with(Api.CREATE_ACLS, CreateAclsRequestData.class, AclHandlers::create)
+                    .with(Api.DELETE_ACLS, DeleteAclsRequestData.class, AclHandlers::delete);
+        } else {
+            RuleHandlers rules = new RuleHandlers(administration);
+            handlers.with(Api.DESCRIBE_ACLS, DescribeAclsRequestData.class, rules::describe)
+                    .with(Api.CREATE_ACLS, CreateAclsRequestData.class, rules::create)
+                    .with(Api.DELETE_ACLS, DeleteAclsRequestData.class, rules::delete);
+        }
+        handlers.with(
+                        Api.DESCRIBE_CLIENT_QUOTAS,
+                        DescribeClientQuotasRequestData.class,
+                        new QuotaDescriptionHandler(administration))
+                .with(
+                        Api.ALTER_CLIENT_QUOTAS,
+                        AlterClientQuotasRequestData.class,
+                        new QuotaChangeHandler(administration))
+                .with(
+                        Api.DESCRIBE_USER_SCRAM_CREDENTIALS,
+                        DescribeUserScramCredentialsRequestData.class,
+                        new UserDescriptionHandler(administration))
+                .with(
+                        Api.ALTER_USER_SCRAM_CREDENTIALS,
+                        AlterUserScramCredentialsRequestData.class,
+                        new UserChangeHandler(administration));
+    }
+}

@@ -1,0 +1,63 @@
+package io.flotilla.broker.kafka.access;
+
+import io.flotilla.broker.access.Security;
+import io.flotilla.broker.access.SecurityMode;
+import io.flotilla.broker.kafka.Caller;
+import io.flotilla.manager.ClusterMetadata;
+import io.flotilla.metadata.MetadataCommand;
+import io.flotilla.metadata.Result;
+import io.flotilla.metadata.access.Access;
+import io.flotilla.metadata.access.AccessChange;
+import io.flotilla.metadata.access.Operation;
+import io.flotilla.metadata.core.Transition;
+import io.flotilla.protocol.error.LogException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** This class reads and changes users, rules and quotas for the handlers, and tells the outcome as Kafka's errors. */
+final class Administration {
+    private final Security security;
+    private final ClusterMetadata metadata;
+
+    Administration(Security security, ClusterMetadata metadata) {
+        this.security = security;
+        this.metadata = metadata;
+    }
+
+    /** With security off nothing is in force, and so there is nothing to tell. */
+    Access current() {
+        return security.mode() == SecurityMode.OFF ? Access.NONE : security.admin().current();
+    }
+
+    /** Nobody is refused a look with security off, since tools that show everything would stop at the error. */
+    Optional<Verdict> refusalToLook(Caller caller, Operation operation) {
+        return security.mode() == SecurityMode.OFF ? Optional.empty() : refusal(caller, operation);
+    }
+
+    /** @param operation on the cluster */
+    Optional<Verdict> refusal(Caller caller, Operation operation) {
+        return security.guard()
+                .refusalOfAdministration(caller.requester(), operation)
+                .map(Verdict::of);
+    }
+
+    /** Completes when this broker goes by the change, or with why it was not made. */
+    CompletableFuture<Verdict> change(Caller caller, AccessChange change) {
+        return security.admin()
+                .change(caller.requester(), change)
+                .thenApply(done -> Verdict.DONE)
+                .exceptionally(Verdict::of);
+    }
+
+    /** Tells what would become of a change, and makes none. */
+    Verdict plan(AccessChange change) {
+        try {
+            var unused = Transition.apply(metadata.image(), new MetadataCommand.ChangeAccess(change))
+                    .outcome()
+                    .resultAs(Result.AccessChanged.class); // throws a rejection
+            return Verdict.DONE;
+        } catch (LogException refused) {
+            return Verdict.of(refused);
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package io.flotilla.broker.kafka.access;
+
+import io.flotilla.broker.kafka.Answer;
+import io.flotilla.broker.kafka.Caller;
+import io.flotilla.broker.kafka.Handler;
+import io.flotilla.metadata.access.AccessChange;
+import io.flotilla.metadata.access.Operation;
+import io.flotilla.metadata.access.QuotaKey;
+import io.flotilla.metadata.access.QuotaSubject;
+import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.protocol.error.Refused;
+import io.flotilla.thirdparty.kafka.common.message.AlterClientQuotasRequestData;
+import io.flotilla.thirdparty.kafka.common.message.AlterClientQuotasRequestData.EntityData;
+import io.flotilla.thirdparty.kafka.common.message.AlterClientQuotasRequestData.EntryData;
+import io.flotilla.thirdparty.kafka.common.message.AlterClientQuotasRequestData.OpData;
+import io.flotilla.thirdparty.kafka.common.message.AlterClientQuotasResponseData;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** This handler sets and removes quotas of users and client ids, one subject after the other. */
+final class QuotaChangeHandler implements Handler<AlterClientQuotasRequestData> {
+    private final Administration administration;
+
+    QuotaChangeHandler(Administration administration) {
+        this.administration = administration;
+    }
+
+    @Override
+    public CompletableFuture<Answer> answer(AlterClientQuotasRequestData request, Caller caller) {
+        Optional<Verdict> refusal = administration.refusal(caller, Operation.ALTER_CONFIGS);
+        AlterClientQuotasResponseData answer = new AlterClientQuotasResponseData();
+        CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
+        for (EntryData entry : request.entries()) {
+            done = done.thenCompose(before -> refusal.map(CompletableFuture::completedFuture)
+                            .orElseGet(() -> change(entry, request.validateOnly(), caller)))
+                    .thenAccept(verdict -> answer.entries().add(told(entry, verdict)));
+        }
+        return done.thenApply(all -> Answer.of(answer));
+    }
+
+    private CompletableFuture<Verdict> change(EntryData entry, boolean onlyPlanned, Caller caller) {
+        try {
+            AccessChange change = changeOf(subjectOf(entry.entity()), entry.ops());
+            return onlyPlanned
+                    ? CompletableFuture.completedFuture(administration.plan(change))
+                    : administration.change(caller, change);
+        } catch (Refused invalid) {
+            return CompletableFuture.completedFuture(Verdict.of(invalid));
+        }
+    }
+
+    private static QuotaSubject subjectOf(List<EntityData> entities) {
+        Map<String, String> names = new HashMap<>();
+        for (EntityData entity : entities) {
+            String kind = entity.entityType();
+            @Nullable String name = entity.entityName();
+            if (!kind.equals(QuotaEntities.USER) && !kind.equals(QuotaEntities.CLIENT_ID)) {
+                throw invalid("there are no quotas for the entity type '" + kind + "'; use user or client-id, or the"
+                        + " setting max.connections.per.ip");
+            }
+            if (name != null && name.isEmpty()) {
+                throw invalid("the name of the " + kind + " is empty; give one, or ask for the default");
+            }
+            if (names.put(kind, name == null ? "" : name) != null) {
+                throw invalid("a quota names the entity type '" + kind + "' twice; name it once");
+            }
+        }
+        return new QuotaSubject(
+                Optional.ofNullable(names.get(QuotaEntities.USER)),
+                Optional.ofNullable(names.get(QuotaEntities.CLIENT_ID)));
+    }
+
+    private static AccessChange changeOf(QuotaSubject subject, List<OpData> operations) {
+        Map<QuotaKey, Long> set = new EnumMap<>(QuotaKey.class);
+        Set<QuotaKey> remove = EnumSet.noneOf(QuotaKey.class);
+        for (OpData operation : operations) {
+            QuotaKey key = QuotaKey.named(operation.key())
+                    .orElseThrow(() -> invalid("there is no quota '" + operation.key() + "'; use one of "
+                            + Stream.of(QuotaKey.values()).map(QuotaKey::text).toList()));
+            if (set.containsKey(key) || remove.contains(key)) {
+                throw invalid(key.text() + " is named twice for one entity; name it once");
+            }
+            if (operation.remove()) {
+                remove.add(key);
+            } else if (Double.isFinite(operation.value()) && operation.value() == Math.rint(operation.value())) {
+                set.put(key, (long) operation.value());
+            } else {
+                throw invalid(key.text() + " is " + operation.value() + "; give a whole number");
+            }
+        }
+        return new AccessChange.ChangeQuota(subject, set, remove);
+    }
+
+    private static Refused invalid(String why) {
+        return new Refused(ErrorCode.INVALID_REQUEST, why);
+    }
+
+    private static AlterClientQuotasResponseData.EntryData told(EntryData entry, Verdict verdict) {
+        return new AlterClientQuotasResponseData.EntryData()
+                .setErrorCode(verdict.code())
+                .setErrorMessage(verdict.message())
+                .setEntity(entry.entity().stream()
+                        .map(entity -> new AlterClientQuotasResponseData.EntityData()
+                                .setEntityType(entity.entityType())
+                                .setEntityName(entity.entityName()))
+                        .toList());
+    }
+}

@@ -1,0 +1,98 @@
+package io.flotilla.broker.kafka.access;
+
+import io.flotilla.broker.kafka.Answer;
+import io.flotilla.broker.kafka.Caller;
+import io.flotilla.broker.kafka.Handler;
+import io.flotilla.metadata.access.Operation;
+import io.flotilla.metadata.access.QuotaKey;
+import io.flotilla.metadata.access.QuotaSubject;
+import io.flotilla.thirdparty.kafka.common.message.DescribeClientQuotasRequestData;
+import io.flotilla.thirdparty.kafka.common.message.DescribeClientQuotasRequestData.ComponentData;
+import io.flotilla.thirdparty.kafka.common.message.DescribeClientQuotasResponseData;
+import io.flotilla.thirdparty.kafka.common.message.DescribeClientQuotasResponseData.EntityData;
+import io.flotilla.thirdparty.kafka.common.message.DescribeClientQuotasResponseData.EntryData;
+import io.flotilla.thirdparty.kafka.common.message.DescribeClientQuotasResponseData.ValueData;
+import io.flotilla.thirdparty.kafka.common.protocol.Errors;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** This handler lists the quotas whose entities meet all parts of a filter. */
+final class QuotaDescriptionHandler implements Handler<DescribeClientQuotasRequestData> {
+    private static final byte NAMED = 0;
+    private static final byte DEFAULT = 1;
+    private static final byte ANY = 2;
+    private static final Set<String> KINDS = Set.of(QuotaEntities.USER, QuotaEntities.CLIENT_ID, QuotaEntities.ADDRESS);
+
+    private final Administration administration;
+
+    QuotaDescriptionHandler(Administration administration) {
+        this.administration = administration;
+    }
+
+    @Override
+    public CompletableFuture<Answer> answer(DescribeClientQuotasRequestData request, Caller caller) {
+        DescribeClientQuotasResponseData answer = administration
+                .refusalToLook(caller, Operation.DESCRIBE_CONFIGS)
+                .or(() -> faultOf(request.components()))
+                .map(verdict -> new DescribeClientQuotasResponseData()
+                        .setErrorCode(verdict.code())
+                        .setErrorMessage(verdict.message())
+                        .setEntries(null))
+                .orElseGet(() -> new DescribeClientQuotasResponseData()
+                        .setEntries(administration.current().quotas().all().entrySet().stream()
+                                .filter(quota -> meets(QuotaEntities.of(quota.getKey()), request))
+                                .map(quota -> told(quota.getKey(), quota.getValue()))
+                                .toList()));
+        return CompletableFuture.completedFuture(Answer.of(answer));
+    }
+
+    private static Optional<Verdict> faultOf(List<ComponentData> parts) {
+        Set<String> kinds = new HashSet<>();
+        for (ComponentData part : parts) {
+            String kind = part.entityType();
+            if (!KINDS.contains(kind)) {
+                return Optional.of(new Verdict(
+                        Errors.UNSUPPORTED_VERSION,
+                        "there are no entities of the type '" + kind + "'; ask for user or client-id"));
+            }
+            if (!kinds.add(kind)) {
+                return Optional.of(Verdict.invalid("the filter names the type '" + kind + "' twice; name it once"));
+            }
+            if (part.matchType() < NAMED
+                    || part.matchType() > ANY
+                    || (part.matchType() == NAMED) != (part.match() != null)) {
+                return Optional.of(Verdict.invalid("the filter for '" + kind + "' has the match type " + part.matchType()
+                        + "; use 0 with a name, or without one 1 for the default and 2 for any"));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean meets(Map<String, String> names, DescribeClientQuotasRequestData filter) {
+        return (!filter.strict() || names.size() == filter.components().size())
+                && filter.components().stream().allMatch(part -> meets(names.get(part.entityType()), part));
+    }
+
+    private static boolean meets(@Nullable String name, ComponentData part) {
+        return name != null
+                && switch (part.matchType()) {
+                    case NAMED -> !name.isEmpty() && name.equals(part.match());
+                    case DEFAULT -> name.isEmpty();
+                    default -> true;
+                };
+    }
+
+    private static EntryData told(QuotaSubject subject, Map<QuotaKey, Long> limits) {
+        EntryData entry = new EntryData();
+        QuotaEntities.of(subject).forEach((kind, name) -> entry.entity()
+                .add(new EntityData().setEntityType(kind).setEntityName(name.isEmpty() ? null : name)));
+        limits.forEach((key, value) ->
+                entry.values().add(new ValueData().setKey(key.text()).setValue(value.doubleValue())));
+        return entry;
+    }
+}

@@ -1,0 +1,181 @@
+package io.flotilla.broker.kafka.access;
+
+import io.flotilla.broker.kafka.Answer;
+import io.flotilla.broker.kafka.Caller;
+import io.flotilla.metadata.access.AccessChange;
+import io.flotilla.metadata.access.Operation;
+import io.flotilla.metadata.access.Resource;
+import io.flotilla.metadata.access.Rule;
+import io.flotilla.thirdparty.kafka.common.acl.AclOperation;
+import io.flotilla.thirdparty.kafka.common.acl.AclPermissionType;
+import io.flotilla.thirdparty.kafka.common.message.CreateAclsRequestData;
+import io.flotilla.thirdparty.kafka.common.message.CreateAclsRequestData.AclCreation;
+import io.flotilla.thirdparty.kafka.common.message.CreateAclsResponseData;
+import io.flotilla.thirdparty.kafka.common.message.CreateAclsResponseData.AclCreationResult;
+import io.flotilla.thirdparty.kafka.common.message.DeleteAclsRequestData;
+import io.flotilla.thirdparty.kafka.common.message.DeleteAclsResponseData;
+import io.flotilla.thirdparty.kafka.common.message.DeleteAclsResponseData.DeleteAclsFilterResult;
+import io.flotilla.thirdparty.kafka.common.message.DeleteAclsResponseData.DeleteAclsMatchingAcl;
+import io.flotilla.thirdparty.kafka.common.message.DescribeAclsRequestData;
+import io.flotilla.thirdparty.kafka.common.message.DescribeAclsResponseData;
+import io.flotilla.thirdparty.kafka.common.message.DescribeAclsResponseData.AclDescription;
+import io.flotilla.thirdparty.kafka.common.message.DescribeAclsResponseData.DescribeAclsResource;
+import io.flotilla.thirdparty.kafka.common.protocol.Errors;
+import io.flotilla.thirdparty.kafka.common.resource.PatternType;
+import io.flotilla.thirdparty.kafka.common.resource.ResourceType;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/** These handlers list, add and remove rules, which Kafka calls ACLs. */
+final class RuleHandlers {
+    private final Administration administration;
+
+    RuleHandlers(Administration administration) {
+        this.administration = administration;
+    }
+
+    CompletableFuture<Answer> describe(DescribeAclsRequestData request, Caller caller) {
+        RuleFilter filter = RuleFilter.of(request);
+        Optional<Verdict> refusal =
+                administration.refusal(caller, Operation.DESCRIBE).or(filter::fault);
+        Verdict verdict = refusal.orElse(Verdict.DONE);
+        var answer = new DescribeAclsResponseData().setErrorCode(verdict.code()).setErrorMessage(verdict.message());
+        if (refusal.isEmpty()) {
+            answer.setResources(
+                    byResource(filter.pick(administration.current().acls().all())));
+        }
+        return CompletableFuture.completedFuture(Answer.of(answer));
+    }
+
+    private static List<DescribeAclsResource> byResource(List<Rule> rules) {
+        record Place(Resource.Type type, String name, boolean prefixed) {}
+        Map<Place, DescribeAclsResource> resources = new LinkedHashMap<>();
+        for (Rule rule : rules) {
+            resources
+                    .computeIfAbsent(
+                            new Place(rule.type(), rule.name(), rule.prefixed()), place -> new DescribeAclsResource()
+                                    .setResourceType(place.type().code())
+                                    .setResourceName(place.name())
+                                    .setPatternType(RuleFilter.patternOf(rule).code()))
+                    .acls()
+                    .add(new AclDescription()
+                            .setPrincipal(rule.principal())
+                            .setHost(rule.host())
+                            .setOperation(rule.operation().code())
+                            .setPermissionType(RuleFilter.permissionOf(rule).code()));
+        }
+        return List.copyOf(resources.values());
+    }
+
+    CompletableFuture<Answer> create(CreateAclsRequestData request, Caller caller) {
+        Optional<Verdict> refusal = administration.refusal(caller, Operation.ALTER);
+        List<Rule> wanted = refusal.isPresent()
+                ? List.of()
+                : request.creations().stream()
+                        .flatMap(creation -> ruleOf(creation).stream())
+                        .distinct()
+                        .toList();
+        Map<Rule, Verdict> verdicts = new ConcurrentHashMap<>();
+        return change(caller, wanted, some -> new AccessChange.ChangeRules(some, List.of()), verdicts)
+                .thenApply(done -> Answer.of(new CreateAclsResponseData()
+                        .setResults(request.creations().stream()
+                                .map(creation -> refusal.or(() -> ruleOf(creation).map(verdicts::get))
+                                        .orElseGet(() -> noRule(creation)))
+                                .map(verdict -> new AclCreationResult()
+                                        .setErrorCode(verdict.code())
+                                        .setErrorMessage(verdict.message()))
+                                .toList())));
+    }
+
+    private static Optional<Rule> ruleOf(AclCreation creation) {
+        PatternType pattern = PatternType.fromCode(creation.resourcePatternType());
+        AclPermissionType permission = AclPermissionType.fromCode(creation.permissionType());
+        if (!pattern.isSpecific() || (permission != AclPermissionType.ALLOW && permission != AclPermissionType.DENY)) {
+            return Optional.empty();
+        }
+        return Resource.Type.ofCode(creation.resourceType())
+                .flatMap(type -> Operation.ofCode(creation.operation())
+                        .map(operation -> new Rule(
+                                creation.principal(),
+                                creation.host(),
+                                operation,
+                                type,
+                                creation.resourceName(),
+                                pattern == PatternType.PREFIXED,
+                                permission == AclPermissionType.ALLOW)));
+    }
+
+    private static Verdict noRule(AclCreation creation) {
+        return Verdict.invalid("there is no rule to " + AclPermissionType.fromCode(creation.permissionType()) + " "
+                + AclOperation.fromCode(creation.operation()) + " on a "
+                + PatternType.fromCode(creation.resourcePatternType()) + " "
+                + ResourceType.fromCode(creation.resourceType()) + "; allow or deny one of "
+                + List.of(Operation.values()) + " on a literal or prefixed one of " + List.of(Resource.Type.values()));
+    }
+
+    CompletableFuture<Answer> delete(DeleteAclsRequestData request, Caller caller) {
+        record Picked(Verdict verdict, List<Rule> rules) {}
+        Optional<Verdict> refusal = administration.refusal(caller, Operation.ALTER);
+        List<Rule> all = administration.current().acls().all();
+        List<Picked> picked = request.filters().stream()
+                .map(RuleFilter::of)
+                .map(filter -> refusal.or(filter::fault)
+                        .map(verdict -> new Picked(verdict, List.of()))
+                        .orElseGet(() -> new Picked(Verdict.DONE, filter.pick(all))))
+                .toList();
+        List<Rule> unwanted =
+                picked.stream().flatMap(some -> some.rules().stream()).distinct().toList();
+        Map<Rule, Verdict> verdicts = new ConcurrentHashMap<>();
+        return change(caller, unwanted, some -> new AccessChange.ChangeRules(List.of(), some), verdicts)
+                .thenApply(done -> Answer.of(new DeleteAclsResponseData()
+                        .setFilterResults(picked.stream()
+                                .map(some -> new DeleteAclsFilterResult()
+                                        .setErrorCode(some.verdict().code())
+                                        .setErrorMessage(some.verdict().message())
+                                        .setMatchingAcls(some.rules().stream()
+                                                .map(rule -> told(rule, Objects.requireNonNull(verdicts.get(rule))))
+                                                .toList()))
+                                .toList())));
+    }
+
+    private static DeleteAclsMatchingAcl told(Rule rule, Verdict verdict) {
+        return new DeleteAclsMatchingAcl()
+                .setErrorCode(verdict.code())
+                .setErrorMessage(verdict.message())
+                .setResourceType(rule.type().code())
+                .setResourceName(rule.name())
+                .setPatternType(RuleFilter.patternOf(rule).code())
+                .setPrincipal(rule.principal())
+                .setHost(rule.host())
+                .setOperation(rule.operation().code())
+                .setPermissionType(RuleFilter.permissionOf(rule).code());
+    }
+
+    /**
+     * Makes one change of all the rules. Kafka's clients expect a verdict for each, so a change that is refused for what it holds
+     * is cut in halves, until the bad rules stand alone.
+     *
+     * @param verdicts gets one for each rule
+     */
+    private CompletableFuture<Void> change(
+            Caller caller, List<Rule> rules, Function<List<Rule>, AccessChange> changeOf, Map<Rule, Verdict> verdicts) {
+        if (rules.isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return administration.change(caller, changeOf.apply(rules)).thenCompose(verdict -> {
+            if (verdict.error() != Errors.INVALID_REQUEST || rules.size() == 1) {
+                rules.forEach(rule -> verdicts.put(rule, verdict));
+                return CompletableFuture.completedFuture(null);
+            }
+            int half = rules.size() / 2;
+            return change(caller, rules.subList(0, half), changeOf, verdicts)
+                    .thenCompose(done -> change(caller, rules.subList(half, rules.size()), changeOf, verdicts));
+        });
+    }
+}

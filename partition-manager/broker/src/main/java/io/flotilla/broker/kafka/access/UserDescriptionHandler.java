@@ -1,0 +1,57 @@
+package io.flotilla.broker.kafka.access;
+
+import io.flotilla.broker.kafka.Answer;
+import io.flotilla.broker.kafka.Caller;
+import io.flotilla.broker.kafka.Handler;
+import io.flotilla.metadata.access.Operation;
+import io.flotilla.metadata.access.User;
+import io.flotilla.thirdparty.kafka.common.message.DescribeUserScramCredentialsRequestData;
+import io.flotilla.thirdparty.kafka.common.message.DescribeUserScramCredentialsRequestData.UserName;
+import io.flotilla.thirdparty.kafka.common.message.DescribeUserScramCredentialsResponseData;
+import io.flotilla.thirdparty.kafka.common.message.DescribeUserScramCredentialsResponseData.CredentialInfo;
+import io.flotilla.thirdparty.kafka.common.message.DescribeUserScramCredentialsResponseData.DescribeUserScramCredentialsResult;
+import io.flotilla.thirdparty.kafka.common.protocol.Errors;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** This handler tells by which mechanisms users can log in. It tells neither salts nor keys. */
+final class UserDescriptionHandler implements Handler<DescribeUserScramCredentialsRequestData> {
+    private final Administration administration;
+
+    UserDescriptionHandler(Administration administration) {
+        this.administration = administration;
+    }
+
+    @Override
+    public CompletableFuture<Answer> answer(DescribeUserScramCredentialsRequestData request, Caller caller) {
+        Optional<Verdict> refusal = administration.refusalToLook(caller, Operation.DESCRIBE);
+        Verdict verdict = refusal.orElse(Verdict.DONE);
+        var answer = new DescribeUserScramCredentialsResponseData()
+                .setErrorCode(verdict.code())
+                .setErrorMessage(verdict.message());
+        if (refusal.isEmpty()) {
+            Map<String, User> users = administration.current().users();
+            @Nullable List<UserName> asked = request.users();
+            Stream<String> names = asked == null || asked.isEmpty()
+                    ? users.keySet().stream()
+                    : asked.stream().map(UserName::name).distinct();
+            answer.setResults(names.map(name -> told(name, users.get(name))).toList());
+        }
+        return CompletableFuture.completedFuture(Answer.of(answer));
+    }
+
+    private static DescribeUserScramCredentialsResult told(String name, @Nullable User user) {
+        var result = new DescribeUserScramCredentialsResult().setUser(name);
+        if (user == null) {
+            return result.setErrorCode(Errors.RESOURCE_NOT_FOUND.code())
+                    .setErrorMessage("there is no user '" + name + "' with a password; list the users to find its name");
+        }
+        user.keys().forEach((mechanism, keys) -> result.credentialInfos()
+                .add(new CredentialInfo().setMechanism(mechanism.code()).setIterations(keys.iterations())));
+        return result.setErrorMessage(null);
+    }
+}

@@ -1,0 +1,40 @@
+package io.flotilla.broker.kafka.access;
+
+import io.flotilla.broker.kafka.data.DataErrors;
+import io.flotilla.protocol.error.LogException;
+import io.flotilla.thirdparty.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A verdict says what has become of one part of a request.
+ *
+ * @param message null without an error
+ */
+record Verdict(Errors error, @Nullable String message) {
+    static final Verdict DONE = new Verdict(Errors.NONE, null);
+
+    static Verdict of(Throwable failure) {
+        Throwable cause = DataErrors.causeOf(failure);
+        return new Verdict(
+                cause instanceof LogException refused ? errorOf(refused) : Errors.UNKNOWN_SERVER_ERROR,
+                String.valueOf(cause.getMessage()));
+    }
+
+    private static Errors errorOf(LogException refused) {
+        return switch (refused.code()) {
+            case NOT_AUTHORIZED, NOT_AUTHENTICATED -> Errors.CLUSTER_AUTHORIZATION_FAILED;
+            case SECURITY_DISABLED -> Errors.SECURITY_DISABLED;
+            case INVALID_REQUEST, CONFLICT -> Errors.INVALID_REQUEST;
+            case UNSUPPORTED_VERSION -> Errors.UNSUPPORTED_VERSION;
+            default -> refused.code().retriable() ? Errors.REQUEST_TIMED_OUT : Errors.UNKNOWN_SERVER_ERROR;
+        };
+    }
+
+    static Verdict invalid(String why) {
+        return new Verdict(Errors.INVALID_REQUEST, why);
+    }
+
+    short code() {
+        return error.code();
+    }
+}

@@ -1,0 +1,210 @@
+package io.flotilla.broker.kafka.net;
+
+import io.flotilla.broker.access.Security;
+import io.flotilla.broker.access.Sessions;
+import io.flotilla.broker.kafka.ClientLog;
+import io.flotilla.broker.kafka.Handlers;
+import io.flotilla.metadata.access.Principal;
+import io.flotilla.protocol.error.LogException;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.netty.handler.timeout.IdleState;
+import io.netty.handler.timeout.IdleStateEvent;
+import io.netty.util.ReferenceCounted;
+import java.nio.channels.ClosedChannelException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This handler stands in a connection's place until it is known who the client is. It has {@link Login} answer one frame at a
+ * time, bounds the time that this takes, and then gives its place to a {@link Connection}.
+ *
+ * <p>Threading: confined to the connection's event loop; frames are answered on request threads.
+ */
+final class Reception extends ChannelInboundHandlerAdapter {
+    /** A client gets so long for TLS and SASL together; after a restart it may wait behind many others. */
+    static final Duration LOGIN_TIME_MAX = Duration.ofSeconds(30);
+
+    private static final Logger LOG = LoggerFactory.getLogger(Reception.class);
+
+    private final FrameGate gate;
+    private final Login login;
+    private final Security security;
+    private final ClientLog log;
+    private final String host;
+    private final Executor threads;
+    private final Function<Principal, Connection> connections;
+    private @Nullable Future<?> deadline;
+
+    /** Whether a frame has come. From then on, TLS cannot change who the client is. */
+    private boolean spoken;
+
+    private boolean ended;
+
+    /** @param connections make what serves a client that is known */
+    Reception(
+            FrameGate gate,
+            Handlers handlers,
+            Security security,
+            ClientLog log,
+            String host,
+            Executor threads,
+            Function<Principal, Connection> connections) {
+        this.gate = gate;
+        this.login = new Login(security, handlers, log, host);
+        this.security = security;
+        this.log = log;
+        this.host = host;
+        this.threads = threads;
+        this.connections = connections;
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+        bound(context, login.needsSasl());
+    }
+
+    /** Sets or lifts the limits of time and memory for a client that has yet to log in. */
+    private void bound(ChannelHandlerContext context, boolean wanted) {
+        gate.takeLoginOnly(wanted);
+        if (wanted && deadline == null) {
+            Runnable late = () -> turnAway(
+                    context,
+                    "it has not logged in within " + LOGIN_TIME_MAX.toSeconds()
+                            + " s; give it security.protocol=SASL_SSL, or SSL with a user's certificate");
+            deadline = context.executor().schedule(late, LOGIN_TIME_MAX.toMillis(), TimeUnit.MILLISECONDS);
+        } else if (!wanted && deadline != null) {
+            deadline.cancel(false);
+            deadline = null;
+        }
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof IdleStateEvent idle && idle.state() == IdleState.ALL_IDLE) {
+            end(context);
+        } else if (event instanceof SslHandshakeCompletionEvent handshake && !spoken && !ended) {
+            if (handshake.isSuccess()) {
+                SSLSession session =
+                        context.pipeline().get(SslHandler.class).engine().getSession();
+                login.encrypted(security.tls().orElseThrow().principalOf(session));
+                bound(context, login.needsSasl());
+            } else if (!(handshake.cause() instanceof ClosedChannelException)) { // good clients leave at any moment
+                turnAway(context, whyFailed(handshake.cause()));
+            }
+        }
+    }
+
+    private static String whyFailed(Throwable failure) {
+        return "the handshake of TLS has failed: " + failure.getMessage() + "; see that the client trusts tls.ca.file and"
+                + " dials a host that tls.certificate.file names, and that tls.clients.ca.file has signed its"
+                + " certificate, if it has one";
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        Frame frame = (Frame) message;
+        spoken = true;
+        if (ended) {
+            frame.release();
+        } else if (login.takes(frame.bytes())) {
+            gate.hold(true);
+            answer(context, frame);
+        } else {
+            Optional<Principal> principal = login.withoutSasl().filter(known -> opensSession(context, known));
+            if (principal.isPresent()) {
+                admit(context, principal.get());
+                context.fireChannelRead(frame); // it goes to what has taken this handler's place
+            } else {
+                frame.release();
+                end(context);
+            }
+        }
+    }
+
+    private void answer(ChannelHandlerContext context, Frame frame) {
+        var unused = CompletableFuture.completedFuture(frame.bytes())
+                .thenComposeAsync(login::answer, threads)
+                .exceptionally(bug -> {
+                    LOG.error("closing a Kafka connection: its login was not answered client={}", host, bug);
+                    return Login.Reply.END;
+                })
+                .thenAccept(reply -> {
+                    frame.release();
+                    context.executor().execute(() -> send(context, reply));
+                });
+    }
+
+    /** A client past its user's connections hears nothing, since it would give up after an error of the login. */
+    private void send(ChannelHandlerContext context, Login.Reply reply) {
+        if (ended
+                || reply.parts().isEmpty()
+                || !reply.principal().map(known -> opensSession(context, known)).orElse(true)) {
+            reply.parts().forEach(ReferenceCounted::release);
+            end(context);
+            return;
+        }
+        Outlet.send(context.channel(), reply.parts(), failure -> {
+            if (ended || failure.isPresent() || reply.ends()) {
+                end(context);
+                return;
+            }
+            reply.principal().ifPresentOrElse(known -> admit(context, known), () -> bound(context, login.needsSasl()));
+            gate.hold(false);
+        });
+    }
+
+    /** Counts the connection as one of its user's until it closes; false if the user has too many. */
+    private boolean opensSession(ChannelHandlerContext context, Principal principal) {
+        Channel channel = context.channel();
+        try {
+            Sessions.Session session = security.sessions().open(principal, () -> {
+                var unusedEnd = channel.close();
+            });
+            var unused = channel.closeFuture().addListener(closed -> session.close());
+            return true;
+        } catch (LogException refused) {
+            log.turnedAway(host, String.valueOf(refused.getMessage()));
+            return false;
+        }
+    }
+
+    private void admit(ChannelHandlerContext context, Principal principal) {
+        bound(context, false);
+        context.pipeline().replace(this, null, connections.apply(principal));
+    }
+
+    private void turnAway(ChannelHandlerContext context, String why) {
+        log.turnedAway(host, why);
+        end(context);
+    }
+
+    private void end(ChannelHandlerContext context) {
+        ended = true;
+        var unused = context.channel().close();
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        ended = true;
+        bound(context, false);
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
+        LOG.debug("closing a Kafka connection client={}", host, failure); // mostly reset by the client
+        end(context);
+    }
+}

@@ -1,0 +1,38 @@
+package io.flotilla.broker.kafka.sasl;
+
+import io.flotilla.broker.access.SecurityMode;
+import io.flotilla.broker.kafka.Answer;
+import io.flotilla.broker.kafka.ClientLog;
+import io.flotilla.broker.kafka.Handlers;
+import io.flotilla.broker.kafka.codec.Api;
+import io.flotilla.thirdparty.kafka.common.message.SaslAuthenticateRequestData;
+import io.flotilla.thirdparty.kafka.common.message.SaslAuthenticateResponseData;
+import io.flotilla.thirdparty.kafka.common.message.SaslHandshakeRequestData;
+import io.flotilla.thirdparty.kafka.common.message.SaslHandshakeResponseData;
+import io.flotilla.thirdparty.kafka.common.protocol.Errors;
+import java.util.concurrent.CompletableFuture;
+
+/** These handlers refuse logins that come out of place: without TLS, or on a connection that is being served already. */
+public final class SaslHandlers {
+    private static final short OUT_OF_PLACE = Errors.ILLEGAL_SASL_STATE.code();
+
+    private SaslHandlers() {}
+
+    public static void add(Handlers handlers, SecurityMode mode) {
+        String why = mode == SecurityMode.OFF
+                ? "the client speaks SASL, and this broker has security=off; set security.protocol=PLAINTEXT"
+                : "SASL is taken over TLS only, and before all other requests; set security.protocol=SASL_SSL";
+        ClientLog log = new ClientLog();
+        handlers.with(Api.SASL_HANDSHAKE, SaslHandshakeRequestData.class, (request, caller) -> {
+            log.turnedAway(caller.host(), why); // the answer has no room for a text
+            return CompletableFuture.completedFuture(
+                    Answer.of(new SaslHandshakeResponseData().setErrorCode(OUT_OF_PLACE)));
+        });
+        handlers.with(
+                Api.SASL_AUTHENTICATE,
+                SaslAuthenticateRequestData.class,
+                (request, caller) -> CompletableFuture.completedFuture(Answer.of(new SaslAuthenticateResponseData()
+                        .setErrorCode(OUT_OF_PLACE)
+                        .setErrorMessage(why))));
+    }
+}

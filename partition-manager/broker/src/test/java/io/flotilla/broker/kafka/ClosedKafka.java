@@ -1,0 +1,141 @@
+package io.flotilla.broker.kafka;
+
+import io.flotilla.broker.access.ClosedCluster;
+import io.flotilla.metadata.access.Operation;
+import io.flotilla.metadata.access.Resource;
+import io.flotilla.metadata.access.Rule;
+import io.flotilla.protocol.address.HostPort;
+import io.flotilla.raftlog.raft.tls.TlsFiles;
+import io.flotilla.thirdparty.kafka.common.Uuid;
+import io.flotilla.thirdparty.kafka.common.protocol.ApiMessage;
+import io.flotilla.thirdparty.kafka.common.protocol.Errors;
+import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.security.plain.PlainLoginModule;
+import org.apache.kafka.common.security.scram.ScramLoginModule;
+
+/** This fixture is one broker with security on, and the ways in which Kafka's clients reach it. */
+final class ClosedKafka implements AutoCloseable {
+    /** This user logs in by a certificate and may do everything. */
+    static final String ROOT = "root";
+
+    private static final Map<String, String> SETTINGS =
+            Map.of("auto.create.topics.enable", "true", "ssl.principal.mapping.rules", "RULE:^CN=(.*)$/$1/");
+
+    private final ClosedCluster cluster;
+    private final Admin root;
+
+    ClosedKafka(Path folder, String security) throws Exception {
+        cluster = ClosedCluster.start(folder, 1, security, SETTINGS);
+        cluster.grant(Stream.of(Resource.CLUSTER, Resource.topic(Rule.ANY), Resource.group(Rule.ANY))
+                .map(resource -> allow(ROOT, Operation.ALL, resource))
+                .toArray(Rule[]::new));
+        root = Admin.create(byCertificate(ROOT));
+    }
+
+    static Rule allow(String user, Operation operation, Resource resource) {
+        return new Rule("User:" + user, Rule.ANY, operation, resource.type(), resource.name(), false, true);
+    }
+
+    ClosedCluster cluster() {
+        return cluster;
+    }
+
+    Admin root() {
+        return root;
+    }
+
+    HostPort port() {
+        return cluster.cluster().brokers().get(0).kafka().orElseThrow();
+    }
+
+    /** Creates a topic of one partition, waits for its leader, and returns its id. */
+    Uuid create(String topic) throws Exception {
+        var id = root.createTopics(List.of(new NewTopic(topic, 1, (short) 1)))
+                .topicId(topic)
+                .get();
+        root.listOffsets(Map.of(new TopicPartition(topic, 0), OffsetSpec.latest()))
+                .all()
+                .get();
+        return new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits());
+    }
+
+    private Map<String, Object> overTls(String protocol) {
+        return new HashMap<>(Map.of(
+                "bootstrap.servers", port().toString(),
+                "security.protocol", protocol,
+                "ssl.truststore.type", "PEM",
+                "ssl.truststore.location", cluster.authority().toString()));
+    }
+
+    /** Returns a client's settings, which the caller may add to. */
+    Map<String, Object> byCertificate(String user) throws Exception {
+        TlsFiles files = cluster.userFiles(user);
+        Map<String, Object> settings = overTls("SSL");
+        settings.put("ssl.keystore.type", "PEM");
+        settings.put("ssl.keystore.certificate.chain", Files.readString(files.certificate()));
+        settings.put("ssl.keystore.key", Files.readString(files.key()));
+        return settings;
+    }
+
+    /** Returns a client's settings, which the caller may add to. */
+    Map<String, Object> byPassword(String mechanism, String user, String password) {
+        Class<?> module = mechanism.equals("PLAIN") ? PlainLoginModule.class : ScramLoginModule.class;
+        Map<String, Object> settings = overTls("SASL_SSL");
+        settings.put("sasl.mechanism", mechanism);
+        settings.put(
+                "sasl.jaas.config",
+                "%s required username=\"%s\" password=\"%s\";".formatted(module.getName(), user, password));
+        return settings;
+    }
+
+    /** Connects over TLS without a certificate. */
+    WireKafka wire() throws IOException {
+        return wire(SslContextBuilder.forClient());
+    }
+
+    /** Connects with a user's certificate. */
+    WireKafka wire(String user) throws Exception {
+        TlsFiles files = cluster.userFiles(user);
+        return wire(SslContextBuilder.forClient()
+                .keyManager(files.certificate().toFile(), files.key().toFile()));
+    }
+
+    private WireKafka wire(SslContextBuilder identity) throws IOException {
+        JdkSslContext tls = (JdkSslContext) identity.sslProvider(SslProvider.JDK)
+                .trustManager(cluster.authority().toFile())
+                .build();
+        return new WireKafka(tls.context().getSocketFactory().createSocket(port().host(), port().port()));
+    }
+
+    /** Returns the errors that an answer has at any depth. */
+    static Set<Errors> errorsIn(ApiMessage answer) {
+        return Pattern.compile("\\berrorCode=(-?[1-9]\\d*)")
+                .matcher(answer.toString())
+                .results()
+                .map(found -> Errors.forCode(Short.parseShort(found.group(1))))
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public void close() {
+        root.close(Duration.ZERO);
+        cluster.close();
+    }
+}

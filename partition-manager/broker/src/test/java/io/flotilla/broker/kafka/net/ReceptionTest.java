@@ -1,0 +1,53 @@
+package io.flotilla.broker.kafka.net;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.flotilla.broker.access.Security;
+import io.flotilla.broker.access.SecurityMode;
+import io.flotilla.broker.access.SecuritySettings;
+import io.flotilla.broker.access.TestAuthority;
+import io.flotilla.broker.kafka.ClientLog;
+import io.flotilla.broker.kafka.Handlers;
+import io.flotilla.broker.metrics.BrokerMetrics;
+import io.flotilla.broker.produce.ByteBudget;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A client that says nothing keeps its connection only where it need not log in. */
+class ReceptionTest {
+    private static final int BYTES_MAX = 10_000;
+
+    @ParameterizedTest
+    @CsvSource({"REQUIRED, false", "OPTIONAL, true"})
+    void shouldBoundTheTimeForALoginThatIsNeeded(SecurityMode mode, boolean staysOpen, @TempDir Path folder)
+            throws IOException {
+        var certificates = new SecuritySettings.Certificates(
+                new TestAuthority("brokers").write(folder, TestAuthority.ofBroker(1)),
+                Optional.empty(),
+                "DEFAULT",
+                1,
+                List.of("127.0.0.1"));
+        try (Security security = Security.open(new SecuritySettings(mode, true, Optional.of(certificates)), 1);
+                BrokerMetrics metrics = BrokerMetrics.open()) {
+            FrameGate gate = new FrameGate(new ByteBudget(BYTES_MAX), new Overdraft(), BYTES_MAX);
+            Handlers handlers = new Handlers(metrics.clients());
+            EmbeddedChannel channel = new EmbeddedChannel(
+                    gate, new Reception(gate, handlers, security, new ClientLog(), "::1", Runnable::run, principal -> {
+                        throw new AssertionError(principal + " is served without a request");
+                    }));
+
+            channel.advanceTimeBy(Reception.LOGIN_TIME_MAX.toSeconds() + 1, TimeUnit.SECONDS);
+            channel.runScheduledPendingTasks();
+
+            assertThat(channel.isOpen()).isEqualTo(staysOpen);
+            channel.finishAndReleaseAll();
+        }
+    }
+}
