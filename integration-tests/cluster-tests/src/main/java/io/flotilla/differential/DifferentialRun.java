@@ -46,7 +46,8 @@ final class DifferentialRun {
             GroupAdminScenes::administer,
             GroupAdminScenes::beat,
             ReadScenes::delete,
-            OperatorScenes::play);
+            OperatorScenes::play,
+            AccessScenes::play);
 
     private final Path directory;
 
