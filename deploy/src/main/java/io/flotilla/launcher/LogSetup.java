@@ -10,6 +10,7 @@ import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import io.flotilla.broker.logging.AbsentPeerFilter;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
 
@@ -33,6 +34,10 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
             "org.apache.ratis", Level.WARN,
             "io.grpc", Level.WARN,
             "io.netty", Level.WARN);
+
+    /** Below INFO these print the headers and bytes of calls, passwords among them, so no level opens them. */
+    private static final List<String> OF_FRAMES =
+            List.of("io.grpc.netty.NettyServerHandler", "io.grpc.netty.NettyClientHandler");
 
     @Override
     public ExecutionStatus configure(LoggerContext context) {
@@ -79,5 +84,6 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
                 context.getLogger(logger).setLevel(level);
             }
         }
+        OF_FRAMES.forEach(logger -> context.getLogger(logger).setLevel(Level.WARN));
     }
 }

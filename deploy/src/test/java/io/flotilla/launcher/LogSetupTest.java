@@ -19,6 +19,15 @@ class LogSetupTest {
     }
 
     @Test
+    void shouldNeverLogTheHeadersOfCalls() {
+        LogSetup.applyLevels(context, "trace,io.grpc=trace");
+
+        assertThat(context.getLogger("io.grpc.internal.ServerImpl").isDebugEnabled()).isTrue();
+        assertThat(context.getLogger("io.grpc.netty.NettyServerHandler").isDebugEnabled()).isFalse();
+        assertThat(context.getLogger("io.grpc.netty.NettyClientHandler").isDebugEnabled()).isFalse();
+    }
+
+    @Test
     void shouldLeaveOutWhatIsNoLevel() {
         LogSetup.applyLevels(context, "warn,io.flotilla=loud");
 
