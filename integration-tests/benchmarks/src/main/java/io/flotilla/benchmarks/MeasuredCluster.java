@@ -1,5 +1,6 @@
 package io.flotilla.benchmarks;
 
+import io.flotilla.client.ClientSettings;
 import io.flotilla.client.FlotillaClient;
 import io.flotilla.client.NewTopic;
 import java.io.IOException;
@@ -32,6 +33,13 @@ interface MeasuredCluster extends AutoCloseable {
         private @Nullable String bootstrap;
 
         @Option(
+                names = "--profile",
+                paramLabel = "NAME",
+                description = "The same for a closed cluster: its brokers and a user that may manage, write and read the"
+                        + " topics benchmark-*.")
+        private @Nullable String profile;
+
+        @Option(
                 names = "--heap",
                 paramLabel = "MIB",
                 description = "Heap of each broker that is started; default ${DEFAULT-VALUE}.")
@@ -39,6 +47,13 @@ interface MeasuredCluster extends AutoCloseable {
 
         /** Prints where the measurement runs. The caller closes the cluster. */
         MeasuredCluster open() throws IOException {
+            if (profile != null) {
+                if (bootstrap != null) {
+                    throw new IllegalArgumentException("--profile " + profile + " names its brokers; leave out --bootstrap");
+                }
+                System.out.println("environment: the cluster of the profile " + profile);
+                return new OfUser(FlotillaClient.connect(ClientSettings.profile(profile)));
+            }
             if (bootstrap == null) {
                 System.out.println(Environment.line());
                 return BenchmarkCluster.start(heapMib);
