@@ -58,7 +58,7 @@ public final class Guard {
                 Operation.IDEMPOTENT_WRITE,
                 Resource.CLUSTER,
                 "Write any topic",
-                "; it is allowed by `" + GrantHint.of(who.principal().name(), Operation.WRITE, Resource.topic("TOPIC")) + "`",
+                "; it is allowed by `" + GrantHint.of(who.principal().name(), Operation.WRITE, Resource.topic("<topic>")) + "`",
                 mode == SecurityMode.REQUIRED);
     }
 
@@ -136,9 +136,13 @@ public final class Guard {
 
     private String remedy(Requester who, Operation operation, Resource resource) {
         Optional<Rule> denial = acls.get().deciding(who.principal(), who.host(), operation, resource);
-        return denial.isPresent()
-                ? "; a rule denies it, which `flotilla acl check` names"
-                : "; it is allowed by `" + GrantHint.of(who.principal().name(), operation, resource) + "`";
+        if (denial.isPresent()) {
+            return "; a rule denies it, which `flotilla acl check` names";
+        }
+        // Clients describe a topic before they use it, so this is what most of them hear first.
+        boolean ofUse = operation == Operation.DESCRIBE && resource.type() == Resource.Type.TOPIC;
+        return "; it is allowed by `" + GrantHint.of(who.principal().name(), operation, resource) + "`"
+                + (ofUse ? ", and by --produce or --consume, which a producer or consumer needs" : "");
     }
 
     private static String words(Resource resource) {
