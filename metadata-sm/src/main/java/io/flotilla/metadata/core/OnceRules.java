@@ -11,7 +11,6 @@ import io.flotilla.metadata.Outcome.Accepted;
 import io.flotilla.metadata.Result;
 import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.group.Groups;
-import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -42,7 +41,7 @@ final class OnceRules {
             return present(image, add.topicName(), Result.PartitionsAdded::new);
         }
         if (change instanceof UndeleteTopic undelete) {
-            return present(image, undelete.nameOrId(), Result.TopicUndeleted::new);
+            return present(image, nameOf(image, undelete.nameOrId()), Result.TopicUndeleted::new);
         }
         if (change instanceof DeleteTopic delete) {
             return Applied.rejected(image, DeletionRules.unknownTopic(image, delete.name()));
@@ -50,11 +49,19 @@ final class OnceRules {
         throw new IllegalArgumentException("a request for " + change + " is not remembered");
     }
 
-    private static Applied present(MetadataImage image, String nameOrId, Function<Topic, Result> result) {
-        Optional<Topic> topic = image.topic(nameOrId).or(() -> image.topics().values().stream()
-                .filter(other -> other.idText().equals(nameOrId))
-                .findFirst());
-        return topic.map(there -> Applied.accepted(image, result.apply(there)))
-                .orElseGet(() -> Applied.rejected(image, DeletionRules.unknownTopic(image, nameOrId)));
+    /** Only an undeletion may name its topic by id; rights to the other changes go by the name that they give. */
+    private static String nameOf(MetadataImage image, String nameOrId) {
+        return image.topic(nameOrId)
+                .or(() -> image.topics().values().stream()
+                        .filter(other -> other.idText().equals(nameOrId))
+                        .findFirst())
+                .map(Topic::name)
+                .orElse(nameOrId);
+    }
+
+    private static Applied present(MetadataImage image, String name, Function<Topic, Result> result) {
+        return image.topic(name)
+                .map(there -> Applied.accepted(image, result.apply(there)))
+                .orElseGet(() -> Applied.rejected(image, DeletionRules.unknownTopic(image, name)));
     }
 }

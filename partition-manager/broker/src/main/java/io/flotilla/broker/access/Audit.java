@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.flotilla.broker.metrics.Metric;
 import io.flotilla.broker.metrics.Samples;
 import io.netty.handler.ssl.NotSslRecordException;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -19,8 +20,8 @@ import org.slf4j.LoggerFactory;
 public final class Audit {
     private static final Logger LOG = LoggerFactory.getLogger("flotilla.audit");
 
-    /** Different refusals that are told between two sums; further ones are only counted. */
-    static final int DIFFERENT_MAX = 1_000;
+    /** So many different refusals of each lack are told between two sums, so that strangers cannot bury those of users. */
+    static final int DIFFERENT_MAX = 500;
 
     /** What others have written is cut to so many characters. */
     private static final int SHOWN_CHARS_MAX = 600;
@@ -46,7 +47,7 @@ public final class Audit {
 
     /** Lines that were told, each with how often it came again. */
     @GuardedBy("this")
-    private Map<String, Long> repeats = new LinkedHashMap<>();
+    private final Map<Lack, Map<String, Long>> told = new EnumMap<>(Lack.class);
 
     @GuardedBy("this")
     private long untold;
@@ -55,7 +56,7 @@ public final class Audit {
     @SuppressWarnings("EnumOrdinal") // the counts are not stored
     public void refused(Lack lack, String what) {
         refused.incrementAndGet(lack.ordinal());
-        tell("refused: " + what);
+        tell(lack, "refused: " + what);
     }
 
     /**
@@ -75,15 +76,16 @@ public final class Audit {
     @SuppressWarnings("EnumOrdinal") // the counts are not stored
     void wouldRefuse(Lack lack, String what) {
         letPass.incrementAndGet(lack.ordinal());
-        tell("would be refused: " + what);
+        tell(lack, "would be refused: " + what);
     }
 
     void changed(Requester by, String what) {
         LOG.info("changed: {} by={} host={}", escaped(what), shown(by.principal().text()), by.host());
     }
 
-    private void tell(String line) {
+    private void tell(Lack lack, String line) {
         synchronized (this) {
+            Map<String, Long> repeats = told.computeIfAbsent(lack, first -> new LinkedHashMap<>());
             if (repeats.computeIfPresent(line, (same, count) -> count + 1) != null) {
                 return;
             }
@@ -98,17 +100,16 @@ public final class Audit {
 
     /** Tells how often each refusal came again since the last call. One that did not is told at once the next time. */
     void sumUp() {
-        Map<String, Long> again;
+        Map<String, Long> again = new LinkedHashMap<>();
         long others;
         synchronized (this) {
-            again = repeats;
-            again.values().removeIf(count -> count == 0);
+            for (Map<String, Long> repeats : told.values()) {
+                repeats.values().removeIf(count -> count == 0);
+                again.putAll(repeats);
+                repeats.replaceAll((line, count) -> 0L);
+            }
             others = untold;
             untold = 0;
-            repeats = new LinkedHashMap<>();
-            for (String line : again.keySet()) {
-                repeats.put(line, 0L);
-            }
         }
         again.forEach((line, count) -> LOG.warn("{} count={}", escaped(line), count));
         if (others > 0) {

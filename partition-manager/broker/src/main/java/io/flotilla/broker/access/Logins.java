@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
@@ -27,7 +28,10 @@ public final class Logins {
     private static final int TURNS_MAX = 8;
 
     /** Pairs of address and user that have attempts under way. */
-    static final int LINES_MAX = 4_096;
+    private static final int LINES_MAX = 4_096;
+
+    /** So many of them may be of one address, which must not keep others from logging in. */
+    static final int HOST_LINES_MAX = 64;
 
     /** Longer names and passwords are nobody's. */
     private static final int TEXT_CHARS_MAX = 4_096;
@@ -49,6 +53,11 @@ public final class Logins {
     @GuardedBy("this")
     private final Map<Who, Line> lines = new HashMap<>();
 
+    @GuardedBy("this")
+    private final Map<String, Integer> linesByHost = new HashMap<>();
+
+    private final AtomicLong proofs = new AtomicLong();
+
     /**
      * @param checker runs slow checks; it gets at most one for each line at a time
      * @param later   runs a task after the pause that a wrong password costs
@@ -69,49 +78,73 @@ public final class Logins {
         Who who = new Who(user, host);
         User known = access.get().users().get(user);
         boolean remembered = known != null && passwords.remembers(known, password);
-        String mark = HexFormat.of().formatHex(passwords.markOf(password));
-        synchronized (this) {
-            Line line = lines.get(who);
-            if (line == null && remembered) {
-                return CompletableFuture.completedFuture(Principal.user(user));
-            }
-            CompletableFuture<Principal> same = line == null ? null : line.turns.get(mark);
-            if (same != null) {
-                return same.copy();
-            }
-            if (line == null ? lines.size() >= LINES_MAX : line.turns.size() >= TURNS_MAX) {
-                return CompletableFuture.failedFuture(
-                        new Refused(ErrorCode.OVERLOADED, "too many logins wait at this broker; retry after a pause"));
-            }
-            return queue(who, mark, password).copy();
+        return inTurn(who, HexFormat.of().formatHex(passwords.markOf(password)), remembered, () -> check(who, password));
+    }
+
+    /**
+     * Tells the outcome of a proof that the caller has checked, as by SCRAM, in the turn that a password would have.
+     *
+     * @return fails as {@link #byPassword} does
+     */
+    public CompletableFuture<Principal> byProof(String user, String host, boolean good) {
+        return inTurn(
+                new Who(user, host),
+                good ? "proved" : "not proved " + proofs.incrementAndGet(),
+                good,
+                () -> good
+                        ? CompletableFuture.completedFuture(Principal.user(user))
+                        : failed(user, host).thenCompose(CompletableFuture::failedFuture));
+    }
+
+    /** A full line refuses good attempts too, or the refusal would tell which are bad. */
+    private synchronized CompletableFuture<Principal> inTurn(
+            Who who, String mark, boolean known, Supplier<CompletableFuture<Principal>> check) {
+        Line line = lines.get(who);
+        if (line == null && known) {
+            return CompletableFuture.completedFuture(Principal.user(who.user()));
         }
+        boolean full = line == null
+                ? lines.size() >= LINES_MAX || linesByHost.getOrDefault(who.host(), 0) >= HOST_LINES_MAX
+                : line.turns.size() >= TURNS_MAX;
+        if (full) {
+            return CompletableFuture.failedFuture(
+                    new Refused(ErrorCode.OVERLOADED, "too many logins wait at this broker; retry after a pause"));
+        }
+        CompletableFuture<Principal> same = line == null ? null : line.turns.get(mark);
+        return (same == null ? queue(who, mark, check) : same).copy();
     }
 
     @GuardedBy("this")
-    private CompletableFuture<Principal> queue(Who who, String mark, String password) {
+    private CompletableFuture<Principal> queue(Who who, String mark, Supplier<CompletableFuture<Principal>> check) {
         Line line = lines.computeIfAbsent(who, first -> new Line());
+        if (line.turns.isEmpty()) {
+            linesByHost.merge(who.host(), 1, Integer::sum);
+        }
         CompletableFuture<Principal> turn = new CompletableFuture<>();
         CompletableFuture<?> before = line.last;
         line.turns.put(mark, turn);
         line.last = turn;
         var unused = before.handle((done, failure) -> who)
-                .thenComposeAsync(ready -> check(who, password), checker)
-                .whenComplete((principal, failure) -> {
-                    leave(who, mark);
-                    if (failure == null) {
-                        turn.complete(principal);
-                    } else {
-                        turn.completeExceptionally(failure);
-                    }
-                });
+                .thenComposeAsync(ready -> check.get(), checker)
+                .whenCompleteAsync(
+                        (principal, failure) -> {
+                            leave(who, line, mark);
+                            if (failure == null) {
+                                turn.complete(principal);
+                            } else {
+                                turn.completeExceptionally(failure);
+                            }
+                        },
+                        checker); // never on this thread, which holds the lock
         return turn;
     }
 
-    private synchronized void leave(Who who, String mark) {
-        lines.computeIfPresent(who, (same, line) -> {
-            line.turns.remove(mark);
-            return line.turns.isEmpty() ? null : line;
-        });
+    private synchronized void leave(Who who, Line line, String mark) {
+        line.turns.remove(mark);
+        if (line.turns.isEmpty()) {
+            lines.remove(who);
+            linesByHost.computeIfPresent(who.host(), (host, count) -> count == 1 ? null : count - 1);
+        }
     }
 
     /** The pause begins before the check, so that its length does not tell whether there is such a user. */
@@ -141,7 +174,7 @@ public final class Logins {
     }
 
     /** Audits a login that has failed, and tells after the pause what the client is to hear. */
-    public CompletableFuture<Refused> failed(String user, String host) {
+    private CompletableFuture<Refused> failed(String user, String host) {
         Refused refusal = wrong(user, host);
         return CompletableFuture.supplyAsync(() -> refusal, later);
     }

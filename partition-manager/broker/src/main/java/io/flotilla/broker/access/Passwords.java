@@ -59,7 +59,8 @@ final class Passwords {
     /** Makes keys that no password is known for, and that look the same each time, as a real user's do. */
     ScramKeys decoyOf(String name, ScramMechanism mechanism) {
         byte[] salt = Arrays.copyOf(mark("salt " + mechanism + " " + name), SALT_BYTES);
-        return ScramKeys.ofSalted(mechanism, randomBytes(KEY_BYTES), salt, ITERATIONS_OF_RANDOM);
+        int iterations = mark("iterations " + name)[0] < 0 ? ITERATIONS_OF_CHOSEN : ITERATIONS_OF_RANDOM;
+        return ScramKeys.ofSalted(mechanism, randomBytes(KEY_BYTES), salt, iterations);
     }
 
     /** Tells quickly whether this password has been found good for the user as it is now. */

@@ -61,14 +61,13 @@ public final class Sessions {
             return () -> {};
         }
         String user = principal.name();
-        Access now = access.get();
-        long max = now.quotas()
+        long max = access.get().quotas()
                 .limitOf(QuotaKey.CONNECTIONS_MAX, user, "")
                 .map(Quotas.Limit::value)
                 .orElse(Long.MAX_VALUE);
         synchronized (this) {
             Long deleted = deletedAtNanos.get(user);
-            if (deleted != null && isRecent(deleted) && !now.users().containsKey(user)) {
+            if (deleted != null && isRecent(deleted) && !access.get().users().containsKey(user)) {
                 throw new Refused(
                         ErrorCode.NOT_AUTHENTICATED,
                         Audit.shown(principal.text()) + " has been deleted; log in as another user");

@@ -26,7 +26,6 @@ import io.flotilla.protocol.v1.DescribeGroupRequest;
 import io.flotilla.protocol.v1.DescribeGroupResponse;
 import io.flotilla.protocol.v1.FetchOffsetsRequest;
 import io.flotilla.protocol.v1.FetchOffsetsResponse;
-import io.flotilla.protocol.v1.GroupDescription;
 import io.flotilla.protocol.v1.GroupServiceGrpc.GroupServiceImplBase;
 import io.flotilla.protocol.v1.JoinGroupRequest;
 import io.flotilla.protocol.v1.JoinGroupResponse;
@@ -179,20 +178,10 @@ final class GroupEndpoint extends GroupServiceImplBase {
                                         + "'; list the groups to find its name",
                                 Map.of("group", request.getGroup())));
                 return access.lag(group).thenApply(lags -> DescribeGroupResponse.newBuilder()
-                        .setDescription(seen(GroupDescriptions.describe(group, coordinator.image(), coordinator, lags), rights))
+                        .setDescription(VisibleGroup.of(GroupDescriptions.describe(group, coordinator.image(), coordinator, lags), rights::seesTopic))
                         .build());
             });
         });
-    }
-
-    /** Leaves out the offsets of topics that the caller may not describe. */
-    private static GroupDescription seen(GroupDescription group, Rights rights) {
-        return group.toBuilder()
-                .clearPartitions()
-                .addAllPartitions(group.getPartitionsList().stream()
-                        .filter(partition -> rights.seesTopic(partition.getPartition().getTopic()))
-                        .toList())
-                .build();
     }
 
     @Override

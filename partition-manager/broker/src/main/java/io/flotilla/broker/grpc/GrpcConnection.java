@@ -31,6 +31,7 @@ final class GrpcConnection {
     private static final int USERS_MAX = 1_000;
 
     private final Channel channel;
+    private final Ration ration;
     private final String host;
 
     @GuardedBy("this")
@@ -49,7 +50,8 @@ final class GrpcConnection {
     /** Whether one of its users was deleted; calls may still come until the channel has closed. */
     private volatile boolean ended;
 
-    GrpcConnection(Channel channel) {
+    GrpcConnection(Channel channel, Ration ration) {
+        this.ration = ration;
         this.channel = channel;
         this.host = hostOf(channel.remoteAddress());
     }
@@ -81,7 +83,7 @@ final class GrpcConnection {
     }
 
     /**
-     * Counts this as one of the user's connections, once.
+     * Counts this as one of the user's connections, once, and reads on without a limit.
      *
      * @throws Refused if the user may not have it
      */
@@ -98,6 +100,7 @@ final class GrpcConnection {
         }
         Sessions.Session session = sessions.open(principal, this::end);
         counted.add(principal);
+        ration.lift();
         var unused = channel.closeFuture().addListener(closed -> session.close());
     }
 

@@ -142,7 +142,10 @@ public final class GrpcEdge implements AutoCloseable {
                 .handshakeTimeout(HANDSHAKE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .intercept(new CallTimes(metrics))
                 .intercept(new CallGate(security, errors, executor, timer)) // the last one sees a call first
-                .addService(internal)
+                .addService(
+                        security.tls().isPresent()
+                                ? MethodNeeds.betweenBrokers().guard(internal.bindService(), errors)
+                                : internal.bindService())
                 .addService(health.getHealthService())
                 .addService(ProtoReflectionServiceV1.newInstance())
                 .fallbackHandlerRegistry(registry)
@@ -161,7 +164,7 @@ public final class GrpcEdge implements AutoCloseable {
 
     private static ServerCredentials credentials(Security security) {
         return security.tls()
-                .map(tls -> InternalNettyServerCredentials.create(new TlsOrPlain(tls, security.audit())))
+                .map(tls -> InternalNettyServerCredentials.create(new TlsOrPlain(tls, security.audit(), security.mode())))
                 .orElseGet(InsecureServerCredentials::create);
     }
 

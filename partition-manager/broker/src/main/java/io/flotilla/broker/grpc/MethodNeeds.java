@@ -8,12 +8,18 @@ import static io.flotilla.metadata.access.Operation.DESCRIBE_CONFIGS;
 import static io.flotilla.metadata.access.Operation.READ;
 import static io.flotilla.metadata.access.Operation.WRITE;
 
+import io.flotilla.broker.internal.v1.InternalServiceGrpc;
+import io.flotilla.broker.internal.v1.ProposeMetadataRequest;
+import io.flotilla.metadata.MetadataCommand.ChangeAccess;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.access.Operation;
 import io.flotilla.metadata.access.Principal;
 import io.flotilla.metadata.access.QuotaKey;
 import io.flotilla.metadata.access.Resource;
+import io.flotilla.metadata.store.CommandFormat;
+import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.v1.AccessServiceGrpc;
 import io.flotilla.protocol.v1.ClusterServiceGrpc;
 import io.flotilla.protocol.v1.ConsumerServiceGrpc;
@@ -25,7 +31,9 @@ import io.flotilla.protocol.v1.PlanTopicChangeRequest;
 import io.flotilla.protocol.v1.ProducerServiceGrpc;
 import io.flotilla.protocol.v1.TopicPartition;
 import io.flotilla.protocol.v1.TopicServiceGrpc;
+import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -42,6 +50,25 @@ final class MethodNeeds {
         addCluster(needs);
         addAccess(needs);
         return needs;
+    }
+
+    /** With {@code security=optional} strangers reach what brokers say to each other, but cannot change access that way. */
+    static Needs betweenBrokers() {
+        Needs needs = new Needs();
+        InternalServiceGrpc.getServiceDescriptor().getMethods().forEach(needs::inside);
+        return needs.of(InternalServiceGrpc.getProposeMetadataMethod(), (rights, request) -> {
+            if (rights.who().principal().kind() != Principal.Kind.BROKER && changesAccess(request)) {
+                rights.requireAdministration(ALTER);
+            }
+        });
+    }
+
+    private static boolean changesAccess(ProposeMetadataRequest request) {
+        try {
+            return CommandFormat.decode(request.getCommand().asReadOnlyByteBuffer()) instanceof ChangeAccess;
+        } catch (IOException unreadable) { // the method refuses it
+            return false;
+        }
     }
 
     private static void addRecords(Needs needs) {
@@ -93,7 +120,16 @@ final class MethodNeeds {
                 .map(Topic::name)
                 .toList();
         for (String name : meant.isEmpty() ? List.of(nameOrId) : meant) {
-            rights.require(DELETE, Resource.topic(name));
+            Optional<Refused> refusal = rights.refusal(DELETE, Resource.topic(name));
+            if (refusal.isEmpty()) {
+                continue;
+            }
+            if (!name.equals(nameOrId) && !rights.seesTopic(name)) { // the refusal must not tell the name of an id
+                throw new Refused(
+                        ErrorCode.NOT_AUTHORIZED,
+                        "the topic with the id " + nameOrId + " takes the right Delete; ask who administers the cluster for it");
+            }
+            throw refusal.get();
         }
     }
 

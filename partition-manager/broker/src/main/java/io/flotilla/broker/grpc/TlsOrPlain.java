@@ -2,6 +2,7 @@ package io.flotilla.broker.grpc;
 
 import io.flotilla.broker.access.Audit;
 import io.flotilla.broker.access.BrokerTls;
+import io.flotilla.broker.access.SecurityMode;
 import io.grpc.Attributes;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.InternalProtocolNegotiationEvent;
@@ -26,8 +27,10 @@ final class TlsOrPlain implements InternalProtocolNegotiator.ProtocolNegotiator 
 
     private final BrokerTls tls;
     private final Audit audit;
+    private final SecurityMode mode;
 
-    TlsOrPlain(BrokerTls tls, Audit audit) {
+    TlsOrPlain(BrokerTls tls, Audit audit, SecurityMode mode) {
+        this.mode = mode;
         this.tls = tls;
         this.audit = audit;
     }
@@ -67,7 +70,11 @@ final class TlsOrPlain implements InternalProtocolNegotiator.ProtocolNegotiator 
         public void channelRead(ChannelHandlerContext context, Object read) {
             ByteBuf bytes = (ByteBuf) read;
             boolean encrypted = bytes.getByte(bytes.readerIndex()) == TLS_HANDSHAKE;
-            GrpcConnection connection = new GrpcConnection(context.channel());
+            Ration ration = new Ration();
+            if (mode == SecurityMode.REQUIRED) {
+                context.pipeline().addBefore(context.name(), null, ration);
+            }
+            GrpcConnection connection = new GrpcConnection(context.channel(), ration);
             InternalProtocolNegotiator.ProtocolNegotiator chosen = encrypted
                     ? InternalProtocolNegotiators.serverTls(tls.forGrpc())
                     : InternalProtocolNegotiators.serverPlaintext();

@@ -13,12 +13,13 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AsciiString;
 
 /**
  * This class protects a broker's channels to other brokers. Each connection gets the certificates of its moment, and with
- * {@code security=optional} plain text follows a handshake that failed. grpc-java has no public way to choose for each
+ * {@code security=optional} plain text follows a handshake that was answered in plain text. grpc-java has no public way to choose for each
  * connection (its issue 9002), so this uses the negotiators that it keeps for its own modules.
  */
 public final class Dialing {
@@ -88,7 +89,9 @@ public final class Dialing {
         }
 
         private void failed(Throwable cause) {
-            fallback.handshakeFailed();
+            if (cause instanceof NotSslRecordException) { // a closed port takes plain text too, only to refuse each call
+                fallback.handshakeFailed();
+            }
             security.audit().handshakeFailed("the broker at " + broker, cause);
         }
     }

@@ -76,9 +76,10 @@ class AuditTest {
     @Test
     void shouldBoundItsLines() {
         IntStream.range(0, Audit.DIFFERENT_MAX + 7).forEach(each -> audit.refused(Audit.Lack.RULE, "number " + each));
+        audit.refused(Audit.Lack.LOGIN, "another kind");
         audit.sumUp();
 
-        assertThat(lines()).hasSize(Audit.DIFFERENT_MAX + 1).last().asString().endsWith("count=7");
+        assertThat(lines()).hasSize(Audit.DIFFERENT_MAX + 2).contains("refused: another kind").last().asString().endsWith("count=7");
     }
 
     @Test

@@ -52,7 +52,7 @@ class LoginsTest {
                 .mapToObj(client -> logins.byPassword("ann", "good", "10.0.0.1"))
                 .toList();
 
-        assertThat(run(checks)).isEqualTo(1);
+        assertThat(run(checks)).as("the check, and its end").isEqualTo(2);
         assertThat(all).allSatisfy(login -> assertThat(login).isCompletedWithValue(Principal.user("ann")));
         assertThat(logins.byPassword("ann", "good", "10.0.0.2")).isCompleted();
     }
@@ -100,18 +100,33 @@ class LoginsTest {
     }
 
     @Test
-    void shouldBoundWhatWaitsAndStillKnowGoodPasswords() {
+    void shouldBoundWhatWaitsOfOneAddressAndServeOthers() {
         user("ann", "good");
-        var unused = logins.byPassword("ann", "good", "10.0.0.1");
-        letThePausePass();
 
-        long waiting = IntStream.range(0, Logins.LINES_MAX + 10)
+        long waiting = IntStream.range(0, Logins.HOST_LINES_MAX + 10)
                 .mapToObj(each -> logins.byPassword("nobody" + each, "bad", "10.0.0.9"))
                 .filter(login -> !login.isDone())
                 .count();
 
-        assertThat(waiting).isEqualTo(Logins.LINES_MAX);
-        assertThat(logins.byPassword("ann", "good", "10.0.0.1")).isCompleted();
+        CompletableFuture<Principal> other = logins.byPassword("ann", "good", "10.0.0.1");
+        run(checks);
+
+        assertThat(waiting).isEqualTo(Logins.HOST_LINES_MAX);
+        assertThat(other).isCompleted();
+    }
+
+    @Test
+    void shouldMakeAGoodProofWaitBehindABadOne() {
+        assertThat(logins.byProof("ann", "10.0.0.9", true)).isCompleted();
+
+        CompletableFuture<Principal> bad = logins.byProof("ann", "10.0.0.9", false);
+        CompletableFuture<Principal> lucky = logins.byProof("ann", "10.0.0.9", true);
+        run(checks);
+
+        assertThat(lucky).isNotDone();
+        letThePausePass();
+        assertThat(bad).isCompletedExceptionally();
+        assertThat(lucky).isCompleted();
     }
 
     @Test

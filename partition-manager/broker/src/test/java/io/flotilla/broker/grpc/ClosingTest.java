@@ -3,7 +3,13 @@ package io.flotilla.broker.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.TextFormat;
 import io.flotilla.broker.access.ClosedCluster;
+import io.flotilla.broker.internal.v1.InternalServiceGrpc;
+import io.flotilla.metadata.MetadataCommand.ChangeAccess;
+import io.flotilla.metadata.access.AccessChange;
+import io.flotilla.metadata.store.CommandFormat;
 import io.flotilla.protocol.v1.AccessServiceGrpc;
 import io.flotilla.protocol.v1.ProducerServiceGrpc;
 import io.flotilla.protocol.v1.TopicServiceGrpc;
@@ -34,6 +40,12 @@ class ClosingTest {
                     .untilAsserted(() -> assertThat(AnyCall.ask(
                                     plain.channel(), AccessServiceGrpc.getSetUserMethod(), "name: 'a' password: 'b'"))
                             .contains("NOT_AUTHORIZED", "--broker"));
+            ByteString planting = ByteString.copyFrom(CommandFormat.encode(new ChangeAccess(new AccessChange.DeleteUser("a"))));
+            assertThat(AnyCall.ask(
+                            plain.channel(),
+                            InternalServiceGrpc.getProposeMetadataMethod(),
+                            "command: '" + TextFormat.escapeBytes(planting) + "'"))
+                    .contains("NOT_AUTHORIZED");
             assertThat(AnyCall.ask(plain.channel(), TopicServiceGrpc.getListTopicsMethod(), "")).contains("orders");
 
             closed.restart(1, "required");

@@ -132,6 +132,13 @@ class LoggedInCallsTest {
     }
 
     @Test
+    void shouldTakeALargeFirstRequestThatComesBeforeItsLoginIsChecked() throws IOException {
+        String request = "partition {topic: 'orders'} records {records {value: '" + "v".repeat(900_000) + "'}}";
+
+        assertThat(AnyCall.ask(userWith("kim", Operation.WRITE), ProducerServiceGrpc.getAppendMethod(), request)).startsWith("ack");
+    }
+
+    @Test
     void shouldEndALaneWhoseRightIsRevoked() throws IOException {
         try (AnyCall stream = lane(userWith("eve", Operation.WRITE))) {
             stream.send(BATCH.formatted("before"));

@@ -250,9 +250,20 @@ class MethodRightsTest {
         Row undelete = new Row("UndeleteTopic", ofTheId, "name_or_id: '" + id.group(1) + "'");
         Row purge = new Row("DeleteTopic", ofTheId, "now: true name: '" + id.group(1) + "'");
 
-        assertThat(askedWith(ofTheId, () -> undelete.askedBy(ann))).contains("NOT_AUTHORIZED");
+        assertThat(askedWith(ofTheId, () -> undelete.askedBy(ann))).contains("NOT_AUTHORIZED").doesNotContain("theirs");
         assertThat(askedWith(ofTheId, () -> purge.askedBy(ann))).contains("NOT_AUTHORIZED");
         assertThat(askedWith(List.of(rule("Delete theirs")), () -> undelete.askedBy(ann))).contains("name: \"theirs\"");
+    }
+
+    @Test
+    void shouldNotAnswerWithTheTopicWhoseIdARequestBorrows() {
+        Matcher id = Pattern.compile("topic_id: \"(\\w+)\"").matcher(administer("CreateTopic", "name: 'private'"));
+        assertThat(id.find()).isTrue();
+        administer("CreateTopic", "name: 'mine'");
+        List<Rule> rules = List.of(rule("Create mine"));
+        Row create = new Row("CreateTopic", rules, "name: 'mine' request_id: '" + id.group(1) + "'");
+
+        assertThat(askedWith(rules, () -> create.askedBy(ann))).contains("TOPIC_ALREADY_EXISTS").doesNotContain("private");
     }
 
     private static String administer(String method, String request) {

@@ -5,9 +5,12 @@ import io.flotilla.broker.kafka.Caller;
 import io.flotilla.broker.kafka.Handler;
 import io.flotilla.broker.kafka.Rights;
 import io.flotilla.broker.kafka.data.RequestedPartition;
+import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.broker.topic.TopicAdmin;
 import io.flotilla.manager.ClusterMetadata;
+import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Result;
+import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.access.Operation;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
@@ -77,6 +80,10 @@ public final class TopicDeletionHandler implements Handler<DeleteTopicsRequestDa
                             .topic();
             rights.requireOnTopic(Operation.DELETE, known, asked.topicId());
             result.setName(known);
+            MetadataImage image = metadata.image();
+            if (image.deletedTopics().values().stream().anyMatch(gone -> gone.topic().idText().equals(known))) {
+                Topic unused = PartitionName.topicIn(image, known); // a name must not purge the topic whose id it spells
+            }
             return topics.delete(topics.deletion(known, false)).thenApply(deleted -> {
                 result.setTopicId(RequestedPartition.idOf(deleted.topic()));
                 return deleted;

@@ -57,9 +57,10 @@ final class ScramExchange implements SaslExchange {
 
     @Override
     public CompletableFuture<Step> take(byte[] token) {
-        return stepAfter(token)
-                .map(CompletableFuture::completedFuture)
-                .orElseGet(() -> logins.failed(user, host).thenCompose(CompletableFuture::failedFuture));
+        Optional<Step> step = stepAfter(token);
+        return step.isPresent() && step.get().principal().isEmpty()
+                ? CompletableFuture.completedFuture(step.get())
+                : logins.byProof(user, host, step.isPresent()).thenApply(proved -> step.orElseThrow());
     }
 
     private Optional<Step> stepAfter(byte[] token) {

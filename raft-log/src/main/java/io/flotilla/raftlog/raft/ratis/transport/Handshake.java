@@ -25,7 +25,7 @@ final class Handshake extends ChannelInboundHandlerAdapter {
 
     /**
      * @param dialed     null if the channel was accepted
-     * @param unfinished told if the channel was connected and its handshake fails
+     * @param unfinished told if the other side ends the channel within the handshake, as one without TLS does
      */
     Handshake(Refusals refusals, @Nullable RaftPeerId dialed, Runnable unfinished) {
         this.unfinished = unfinished;
@@ -45,7 +45,7 @@ final class Handshake extends ChannelInboundHandlerAdapter {
             if (handshake.isSuccess()) {
                 ctx.fireChannelActive();
             } else {
-                if (connected) {
+                if (connected && !(handshake.cause() instanceof SSLException)) {
                     unfinished.run();
                 }
                 failed(ctx, handshake.cause());

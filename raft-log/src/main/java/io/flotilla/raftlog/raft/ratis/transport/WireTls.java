@@ -86,7 +86,7 @@ final class WireTls {
      *
      * @param dialed             who was dialed; null if the channel was accepted
      * @param handshakeMillisMax after which an unfinished handshake ends the channel
-     * @param failed             told if the other side is there and no handshake comes about
+     * @param failed             told if the other side is there and seems to have no TLS
      */
     List<ChannelHandler> handlers(
             Channel channel, @Nullable RaftPeerId dialed, Refusals refusals, long handshakeMillisMax, Runnable failed) {

@@ -1,0 +1,45 @@
+package io.flotilla.broker.grpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class RationTest {
+    private final Ration ration = new Ration();
+    private final EmbeddedChannel channel = new EmbeddedChannel(ration);
+
+    private void arrive(int bytes) {
+        channel.writeInbound(Unpooled.wrappedBuffer(new byte[bytes]));
+    }
+
+    private void letTimePass() {
+        channel.advanceTimeBy(1, TimeUnit.MINUTES);
+        channel.runPendingTasks();
+    }
+
+    @Test
+    void shouldReadNoMoreOfAStrangerAndCloseItsConnection() {
+        arrive(Ration.BYTES_MAX);
+        assertThat(channel.config().isAutoRead()).isTrue();
+
+        arrive(1);
+        assertThat(channel.config().isAutoRead()).isFalse();
+
+        letTimePass();
+        assertThat(channel.isOpen()).isFalse();
+    }
+
+    @Test
+    void shouldReadOnAfterALogin() {
+        arrive(Ration.BYTES_MAX + 1);
+
+        ration.lift();
+        letTimePass();
+
+        assertThat(channel.isOpen()).isTrue();
+        assertThat(channel.config().isAutoRead()).isTrue();
+    }
+}
