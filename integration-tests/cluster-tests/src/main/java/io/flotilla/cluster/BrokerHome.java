@@ -2,6 +2,7 @@ package io.flotilla.cluster;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,6 +82,9 @@ record BrokerHome(
                         + httpAddress()
                         + kafkaAddress().map(address -> ",KAFKA://" + address).orElse(""));
         settings.put("cluster.seeds", seeds);
+        if (!InetAddress.getByName(placement.host(id)).isLoopbackAddress()) {
+            settings.put("security", "off"); // beyond loopback a new broker starts only if this is said
+        }
         settings.putAll(ExtraSettings.with(overrides));
         Files.createDirectories(temporaryDirectory());
         List<String> lines = new ArrayList<>();
