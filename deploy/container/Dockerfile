@@ -9,7 +9,8 @@ RUN --mount=type=bind,target=/context \
     && useradd --uid 10001 --user-group --home-dir /var/lib/flotilla --shell /usr/sbin/nologin flotilla \
     && install -d -o flotilla -g flotilla /var/lib/flotilla
 
-# The data are one folder down, since a new volume has lost+found in it.
+# The data are one folder down, since a new volume has lost+found in it. FLOTILLA_SECURITY is not set here, so a new broker
+# starts only when whoever runs it has chosen.
 ENV PATH="/opt/flotilla/bin:${PATH}" \
     FLOTILLA_DATA_DIR="/var/lib/flotilla/data" \
     FLOTILLA_LISTENERS="KAFKA://0.0.0.0:9092,GRPC://0.0.0.0:9094,INTERNAL://0.0.0.0:9095,HTTP://0.0.0.0:9096"

@@ -79,6 +79,16 @@ spec:
               value: 0@flotilla-0.$(DOMAIN):9094,1@flotilla-1.$(DOMAIN):9094,2@flotilla-2.$(DOMAIN):9094
             - name: FLOTILLA_ADVERTISED_LISTENERS
               value: KAFKA://$(POD).$(DOMAIN):9092,GRPC://$(POD).$(DOMAIN):9094,INTERNAL://$(POD).$(DOMAIN):9095
+            # With off, every pod of the cluster may read, write and delete everything. That is for trying out: make the secret
+            # flotilla-tls, as deploy/docs/containers.md shows, and write required here.
+            - name: FLOTILLA_SECURITY
+              value: "off"
+            - name: FLOTILLA_TLS_CA_FILE
+              value: /etc/flotilla/tls/ca.pem
+            - name: FLOTILLA_TLS_CERTIFICATE_FILE
+              value: /etc/flotilla/tls/broker-$(FLOTILLA_NODE_ID)/broker.pem
+            - name: FLOTILLA_TLS_KEY_FILE
+              value: /etc/flotilla/tls/broker-$(FLOTILLA_NODE_ID)/broker.key
             # This is the drain before a stop: for so long SIGTERM has the broker hand its leaderships over.
             - name: FLOTILLA_SHUTDOWN_TIMEOUT_MS
               value: 100s
@@ -112,11 +122,26 @@ spec:
               drop: [ALL]
           volumeMounts:
             - {name: data, mountPath: /var/lib/flotilla}
+            # The whole secret is mounted, since a subPath would never show renewed files.
+            - {name: tls, mountPath: /etc/flotilla/tls, readOnly: true}
             # Native libraries are unpacked here.
             - {name: tmp, mountPath: /tmp}
       volumes:
         - name: tmp
           emptyDir: {}
+        - name: tls
+          secret:
+            secretName: flotilla-tls
+            optional: true
+            defaultMode: 0440
+            items:
+              - {key: ca.pem, path: ca.pem}
+              - {key: broker-0.pem, path: broker-0/broker.pem}
+              - {key: broker-0.key, path: broker-0/broker.key}
+              - {key: broker-1.pem, path: broker-1/broker.pem}
+              - {key: broker-1.key, path: broker-1/broker.key}
+              - {key: broker-2.pem, path: broker-2/broker.pem}
+              - {key: broker-2.key, path: broker-2/broker.key}
   volumeClaimTemplates:
     - metadata:
         name: data

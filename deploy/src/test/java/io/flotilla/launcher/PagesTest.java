@@ -89,6 +89,8 @@ class PagesTest {
                 case "ci" ->
                     assertThat(read(".ci/run").lines())
                             .containsAll(block.group(2).lines().toList());
+                case "kubernetes", "kubernetes-closed" ->
+                    assertThat(read("deploy/test/install/containers")).contains("\"sh " + block.group(1) + "\"");
                 // These take a quiet machine and many minutes; the next test looks at their names.
                 case "suite" ->
                     assertThat(block.group(2).lines()).allMatch(line -> line.startsWith("integration-tests/run "));
@@ -96,7 +98,7 @@ class PagesTest {
                 case "engine" -> assertThat(page).hasFileName("containers.md");
                 default ->
                     assertThat(block.group(1))
-                            .isIn("archive", "maven", "pip", "kubernetes", "tour", "tour-cluster", "build", "verify");
+                            .isIn("archive", "maven", "pip", "tour", "tour-cluster", "build", "verify");
             }
         }
     }
