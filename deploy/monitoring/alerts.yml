@@ -114,3 +114,18 @@ groups:
           severity: warning
         annotations:
           summary: "The Raft port of {{ $labels.instance }} refused somebody: {{ $labels.reason }}."
+
+      - alert: FlotillaCertificateEndsSoon
+        expr: flotilla_certificate_end_timestamp_seconds - time() < 14 * 24 * 3600
+        labels:
+          severity: warning
+        annotations:
+          summary: "A certificate that {{ $labels.instance }} uses ends within 14 days."
+
+      - alert: FlotillaCertificateFilesBad
+        expr: flotilla_certificate_files_bad > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Broker {{ $labels.instance }} cannot use its certificate files, and would not start again."

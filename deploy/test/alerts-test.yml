@@ -1,0 +1,32 @@
+# These cases are for `promtool test rules`, which cli-smoke runs. Time begins at 0 in each.
+rule_files: [../monitoring/alerts.yml]
+evaluation_interval: 1m
+
+tests:
+  - name: a certificate alerts from 14 days before its end
+    interval: 1m
+    input_series:
+      - series: flotilla_certificate_end_timestamp_seconds{instance="broker-1"}
+        values: 1211400+0x60 # 14 days and 30 minutes
+    alert_rule_test:
+      - {alertname: FlotillaCertificateEndsSoon, eval_time: 29m, exp_alerts: []}
+      - alertname: FlotillaCertificateEndsSoon
+        eval_time: 31m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: broker-1}
+            exp_annotations: {summary: A certificate that broker-1 uses ends within 14 days.}
+
+  - name: bad files alert if they stay, and not while a renewal is half copied
+    interval: 1m
+    input_series:
+      - series: flotilla_certificate_files_bad{instance="broker-1"}
+        values: 0 1 1 0 0 0 0 0
+      - series: flotilla_certificate_files_bad{instance="broker-2"}
+        values: 0 1 1 1 1 1 1 1
+    alert_rule_test:
+      - {alertname: FlotillaCertificateFilesBad, eval_time: 2m, exp_alerts: []}
+      - alertname: FlotillaCertificateFilesBad
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: broker-2}
+            exp_annotations: {summary: "Broker broker-2 cannot use its certificate files, and would not start again."}
