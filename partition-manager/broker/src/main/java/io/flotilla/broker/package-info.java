@@ -2,7 +2,8 @@
  * One broker process. {@link io.flotilla.broker.Broker} wires it by hand, in one place: data folder and identity
  * ({@code identity}), forming or joining a cluster ({@code formation}), the cluster's metadata as this broker knows it
  * ({@code metadata}), and the gRPC edge ({@code grpc}) over the plain services that append and read
- * ({@code produce}, {@code fetch}) and the coordinator of consumer groups ({@code group}).
+ * ({@code produce}, {@code fetch}) and the coordinator of consumer groups ({@code group}). Each edge asks
+ * {@code access} who calls and what they may do.
  *
  * <h2>The voters of the metadata</h2>
  *
@@ -54,7 +55,8 @@
  * <tr><td>metadata voters, metadata seat</td>
  *     <td>on the metadata's leader, changes its voters; on every broker, has it vote or follow</td><td>one each</td></tr>
  * <tr><td>topic purger</td><td>on the metadata's leader, purges deleted topics whose grace is over</td><td>1</td></tr>
- * <tr><td>HTTP</td><td>answers those who watch</td><td>2, with 32 requests waiting and 64 connections</td></tr>
+ * <tr><td>HTTP</td><td>answers those who watch</td><td>2 for each port, with 32 requests waiting and 64 connections</td></tr>
+ * <tr><td>access</td><td>checks passwords, looks at certificate files, sums up refusals</td><td>1</td></tr>
  * <tr><td>disk guard</td><td>looks at the disk and at replicas that failed</td><td>one</td></tr>
  * <tr><td>repairs</td><td>have members leave their groups and join them anew</td><td>4</td></tr>
  * </table>
