@@ -184,13 +184,12 @@ public final class ChaosRun {
     }
 
     private void readAll(Scene scene, ClusterView view, List<Topic> used) {
-        FinalReads reads = new FinalReads(scene, backend, view, used, settings.finalTimeout(), remarks);
         try {
             if (settings.restart()) {
                 backend.restartAll();
             }
-            reads.throughLeaders();
-            reads.fromReplicas();
+            new LeaderReads(scene, used, settings.finalTimeout(), remarks).throughLeaders();
+            new FinalReads(scene, backend, view, used, settings.finalTimeout(), remarks).fromReplicas();
         } catch (FaultException failure) {
             LOG.warn("the cluster could not be read to its end", failure);
             remarks.add("the last reads broke off: " + failure.getMessage());

@@ -72,6 +72,7 @@ final class Follower implements ClientThreads.Step {
             returnToRange();
         }
         if (!port.takeError().isEmpty()) {
+            recorder.count("poll fail", 1);
             TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
         }
         if (seekEvery.isPresent()) {

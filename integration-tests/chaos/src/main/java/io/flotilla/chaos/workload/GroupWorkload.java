@@ -5,6 +5,7 @@ import io.flotilla.chaos.history.Place;
 import io.flotilla.chaos.port.AdminPort;
 import io.flotilla.chaos.port.Answer;
 import io.flotilla.chaos.port.ClientPort;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +23,7 @@ public final class GroupWorkload implements Workload {
     public static final String GROUP = "readers";
 
     private static final double COMMITTED_READS_PER_SECOND = 4;
+    private static final Duration STEADY_SESSION = Duration.ofSeconds(45);
 
     private final Scene scene;
     private final GroupOptions options;
@@ -36,10 +38,10 @@ public final class GroupWorkload implements Workload {
 
     private record Running(GroupMember member, ClientThreads.Watched thread) {}
 
-    private GroupWorkload(Scene scene, Topic topic, double share) {
+    private GroupWorkload(Scene scene, GroupOptions options, double share) {
         this.scene = scene;
-        this.options = new GroupOptions(GROUP, topic);
-        this.writing = AppendWorkload.named(scene, "W3", topic, share);
+        this.options = options;
+        this.writing = AppendWorkload.named(scene, "W3", options.topic(), share);
         this.random = scene.random("churn");
         this.asking = scene.connect();
         this.churnPace = new Pace(1_000.0 / scene.settings().churnInterval().toMillis());
@@ -47,11 +49,21 @@ public final class GroupWorkload implements Workload {
 
     /** @param share of the records per second that its producer sends */
     public static GroupWorkload start(Scene scene, Topic topic, double share) {
-        GroupWorkload workload = new GroupWorkload(scene, topic, share);
+        GroupWorkload workload = begin(scene, new GroupOptions(GROUP, topic), share);
+        workload.threads.add(scene.threads().start("W3-churn", 0, workload::churn));
+        return workload;
+    }
+
+    /** Starts a group with its topic's name whose members stay, and have sessions as long as Kafka's by default. */
+    public static GroupWorkload steady(Scene scene, Topic topic, double share) {
+        return begin(scene, new GroupOptions(topic.name(), topic, STEADY_SESSION, STEADY_SESSION), share);
+    }
+
+    private static GroupWorkload begin(Scene scene, GroupOptions options, double share) {
+        GroupWorkload workload = new GroupWorkload(scene, options, share);
         for (int i = 0; i < scene.settings().members(); i++) {
             workload.join();
         }
-        workload.threads.add(scene.threads().start("W3-churn", 0, workload::churn));
         AdminPort admin = workload.asking.admin();
         int process = scene.recorder().nextProcess();
         Pace pace = new Pace(COMMITTED_READS_PER_SECOND);
@@ -132,7 +144,7 @@ public final class GroupWorkload implements Workload {
         List<Place> places = options.topic().places();
         Place place = places.get((int) (scene.recorder().nanos() / 1_000 % places.size()));
         long startNanos = scene.recorder().nanos();
-        Answer<OptionalLong> answer = admin.committed(GROUP, place);
+        Answer<OptionalLong> answer = admin.committed(options.group(), place);
         scene.recorder().count("committed read", answer.outcome());
         if (answer.isOk()) {
             scene.recorder()
@@ -140,7 +152,7 @@ public final class GroupWorkload implements Workload {
                             nanos,
                             startNanos,
                             process,
-                            GROUP,
+                            options.group(),
                             place,
                             answer.get().orElse(-1)));
         }

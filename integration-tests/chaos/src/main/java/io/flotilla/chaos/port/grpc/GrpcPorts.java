@@ -10,6 +10,7 @@ import io.flotilla.chaos.port.Ports;
 import io.flotilla.chaos.port.ProducerOptions;
 import io.flotilla.chaos.port.ProducerPort;
 import io.flotilla.chaos.port.ReaderPort;
+import io.flotilla.client.ClientSecurity;
 import io.flotilla.client.ClientSettings;
 import io.flotilla.client.ConsumerSettings;
 import io.flotilla.client.FlotillaClient;
@@ -25,11 +26,24 @@ public final class GrpcPorts implements Ports {
 
     private static final Duration ATTEMPT_TIMEOUT_MAX = Duration.ofSeconds(5);
 
+    private final ClientSecurity security;
+
+    /** Clients speak plain text. */
+    public GrpcPorts() {
+        this(ClientSecurity.NONE);
+    }
+
+    public GrpcPorts(ClientSecurity security) {
+        this.security = security;
+    }
+
     @Override
     public ClientPort connect(String bootstrap, Duration timeout) {
         Duration attempt = timeout.compareTo(ATTEMPT_TIMEOUT_MAX) < 0 ? timeout : ATTEMPT_TIMEOUT_MAX;
-        return new Connected(FlotillaClient.connect(
-                ClientSettings.of(bootstrap).withRequestTimeout(timeout).withAttemptTimeout(attempt)));
+        return new Connected(FlotillaClient.connect(ClientSettings.of(bootstrap)
+                .withRequestTimeout(timeout)
+                .withAttemptTimeout(attempt)
+                .withSecurity(security)));
     }
 
     static TopicPartition partition(Place place) {

@@ -20,8 +20,9 @@ import org.apache.kafka.clients.producer.ProducerConfig;
  * @param bootstrap addresses, separated by commas
  * @param timeout   how long a call may take
  * @param groups    how members of groups get their partitions
+ * @param security  settings of TLS and logins
  */
-record ClientConfig(String bootstrap, Duration timeout, GroupProtocol groups) {
+record ClientConfig(String bootstrap, Duration timeout, GroupProtocol groups, Map<String, String> security) {
     private static final Duration REQUEST_TIMEOUT_MAX = Duration.ofSeconds(5);
 
     /** A producer that cannot even learn of its topic is to say so long before its thread counts as stuck. */
@@ -91,7 +92,7 @@ record ClientConfig(String bootstrap, Duration timeout, GroupProtocol groups) {
     }
 
     private Map<String, Object> common() {
-        Map<String, Object> settings = new HashMap<>();
+        Map<String, Object> settings = new HashMap<>(security);
         settings.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, bootstrap);
         settings.put(CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG, millis(requestTimeout()));
         settings.put(CommonClientConfigs.METRIC_REPORTER_CLASSES_CONFIG, List.of());

@@ -4,31 +4,39 @@ import io.flotilla.chaos.history.Place;
 import io.flotilla.chaos.port.ClientPort;
 import io.flotilla.chaos.port.Ports;
 import java.time.Duration;
+import java.util.Map;
 import org.apache.kafka.clients.consumer.GroupProtocol;
 import org.apache.kafka.common.TopicPartition;
 
 /** Opens Kafka's clients. */
 public final class KafkaPorts implements Ports {
     private final GroupProtocol groups;
+    private final Map<String, String> security;
 
     /** Members of groups share partitions out among themselves. */
     public KafkaPorts() {
-        this(GroupProtocol.CLASSIC);
+        this(GroupProtocol.CLASSIC, Map.of());
     }
 
-    private KafkaPorts(GroupProtocol groups) {
+    private KafkaPorts(GroupProtocol groups, Map<String, String> security) {
         this.groups = groups;
+        this.security = Map.copyOf(security);
     }
 
     /** The brokers share partitions out: {@code group.protocol=consumer}. */
     public static KafkaPorts consumer() {
-        return new KafkaPorts(GroupProtocol.CONSUMER);
+        return new KafkaPorts(GroupProtocol.CONSUMER, Map.of());
+    }
+
+    /** Returns the same with these settings of TLS and logins, by Kafka's names. */
+    public KafkaPorts withSecurity(Map<String, String> settings) {
+        return new KafkaPorts(groups, settings);
     }
 
     /** @param bootstrap addresses of the brokers' ports for Kafka's clients, separated by commas */
     @Override
     public ClientPort connect(String bootstrap, Duration timeout) {
-        return new KafkaClientPort(new ClientConfig(bootstrap, timeout, groups));
+        return new KafkaClientPort(new ClientConfig(bootstrap, timeout, groups, security));
     }
 
     static TopicPartition partition(Place place) {
