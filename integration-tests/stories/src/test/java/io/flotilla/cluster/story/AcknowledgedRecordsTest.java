@@ -91,8 +91,7 @@ final class AcknowledgedRecordsTest {
     @Test
     @Tag("long")
     void shouldSurviveTheKillOfAllBrokersAndDamageToTheSharedLogOfOne(@TempDir Path folder) throws IOException {
-        ClusterSettings settings =
-                ClusterSettings.of(BROKERS, folder).withHeapMib(256).with("raft.log.shared.bytes", "512MiB");
+        ClusterSettings settings = ClusterSettings.of(BROKERS, folder).withHeapMib(256);
         try (ProcessCluster sharing = ProcessCluster.start(settings);
                 Traffic traffic = trafficOn(sharing, "rotten")) {
             sharing.killAll9();

@@ -218,9 +218,9 @@ public final class BrokerKeys {
             "raft.log.shared.bytes",
             0,
             16L << 30,
-            "0",
-            "Size of a Raft log that all partitions of this broker share, with one sync for all that waits; 512MiB suits"
-                    + " most. With 0, and at feature level 1, each partition writes and syncs its own.");
+            Integer.toString(512 << 20),
+            "Size of a Raft log that all partitions of this broker share, with one sync for all that waits."
+                    + " With 0, and at feature level 1, each partition writes and syncs its own.");
     static final ConfigKey REPLICA_FETCHES = integer(
             "replica.fetches.max", 1, 64, "2", "Replicas of this broker that fetch files of others at one time.");
     static final ConfigKey REPLICA_FETCH_RATE = integer(

@@ -146,7 +146,7 @@ class SelfRepairTest {
     private List<Path> groups() throws IOException {
         return filesIn(broker(DAMAGED).resolve("raft")).stream()
                 .filter(Files::isDirectory)
-                .filter(path -> !path.endsWith("quarantine"))
+                .filter(path -> !path.endsWith("quarantine") && !path.endsWith("shared"))
                 .toList();
     }
 

@@ -19,7 +19,7 @@
  *
  * <p>Locks, from the outermost: a member's files, the member, the writer's queue or the ring.
  *
- * <p>Partitions share this log if {@code raft.log.shared.bytes} is set (ADR 0022). By default, and at feature level 1, each has
+ * <p>Partitions share this log by default (ADR 0022). With {@code raft.log.shared.bytes=0}, and at feature level 1, each has
  * Ratis's log in files of its own; the metadata's member always has.
  *
  * <pre>{@code
