@@ -16,8 +16,9 @@ import picocli.CommandLine.Mixin;
 
 @Command(
         name = "check",
-        description = "Ask whether a user may do something with security=required, and which rule decides. The exit code is 5"
-                + " if anything is refused.",
+        description =
+                "Ask whether a user may do something with security=required, and which rule decides. The exit code is 5"
+                        + " if anything is refused.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  flotilla acl check billing --produce orders",
@@ -43,8 +44,8 @@ final class AclCheck extends ClusterCommand {
         options.requireMeaning(asked);
         for (AccessRule rule : asked) {
             if (rule.resource().prefixed()) {
-                throw wrong(quoted(rule.resource().name() + "*") + " stands for many names, whose answers may differ; ask"
-                        + " about one of them");
+                throw wrong(quoted(rule.resource().name() + "*")
+                        + " stands for many names, whose answers may differ; ask" + " about one of them");
             }
         }
     }

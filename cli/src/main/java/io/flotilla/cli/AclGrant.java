@@ -13,7 +13,8 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "grant",
-        description = "Let a user do something. A name that ends in * means all that begin so; options may be repeated.",
+        description =
+                "Let a user do something. A name that ends in * means all that begin so; options may be repeated.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  flotilla acl grant billing --produce 'orders*' --consume 'paid*' --group 'billing*'",

@@ -34,7 +34,8 @@ final class AclList extends ClusterCommand {
     @Override
     ExitCode run(Cluster cluster) {
         List<AccessRule> rules = cluster.access().rules().stream()
-                .filter(rule -> user == null || rule.user().equals(user) || rule.user().equals(AccessRule.ANY))
+                .filter(rule ->
+                        user == null || rule.user().equals(user) || rule.user().equals(AccessRule.ANY))
                 .sorted(Comparator.comparing(AccessRule::user))
                 .toList();
         printer().list(RuleKinds.RULE, rules);

@@ -16,8 +16,9 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "revoke",
-        description = "Remove the rules that `flotilla acl grant` makes with the same options. A wider rule stays, and may go"
-                + " on allowing it: `flotilla acl check` tells.",
+        description =
+                "Remove the rules that `flotilla acl grant` makes with the same options. A wider rule stays, and may go"
+                        + " on allowing it: `flotilla acl check` tells.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  flotilla acl revoke billing --produce 'orders*'",

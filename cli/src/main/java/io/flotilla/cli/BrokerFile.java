@@ -78,7 +78,9 @@ final class BrokerFile {
     BrokerAddress address() {
         try {
             HostPort grpc = entry("advertised.listeners", "GRPC://")
-                    .or(() -> value("node.id").or(() -> value("broker.id")).flatMap(id -> entry("cluster.seeds", id + "@")))
+                    .or(() -> value("node.id")
+                            .or(() -> value("broker.id"))
+                            .flatMap(id -> entry("cluster.seeds", id + "@")))
                     .or(() -> entry("listeners", "GRPC://"))
                     .orElseGet(() -> new HostPort("0.0.0.0", BrokerAddress.DEFAULT_PORT));
             return new BrokerAddress(
@@ -116,8 +118,9 @@ final class BrokerFile {
                     name, name.equals("HOME") ? System.getProperty("user.home") : found.group()));
         }));
         if (!path.isAbsolute() && !Files.exists(path)) {
-            throw new IllegalArgumentException("--broker: " + setting + " of " + file + " is " + text + ", and there is no "
-                    + path.toAbsolutePath() + "; run this in the folder and with the variables of the broker");
+            throw new IllegalArgumentException(
+                    "--broker: " + setting + " of " + file + " is " + text + ", and there is no "
+                            + path.toAbsolutePath() + "; run this in the folder and with the variables of the broker");
         }
         return path;
     }

@@ -36,8 +36,9 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "create",
-        description = "Make an authority, and certificates that it signs. The authority of the folder is used again, so the"
-                + " same command adds brokers and renews their certificates. No cluster is asked.",
+        description =
+                "Make an authority, and certificates that it signs. The authority of the folder is used again, so the"
+                        + " same command adds brokers and renews their certificates. No cluster is asked.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  flotilla cert create 1=broker-1 2=broker-2 3=broker-3,10.0.0.3 --installed-at /etc/flotilla/tls",
@@ -52,10 +53,15 @@ final class CertCreate implements Callable<Integer>, Task {
             issued -> issued.holder().folderName(),
             CertCreate::fields,
             List.of(
-                    Column.text("FOR", issued -> issued.holder().kind() + " " + issued.holder().name()),
+                    Column.text(
+                            "FOR",
+                            issued -> issued.holder().kind() + " "
+                                    + issued.holder().name()),
                     Column.text(
                             "HOSTS",
-                            issued -> issued.holder().isBroker() ? String.join(",", issued.holder().hosts()) : "-"),
+                            issued -> issued.holder().isBroker()
+                                    ? String.join(",", issued.holder().hosts())
+                                    : "-"),
                     Column.text("UNTIL", issued -> issued.end().toString()),
                     Column.text("FOLDER", issued -> issued.folder().toString())));
 
@@ -69,7 +75,10 @@ final class CertCreate implements Callable<Integer>, Task {
             description = "A broker's node.id, and every name and IP address that it advertises or clients use.")
     private List<String> brokers = new ArrayList<>();
 
-    @Option(names = "--user", paramLabel = "NAME", description = "Make one with which this user logs in; may be repeated.")
+    @Option(
+            names = "--user",
+            paramLabel = "NAME",
+            description = "Make one with which this user logs in; may be repeated.")
     private List<String> users = new ArrayList<>();
 
     @Option(
@@ -89,7 +98,8 @@ final class CertCreate implements Callable<Integer>, Task {
             names = "--days",
             paramLabel = "DAYS",
             defaultValue = "730",
-            description = "How long the certificates hold (default: ${DEFAULT-VALUE}); a new authority holds ten years.")
+            description =
+                    "How long the certificates hold (default: ${DEFAULT-VALUE}); a new authority holds ten years.")
     private int days;
 
     @Mixin
@@ -141,7 +151,8 @@ final class CertCreate implements Callable<Integer>, Task {
         Set<String> seen = new HashSet<>();
         for (Holder holder : holders) {
             if (!seen.add(holder.folderName())) {
-                throw wrong(holder.kind() + " " + holder.name() + " is named twice; name it once, hosts with commas between");
+                throw wrong(holder.kind() + " " + holder.name()
+                        + " is named twice; name it once, hosts with commas between");
             }
         }
         return holders;
@@ -150,20 +161,26 @@ final class CertCreate implements Callable<Integer>, Task {
     private void advise(List<Holder> holders, boolean hadAuthority) {
         PrintStream err = terminal.err();
         err.println();
-        err.println((hadAuthority ? "Signed by the authority that was in " : "Made a new authority in ") + directory + ".");
+        err.println(
+                (hadAuthority ? "Signed by the authority that was in " : "Made a new authority in ") + directory + ".");
         if (holders.stream().anyMatch(Holder::isBroker)) {
             err.println("Brokers:   copy each one's folder to "
-                    + (installed == null ? "the same path" : installed.toString()) + " on its machine, for its user to read,");
-            err.println("           and append its " + SETTINGS + " to broker.properties. A running broker takes renewed files");
-            err.println("           by itself. The first user: flotilla user create NAME --admin --broker broker.properties");
+                    + (installed == null ? "the same path" : installed.toString())
+                    + " on its machine, for its user to read,");
+            err.println("           and append its " + SETTINGS
+                    + " to broker.properties. A running broker takes renewed files");
+            err.println(
+                    "           by itself. The first user: flotilla user create NAME --admin --broker broker.properties");
         }
         if (holders.stream().anyMatch(holder -> !holder.isBroker())) {
             err.println("Users:     hand each one its folder; --profile FOLDER/" + PROFILE + " logs in.");
-            err.println("           Brokers whose settings lack them need tls.clients.ca.file, equal to tls.ca.file, and");
+            err.println(
+                    "           Brokers whose settings lack them need tls.clients.ca.file, equal to tls.ca.file, and");
             err.println("           " + CertificateFolder.USER_NAMES);
         }
         err.println("Clients:   give them " + directory.resolve(AUTHORITY) + ", which is no secret.");
-        err.println("Keep away: " + directory.resolve(AUTHORITY_KEY) + " belongs on no broker and no client. Whoever has it, or a");
+        err.println("Keep away: " + directory.resolve(AUTHORITY_KEY)
+                + " belongs on no broker and no client. Whoever has it, or a");
         err.println("           broker.key, may do everything. Keep it safe: it renews certificates and adds brokers.");
     }
 

@@ -38,14 +38,18 @@ final class ConnectionOptions {
     @Option(
             names = "--profile",
             paramLabel = "PROFILE",
-            description = "Take brokers, TLS and login from ~/.config/flotilla/PROFILE.properties, or from a path with a /;"
-                    + " FLOTILLA_PROFILE sets the default.")
+            description =
+                    "Take brokers, TLS and login from ~/.config/flotilla/PROFILE.properties, or from a path with a /;"
+                            + " FLOTILLA_PROFILE sets the default.")
     private @Nullable String profile;
 
     @Option(names = "--tls", description = "Speak TLS, and trust the system's authorities.")
     private boolean tls;
 
-    @Option(names = "--tls-ca-file", paramLabel = "FILE", description = "Speak TLS, and trust the authorities of this file.")
+    @Option(
+            names = "--tls-ca-file",
+            paramLabel = "FILE",
+            description = "Speak TLS, and trust the authorities of this file.")
     private @Nullable Path authorities;
 
     @Option(names = "--user", paramLabel = "LOGIN", description = "Log in as this user.")
@@ -57,7 +61,8 @@ final class ConnectionOptions {
     @Option(
             names = "--broker",
             paramLabel = "FILE",
-            description = "Log in at the broker of this broker.properties with its certificate, which may do everything.")
+            description =
+                    "Log in at the broker of this broker.properties with its certificate, which may do everything.")
     private @Nullable Path brokerFile;
 
     @Option(
@@ -94,7 +99,8 @@ final class ConnectionOptions {
     private ClientSettings asUser(Consumer<String> warnings) {
         Map<String, String> environment = System.getenv();
         Profile all = Optional.ofNullable(profile)
-                .or(() -> Optional.ofNullable(environment.get("FLOTILLA_PROFILE")).filter(name -> !name.isEmpty()))
+                .or(() ->
+                        Optional.ofNullable(environment.get("FLOTILLA_PROFILE")).filter(name -> !name.isEmpty()))
                 .map(name -> Profile.named(name, environment))
                 .orElseGet(() -> Profile.of(environment));
         all = with(all, ProfileKey.TLS, tls ? "true" : null, "--tls");

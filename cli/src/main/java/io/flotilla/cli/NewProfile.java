@@ -53,7 +53,8 @@ record NewProfile(Path file, String user) {
                 .map(BrokerAddress::toString)
                 .collect(Collectors.joining(","));
         String trust = security.authorities()
-                .map(authorities -> "tls.ca.file=" + authorities.toAbsolutePath().normalize())
+                .map(authorities ->
+                        "tls.ca.file=" + authorities.toAbsolutePath().normalize())
                 .orElse("tls=true");
         SavedFile.secret(
                 file, "bootstrap=" + bootstrap + "\n" + trust + "\nuser=" + user + "\npassword=" + password + "\n");

@@ -51,7 +51,8 @@ final class Reachability {
                 ExitCode.CANNOT_CONNECT));
     }
 
-    private static boolean mayBeAt(BrokerAddress broker, HostLookup lookup, ClientSettings settings, List<String> reasons) {
+    private static boolean mayBeAt(
+            BrokerAddress broker, HostLookup lookup, ClientSettings settings, List<String> reasons) {
         Duration timeout = settings.connectTimeout();
         boolean encrypted = settings.security().encrypted();
         InetAddress[] addresses;

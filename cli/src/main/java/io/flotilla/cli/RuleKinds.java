@@ -34,9 +34,10 @@ final class RuleKinds {
                     Column.text("OPERATION", checked -> word(checked.asked().operation())),
                     Column.text("RESOURCE", checked -> text(checked.asked().resource())),
                     Column.text("ANSWER", Checked::answer),
-                    Column.text(
-                            "BY-RULE",
-                            checked -> checked.decision().rule().map(RuleKinds::text).orElse("no rule allows it"))));
+                    Column.text("BY-RULE", checked -> checked.decision()
+                            .rule()
+                            .map(RuleKinds::text)
+                            .orElse("no rule allows it"))));
 
     /** A question has the form of the rule that would allow it. */
     record Checked(AccessRule asked, AccessDecision decision) {

@@ -50,8 +50,9 @@ final class RuleOptions {
             paramLabel = "OPERATION",
             split = ",",
             converter = OperationName.class,
-            description = "Instead of those: read, write, create, delete, alter, describe, describe-configs, alter-configs,"
-                    + " idempotent-write, cluster-action or all.")
+            description =
+                    "Instead of those: read, write, create, delete, alter, describe, describe-configs, alter-configs,"
+                            + " idempotent-write, cluster-action or all.")
     private List<AccessOperation> operations = new ArrayList<>();
 
     @Option(names = "--topic", paramLabel = "TOPIC", split = ",", description = "A resource of --operation.")
@@ -143,8 +144,8 @@ final class RuleOptions {
             throw wrong("the name of a " + RuleKinds.word(type) + " is empty; write '*' for all of them");
         }
         if (type == AccessResource.Type.TOPIC && !text.equals(AccessRule.ANY) && !name.matches("[A-Za-z0-9._-]+")) {
-            throw wrong("no topic is called '" + UsersText.shown(text) + "'; use letters, digits, '.', '_' or '-', and a"
-                    + " * only at the end");
+            throw wrong("no topic is called '" + UsersText.shown(text)
+                    + "'; use letters, digits, '.', '_' or '-', and a" + " * only at the end");
         }
         return new AccessResource(type, name, prefixed);
     }

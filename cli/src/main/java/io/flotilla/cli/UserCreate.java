@@ -26,7 +26,8 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "create",
-        description = "Make a user, and print a random password once. The user may do nothing before `flotilla acl grant`.",
+        description =
+                "Make a user, and print a random password once. The user may do nothing before `flotilla acl grant`.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  flotilla user create ann --admin --broker broker.properties --save-profile prod",
@@ -44,8 +45,9 @@ final class UserCreate extends ClusterCommand {
     @Option(
             names = "--new-password-file",
             paramLabel = "FILE",
-            description = "Take the new password from the first line of this file, or with - from stdin. Without --user,"
-                    + " --password-file means the same.")
+            description =
+                    "Take the new password from the first line of this file, or with - from stdin. Without --user,"
+                            + " --password-file means the same.")
     private @Nullable Path passwordFile;
 
     @Option(names = "--replace", description = "Give a user that exists the new password; its rules stay.")
@@ -83,8 +85,11 @@ final class UserCreate extends ClusterCommand {
         if (format() == OutputFormat.NAME && chosen.isEmpty() && profile.isEmpty()) {
             throw wrong("-o name would lose the random password; choose another format, or --save-profile");
         }
-        if (profile.isPresent() && (hasBlankEnds(name) || chosen.filter(UserCreate::hasBlankEnds).isPresent())) {
-            throw wrong("the name or the password begins or ends with a blank, which a profile drops; remove that blank");
+        if (profile.isPresent()
+                && (hasBlankEnds(name)
+                        || chosen.filter(UserCreate::hasBlankEnds).isPresent())) {
+            throw wrong(
+                    "the name or the password begins or ends with a blank, which a profile drops; remove that blank");
         }
     }
 

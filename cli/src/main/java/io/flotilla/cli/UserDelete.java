@@ -57,7 +57,8 @@ final class UserDelete extends ClusterCommand {
                 access.rules().stream().filter(rule -> rule.user().equals(name)).toList();
         if (rules.isEmpty()
                 && access.users().stream().noneMatch(user -> user.name().equals(name))
-                && access.quotas().stream().noneMatch(quota -> quota.subject().user().equals(Optional.of(name)))) {
+                && access.quotas().stream()
+                        .noneMatch(quota -> quota.subject().user().equals(Optional.of(name)))) {
             throw new Refused(ErrorCode.UNKNOWN_USER, "no password, rule or quota is of a user " + quoted(name));
         }
         return new UserKinds.Deleted(name, rules);

@@ -32,15 +32,16 @@ final class UserKinds {
                     Column.text("USER", user -> shown(user.name())),
                     Column.text("ADMIN", user -> user.admin() ? "granted" : NONE),
                     Column.text("PASSWORD", user -> user.password().orElse(NONE)),
-                    Column.text("PROFILE", user -> user.profile().map(Path::toString).orElse(NONE))));
+                    Column.text(
+                            "PROFILE",
+                            user -> user.profile().map(Path::toString).orElse(NONE))));
 
     static final Kind<Deleted> DELETED = Kind.plain(
             "DeletedUser",
             user -> shown(user.name()),
             UserKinds::fields,
-            List.of(
-                    Column.text("USER", user -> shown(user.name())),
-                    Column.number("RULES", user -> user.rules().size())));
+            List.of(Column.text("USER", user -> shown(user.name())), Column.number("RULES", user -> user.rules()
+                    .size())));
 
     /** A user was made. It has a password here only if that is to be printed, and {@code toString} leaves it out. */
     record Created(String name, boolean admin, Optional<String> password, Optional<Path> profile) {

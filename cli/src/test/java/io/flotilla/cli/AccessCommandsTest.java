@@ -83,7 +83,8 @@ final class AccessCommandsTest {
         assertThat(run("user create ann --tls --replace --save-profile " + file).exitCode())
                 .isZero();
         assertThat(Files.readAllLines(file))
-                .contains("tls=true", "user=ann", "password=" + access.passwords().get("ann"));
+                .contains(
+                        "tls=true", "user=ann", "password=" + access.passwords().get("ann"));
     }
 
     @Test
@@ -106,7 +107,8 @@ final class AccessCommandsTest {
 
         assertThat(access.rules())
                 .containsExactly(
-                        AccessRule.deny("ann", WRITE, topic("orders").asPrefix()).from("10.0.0.7"),
+                        AccessRule.deny("ann", WRITE, topic("orders").asPrefix())
+                                .from("10.0.0.7"),
                         AccessRule.deny("ann", READ, topic("a")).from("10.0.0.7"),
                         AccessRule.deny("ann", READ, topic("*")).from("10.0.0.7"),
                         AccessRule.deny("ann", READ, group("billing")).from("10.0.0.7"));
@@ -167,7 +169,8 @@ final class AccessCommandsTest {
 
         assertThat(check.exitCode()).isEqualTo(5);
         assertThat(check.out())
-                .contains("allowed  allow ann write on topic orders", "allowed  allow ann create on cluster", "refused");
+                .contains(
+                        "allowed  allow ann write on topic orders", "allowed  allow ann create on cluster", "refused");
     }
 
     @Test

@@ -40,7 +40,8 @@ final class BrokerFileTest {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "x-UTF-16LE-BOM", "ISO-8859-1"})
     void shouldFindTheFilesWhereTheBrokerDoes(String charset) throws IOException {
-        String text = "# für später\r\ntls.ca.file = \"~/ca.pem\" \r\ntls.certificate.file=${TLS}/a.pem\r\ntls.key.file=/x";
+        String text =
+                "# für später\r\ntls.ca.file = \"~/ca.pem\" \r\ntls.certificate.file=${TLS}/a.pem\r\ntls.key.file=/x";
         Map<String, String> environment = Map.of("HOME", "/home", "TLS", "/tls", "FLOTILLA_TLS_KEY_FILE", "/a.key");
 
         assertThat(read(text, Charset.forName(charset), environment).security())

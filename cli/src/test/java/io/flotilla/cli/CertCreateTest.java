@@ -44,9 +44,10 @@ final class CertCreateTest {
     }
 
     private static CommandRun run(Path directory, String arguments) {
-        return CommandRun.overNetwork(
-                Stream.concat(Stream.of("cert", "create", "--directory", directory.toString()), Stream.of(arguments.split(" ")))
-                        .toArray(String[]::new));
+        return CommandRun.overNetwork(Stream.concat(
+                        Stream.of("cert", "create", "--directory", directory.toString()),
+                        Stream.of(arguments.split(" ")))
+                .toArray(String[]::new));
     }
 
     /** Returns a certificate that the authority beside it has signed, and whose key is beside it. */
@@ -103,7 +104,8 @@ final class CertCreateTest {
                 .containsExactlyInAnyOrder("broker.pem", "broker.key", "ca.pem", "tls.properties");
         assertThat(Files.readAllLines(tls.resolve("broker-7/tls.properties")))
                 .startsWith("")
-                .contains("security=required", "tls.key.file=/etc/tls/broker.key", "tls.clients.ca.file=/etc/tls/ca.pem");
+                .contains(
+                        "security=required", "tls.key.file=/etc/tls/broker.key", "tls.clients.ca.file=/etc/tls/ca.pem");
         assertThat(first.err()).contains("Made a new authority", "ca.key belongs on no broker");
     }
 
@@ -123,7 +125,10 @@ final class CertCreateTest {
         assertThat(renewed.getNotAfter())
                 .isBefore(PemFiles.certificates(tls.resolve("ca.pem")).get(0).getNotAfter());
         assertThat(run.err()).contains("they end with their authority");
-        assertThat(JsonParser.parseString(run.out()).getAsJsonObject().get("kind").getAsString())
+        assertThat(JsonParser.parseString(run.out())
+                        .getAsJsonObject()
+                        .get("kind")
+                        .getAsString())
                 .isEqualTo("CertificateList");
     }
 
@@ -164,7 +169,8 @@ final class CertCreateTest {
                 "--user ../ann     | cannot name a certificate",
                 "1=a --days 0      | outside [1,"
             })
-    void shouldRefuseWhatNoCertificateCanSayBeforeItWritesAnything(String arguments, String remedy, @TempDir Path empty) {
+    void shouldRefuseWhatNoCertificateCanSayBeforeItWritesAnything(
+            String arguments, String remedy, @TempDir Path empty) {
         var run = run(empty, arguments);
 
         assertThat(run.exitCode()).isEqualTo(2);

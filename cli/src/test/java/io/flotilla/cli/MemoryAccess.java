@@ -90,8 +90,8 @@ final class MemoryAccess implements AccessAdmin {
 
     @Override
     public AccessDecision check(String user, String host, AccessOperation operation, AccessResource resource) {
-        Optional<AccessRule> rule =
-                Optional.of(new AccessRule(user, host, operation, resource, true)).filter(rules::contains);
+        Optional<AccessRule> rule = Optional.of(new AccessRule(user, host, operation, resource, true))
+                .filter(rules::contains);
         return new AccessDecision(rule.isPresent(), rule);
     }
 

@@ -92,7 +92,8 @@ final class ReachabilityTest {
     @Test
     void shouldHearAServerInPlainTextWithoutAskingIt() throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), grpcServer())) {
-            assertThat(GrpcGreeting.comesUnasked(socket, Duration.ofSeconds(30))).isTrue();
+            assertThat(GrpcGreeting.comesUnasked(socket, Duration.ofSeconds(30)))
+                    .isTrue();
         }
     }
 

@@ -22,9 +22,12 @@ class LogSetupTest {
     void shouldNeverLogTheHeadersOfCalls() {
         LogSetup.applyLevels(context, "trace,io.grpc=trace");
 
-        assertThat(context.getLogger("io.grpc.internal.ServerImpl").isDebugEnabled()).isTrue();
-        assertThat(context.getLogger("io.grpc.netty.NettyServerHandler").isDebugEnabled()).isFalse();
-        assertThat(context.getLogger("io.grpc.netty.NettyClientHandler").isDebugEnabled()).isFalse();
+        assertThat(context.getLogger("io.grpc.internal.ServerImpl").isDebugEnabled())
+                .isTrue();
+        assertThat(context.getLogger("io.grpc.netty.NettyServerHandler").isDebugEnabled())
+                .isFalse();
+        assertThat(context.getLogger("io.grpc.netty.NettyClientHandler").isDebugEnabled())
+                .isFalse();
     }
 
     @Test

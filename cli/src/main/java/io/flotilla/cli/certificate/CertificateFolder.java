@@ -150,6 +150,8 @@ public final class CertificateFolder {
                 + "tls.certificate.file=" + place.resolve("broker.pem") + "\n"
                 + "tls.key.file=" + place.resolve("broker.key") + "\n"
                 + "tls.ca.file=" + place.resolve(AUTHORITY) + "\n"
-                + (has(folder, "user") ? "tls.clients.ca.file=" + place.resolve(AUTHORITY) + "\n" + USER_NAMES + "\n" : "");
+                + (has(folder, "user")
+                        ? "tls.clients.ca.file=" + place.resolve(AUTHORITY) + "\n" + USER_NAMES + "\n"
+                        : "");
     }
 }

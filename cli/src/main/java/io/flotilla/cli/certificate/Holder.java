@@ -33,8 +33,8 @@ public record Holder(String name, List<String> hosts) {
     public static Holder broker(String text) {
         Matcher parts = BROKER.matcher(text.strip());
         if (!parts.matches() || Long.parseLong(parts.group(1)) > Integer.MAX_VALUE) {
-            throw new IllegalArgumentException(
-                    "'" + UsersText.shown(text) + "' is not a node id with its hosts; write 1=broker-1 or 2=broker-2,10.0.0.2");
+            throw new IllegalArgumentException("'" + UsersText.shown(text)
+                    + "' is not a node id with its hosts; write 1=broker-1 or 2=broker-2,10.0.0.2");
         }
         List<String> hosts = Arrays.stream(parts.group(2).split(",", -1))
                 .map(Holder::host)
@@ -53,7 +53,8 @@ public record Holder(String name, List<String> hosts) {
             return host;
         }
         if (host.contains("=")) {
-            throw new IllegalArgumentException(shown + " is no host; put blanks between brokers, and commas between hosts");
+            throw new IllegalArgumentException(
+                    shown + " is no host; put blanks between brokers, and commas between hosts");
         }
         if (host.contains(":")) {
             throw new IllegalArgumentException(shown + " is no host; certificates name neither a port nor a scheme");
@@ -82,8 +83,9 @@ public record Holder(String name, List<String> hosts) {
 
     public static Holder user(String name) {
         if (!USER.matcher(name).matches() || name.equals("ANONYMOUS")) {
-            throw new IllegalArgumentException("'" + UsersText.shown(name) + "' cannot name a certificate and its folder; use"
-                    + " 1 to 64 letters, digits, '.', '_', '@' or '-', beginning with a letter or digit, and not ANONYMOUS");
+            throw new IllegalArgumentException(
+                    "'" + UsersText.shown(name) + "' cannot name a certificate and its folder; use"
+                            + " 1 to 64 letters, digits, '.', '_', '@' or '-', beginning with a letter or digit, and not ANONYMOUS");
         }
         return new Holder(name, List.of());
     }

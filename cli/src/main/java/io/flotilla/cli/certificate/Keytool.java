@@ -94,16 +94,19 @@ final class Keytool {
     }
 
     private static void run(List<String> command, char[] password, Path output) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
+        ProcessBuilder builder =
+                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
         builder.environment().put(PASSWORD_VARIABLE, new String(password));
         Process keytool = builder.start();
         try {
             keytool.getOutputStream().close(); // nobody answers a question
             if (!keytool.waitFor(RUN_SECONDS_MAX, TimeUnit.SECONDS)) {
-                throw new IOException("keytool did not end within " + RUN_SECONDS_MAX + " s; run again on a quieter machine");
+                throw new IOException(
+                        "keytool did not end within " + RUN_SECONDS_MAX + " s; run again on a quieter machine");
             }
             if (keytool.exitValue() != 0) {
-                throw new IOException("keytool failed: " + new String(Files.readAllBytes(output), StandardCharsets.UTF_8));
+                throw new IOException(
+                        "keytool failed: " + new String(Files.readAllBytes(output), StandardCharsets.UTF_8));
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

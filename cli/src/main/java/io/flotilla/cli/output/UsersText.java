@@ -11,7 +11,8 @@ public final class UsersText {
 
     /** Writes control characters and invisible ones as their numbers. */
     public static String shown(String text) {
-        return INVISIBLE.matcher(text).replaceAll(found -> "\\\\u%04x".formatted(found.group().codePointAt(0)));
+        return INVISIBLE.matcher(text).replaceAll(found -> "\\\\u%04x"
+                .formatted(found.group().codePointAt(0)));
     }
 
     /** Makes one word of a suggested command. */

@@ -91,10 +91,13 @@ final class AddressesTest {
     @Test
     void shouldGoOnAskingABrokerThatSpeaksNoTlsYet() throws IOException {
         try (ScriptedCluster cluster = ScriptedCluster.start(1);
-                FlotillaClient client = FlotillaClient.connect(cluster.settings().withSecurity(ClientSecurity.tls()))) {
-            assertThatThrownBy(() -> client.admin().describeBroker(cluster.broker(0).address()))
-                    .isInstanceOfSatisfying(LogException.class, failure -> assertThat(failure.code().retriable())
-                            .isTrue())
+                FlotillaClient client =
+                        FlotillaClient.connect(cluster.settings().withSecurity(ClientSecurity.tls()))) {
+            assertThatThrownBy(() ->
+                            client.admin().describeBroker(cluster.broker(0).address()))
+                    .isInstanceOfSatisfying(
+                            LogException.class,
+                            failure -> assertThat(failure.code().retriable()).isTrue())
                     .hasMessageContaining("speaks plain text");
         }
     }

@@ -35,8 +35,9 @@ interface MeasuredCluster extends AutoCloseable {
         @Option(
                 names = "--profile",
                 paramLabel = "NAME",
-                description = "The same for a closed cluster: its brokers and a user that may manage, write and read the"
-                        + " topics benchmark-*.")
+                description =
+                        "The same for a closed cluster: its brokers and a user that may manage, write and read the"
+                                + " topics benchmark-*.")
         private @Nullable String profile;
 
         @Option(
@@ -49,7 +50,8 @@ interface MeasuredCluster extends AutoCloseable {
         MeasuredCluster open() throws IOException {
             if (profile != null) {
                 if (bootstrap != null) {
-                    throw new IllegalArgumentException("--profile " + profile + " names its brokers; leave out --bootstrap");
+                    throw new IllegalArgumentException(
+                            "--profile " + profile + " names its brokers; leave out --bootstrap");
                 }
                 System.out.println("environment: the cluster of the profile " + profile);
                 return new OfUser(FlotillaClient.connect(ClientSettings.profile(profile)));

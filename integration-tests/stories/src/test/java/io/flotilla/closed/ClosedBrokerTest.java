@@ -175,7 +175,8 @@ final class ClosedBrokerTest {
         newTopic("hinted");
         Path password = Files.writeString(folder.resolve("hugo.password"), "a chosen pässword\n");
         Shell.output("user create hugo --password-file %s --broker %s", password, brokerFile);
-        String produce = "produce hinted -b " + cluster.bootstrap() + " --tls-ca-file %s --user hugo --password-file %s";
+        String produce =
+                "produce hinted -b " + cluster.bootstrap() + " --tls-ca-file %s --user hugo --password-file %s";
 
         String refusal = Shell.run(produce, authority, password).err();
         Shell.output(refusal.replaceFirst("(?s).*try: .*`flotilla (acl grant [^`]*)`.*", "$1") + " --profile %s", root);
@@ -257,7 +258,8 @@ final class ClosedBrokerTest {
     @Test
     void shouldEndTheStreamsOfADeletedUser() {
         TopicPartition last = newTopic("last");
-        try (FlotillaClient client = newUser("dora", allow("dora", READ, topic("last")), allow("dora", WRITE, topic("last")));
+        try (FlotillaClient client =
+                        newUser("dora", allow("dora", READ, topic("last")), allow("dora", WRITE, topic("last")));
                 Producer producer = client.producer(PATIENT);
                 Consumer consumer = client.consumer()) {
             send(producer, "last");
@@ -281,7 +283,8 @@ final class ClosedBrokerTest {
     @Test
     void shouldKeepOutPlainText() {
         assertKeptOut(connect(cluster.bootstrap(), ClientSecurity.NONE), NOT_AUTHENTICATED, "TLS");
-        assertThat(Shell.run("topic list -b %s", cluster.bootstrap()).exitCode()).isEqualTo(5);
+        assertThat(Shell.run("topic list -b %s", cluster.bootstrap()).exitCode())
+                .isEqualTo(5);
     }
 
     @Test
@@ -300,7 +303,8 @@ final class ClosedBrokerTest {
         assertKeptOut(connect(cluster.bootstrap(), security), NOT_AUTHENTICATED, "of " + trusted);
 
         try (FlotillaClient client = connect(cluster.bootstrap(), security)) {
-            assertRefused(NOT_AUTHENTICATED, "is signed by 'CN=Flotilla authority", () -> client.admin().listTopics());
+            assertRefused(NOT_AUTHENTICATED, "is signed by 'CN=Flotilla authority", () -> client.admin()
+                    .listTopics());
             Files.copy(authority, trusted, StandardCopyOption.REPLACE_EXISTING);
 
             assertThat(client.admin().describeCluster().brokers()).hasSize(1);

@@ -69,8 +69,7 @@ public final class AccessFixtures {
             case 3 -> new AccessChange.DeleteUser(user);
             case 4 -> new AccessChange.ChangeRules(rules(random, 2), rules(random, 2));
             case 5 ->
-                new AccessChange.ChangeRules(
-                        List.of(reading(user, "a")), List.of(reading(pick(USERS, random), "a")));
+                new AccessChange.ChangeRules(List.of(reading(user, "a")), List.of(reading(pick(USERS, random), "a")));
             case 6, 7 -> new AccessChange.ChangeQuota(subject, Map.of(key, (long) random.nextInt(4)), Set.of());
             default -> new AccessChange.ChangeQuota(subject, Map.of(), Set.of(key));
         };

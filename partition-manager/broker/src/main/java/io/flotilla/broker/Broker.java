@@ -97,7 +97,8 @@ public final class Broker implements AutoCloseable {
         ByteBudget appendBudget = new ByteBudget(config.limits().appendInFlightBytesMax());
         KafkaEdge listening = null;
         try {
-            listening = KafkaEdge.listen(config.listeners().kafka(), config.kafkaLimits(), appendBudget, threads, security);
+            listening =
+                    KafkaEdge.listen(config.listeners().kafka(), config.kafkaLimits(), appendBudget, threads, security);
             this.kafka = listening;
             this.edge = GrpcEdge.listen(
                     config,

@@ -92,7 +92,11 @@ final class KafkaEdge implements AutoCloseable {
     private volatile @Nullable Listening following;
 
     private KafkaEdge(
-            Optional<KafkaPort> port, KafkaLimits limits, ByteBudget fetched, BrokerThreads threads, Security security) {
+            Optional<KafkaPort> port,
+            KafkaLimits limits,
+            ByteBudget fetched,
+            BrokerThreads threads,
+            Security security) {
         this.port = port;
         this.limits = limits;
         this.threads = threads;

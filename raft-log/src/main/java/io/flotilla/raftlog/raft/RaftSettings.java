@@ -304,7 +304,17 @@ public record RaftSettings(
                 int threads,
                 Optional<TlsFiles> tls,
                 LinkWatch links) {
-            this(kind, realm, appendsInFlightMax, appendBytesInFlightMax, peerBytesInFlightMax, silenceMax, threads, tls, links, false);
+            this(
+                    kind,
+                    realm,
+                    appendsInFlightMax,
+                    appendBytesInFlightMax,
+                    peerBytesInFlightMax,
+                    silenceMax,
+                    threads,
+                    tls,
+                    links,
+                    false);
         }
 
         public Transport withKind(Kind changed) {

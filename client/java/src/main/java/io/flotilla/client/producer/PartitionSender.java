@@ -184,7 +184,9 @@ final class PartitionSender {
             if (granted != null) {
                 hadIdentity = true;
                 window.begin(granted);
-            } else if (thrown != null && thrown.getCause() instanceof LogException refused && Failure.isOfAccess(refused.code())) {
+            } else if (thrown != null
+                    && thrown.getCause() instanceof LogException refused
+                    && Failure.isOfAccess(refused.code())) {
                 outbox.failAll(refused);
             } else {
                 LOG.warn("no producer id yet partition={}", partition, thrown);
@@ -282,8 +284,12 @@ final class PartitionSender {
         public void rejected(long correlationId, Failure failure, BrokerAddress broker) {
             outbox.rejected(correlationId, failure.cause());
             switch (failure.code()) {
-                case NOT_LEADER, BROKER_NOT_AVAILABLE, STORAGE_FAILURE, UNKNOWN_TOPIC, NOT_AUTHENTICATED, NOT_AUTHORIZED ->
-                    lost(broker, failure);
+                case NOT_LEADER,
+                        BROKER_NOT_AVAILABLE,
+                        STORAGE_FAILURE,
+                        UNKNOWN_TOPIC,
+                        NOT_AUTHENTICATED,
+                        NOT_AUTHORIZED -> lost(broker, failure);
                 default -> {
                     if (failure.code().retriable() && System.nanoTime() - pausedUntilNanos >= 0) {
                         pause(false);

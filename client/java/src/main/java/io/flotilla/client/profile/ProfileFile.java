@@ -30,8 +30,8 @@ final class ProfileFile {
                 throw new IllegalArgumentException(place + " has no '='; write key=value, or # before a comment");
             }
             ProfileKey key = key(line.substring(0, equals).strip(), place);
-            ProfileValue value =
-                    new ProfileValue(line.substring(equals + 1).strip(), key.text() + " in " + place, Optional.of(file));
+            ProfileValue value = new ProfileValue(
+                    line.substring(equals + 1).strip(), key.text() + " in " + place, Optional.of(file));
             if (value.text().isEmpty()) {
                 throw value.wrong("has no value; give it one, or remove the line");
             }

@@ -66,7 +66,8 @@ public final class PemFiles {
         try {
             byte[] encoded = Base64.getMimeDecoder().decode(block.group(2));
             PrivateKey key = KeyFactory.getInstance(half.getAlgorithm())
-                    .generatePrivate(new PKCS8EncodedKeySpec(block.group(1).isEmpty() ? encoded : pkcs8(encoded, half)));
+                    .generatePrivate(
+                            new PKCS8EncodedKeySpec(block.group(1).isEmpty() ? encoded : pkcs8(encoded, half)));
             if (arePair(key, half)) {
                 return key;
             }

@@ -43,7 +43,8 @@ final class ProfileTest {
 
     /** Lines are separated by semicolons. */
     private String profile(String lines) throws IOException {
-        return write("prod.properties", lines.replace(';', '\n').getBytes(UTF_8)).toString();
+        return write("prod.properties", lines.replace(';', '\n').getBytes(UTF_8))
+                .toString();
     }
 
     private ClientSecurity security(String name, Map<String, String> environment) {
@@ -54,7 +55,8 @@ final class ProfileTest {
     void shouldReadTheSameHoweverTheFileIsSaved() throws IOException {
         for (long seed = 0; seed < 300; seed++) {
             Random random = new Random(seed);
-            String password = "p" + pieces(random, "=", "#", "!", "\\", "\\n", " ", ":", "\"", "ä", "🔑", "$HOME") + "\\";
+            String password =
+                    "p" + pieces(random, "=", "#", "!", "\\", "\\n", " ", ":", "\"", "ä", "🔑", "$HOME") + "\\";
             List<String> lines = new ArrayList<>(List.of("", " # user=bob", "!password", "\t"));
             lines.add(line(random, "bootstrap", "a:1, b"));
             lines.add(line(random, "tls.ca.file", "my ca.pem"));
@@ -149,8 +151,8 @@ final class ProfileTest {
     @Test
     void shouldLetArgumentsBeatTheEnvironmentAndThatTheFile() throws IOException {
         String name = profile("bootstrap=a;tls.ca.file=ca.pem;user=ann;password.file=absent");
-        Map<String, String> environment =
-                Map.of("FLOTILLA_BOOTSTRAP", "b", "FLOTILLA_USER", "bob", "FLOTILLA_PASSWORD", "his", "FLOTILLA_TLS", "");
+        Map<String, String> environment = Map.of(
+                "FLOTILLA_BOOTSTRAP", "b", "FLOTILLA_USER", "bob", "FLOTILLA_PASSWORD", "his", "FLOTILLA_TLS", "");
 
         Profile profile = Profile.named(name, environment).with(ProfileKey.USER, "cy", "--user");
 

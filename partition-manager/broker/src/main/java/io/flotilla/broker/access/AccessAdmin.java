@@ -79,7 +79,8 @@ public final class AccessAdmin {
      */
     public CompletableFuture<Void> setPassword(
             Requester by, String name, String password, boolean isRandom, boolean replace) {
-        Optional<Refused> refusal = guard.refusalOfAdministration(by, Operation.ALTER).or(() -> refusalOf(password));
+        Optional<Refused> refusal =
+                guard.refusalOfAdministration(by, Operation.ALTER).or(() -> refusalOf(password));
         if (refusal.isPresent()) {
             return CompletableFuture.failedFuture(refusal.get());
         }
@@ -92,7 +93,12 @@ public final class AccessAdmin {
                                     : change(
                                             by,
                                             new AccessChange.SetUser(
-                                                    name, passwords.keysOf(password, isRandom && password.length() >= RANDOM_CHARS_MIN), Set.of(), replace));
+                                                    name,
+                                                    passwords.keysOf(
+                                                            password,
+                                                            isRandom && password.length() >= RANDOM_CHARS_MIN),
+                                                    Set.of(),
+                                                    replace));
                         },
                         checker);
     }

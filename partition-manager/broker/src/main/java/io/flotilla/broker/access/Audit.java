@@ -80,7 +80,8 @@ public final class Audit {
     }
 
     void changed(Requester by, String what) {
-        LOG.info("changed: {} by={} host={}", escaped(what), shown(by.principal().text()), by.host());
+        LOG.info(
+                "changed: {} by={} host={}", escaped(what), shown(by.principal().text()), by.host());
     }
 
     private void tell(Lack lack, String line) {

@@ -45,7 +45,8 @@ public final class CertificateNames {
             return rules;
         } catch (IllegalArgumentException wrong) {
             throw new IllegalArgumentException(
-                    "these are no rules (" + wrong.getMessage() + "); write DEFAULT or RULE:pattern/replacement/", wrong);
+                    "these are no rules (" + wrong.getMessage() + "); write DEFAULT or RULE:pattern/replacement/",
+                    wrong);
         }
     }
 

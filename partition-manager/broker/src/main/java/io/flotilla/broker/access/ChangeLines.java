@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 final class ChangeLines implements AccessChange.Cases<List<String>> {
     @Override
     public List<String> setUser(AccessChange.SetUser change) {
-        return List.of("password of User:" + change.name() + " set=" + change.set().keySet() + " removed=" + change.remove());
+        return List.of(
+                "password of User:" + change.name() + " set=" + change.set().keySet() + " removed=" + change.remove());
     }
 
     @Override
@@ -28,8 +29,8 @@ final class ChangeLines implements AccessChange.Cases<List<String>> {
     }
 
     private static String words(Rule rule) {
-        return rule.principal() + " from " + rule.host() + (rule.allows() ? " may " : " may not ") + rule.operation() + " "
-                + rule.type() + (rule.prefixed() ? " prefix '" : " '") + rule.name() + "'";
+        return rule.principal() + " from " + rule.host() + (rule.allows() ? " may " : " may not ") + rule.operation()
+                + " " + rule.type() + (rule.prefixed() ? " prefix '" : " '") + rule.name() + "'";
     }
 
     @Override
@@ -40,6 +41,7 @@ final class ChangeLines implements AccessChange.Cases<List<String>> {
     }
 
     private static String words(String kind, Optional<String> name) {
-        return name.map(text -> " " + kind + "=" + (text.isEmpty() ? "<default>" : text)).orElse("");
+        return name.map(text -> " " + kind + "=" + (text.isEmpty() ? "<default>" : text))
+                .orElse("");
     }
 }

@@ -17,7 +17,8 @@ final class GrantHint {
     }
 
     private static String options(Operation operation, Resource resource) {
-        String general = "--operation " + operation.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        String general =
+                "--operation " + operation.name().toLowerCase(Locale.ROOT).replace('_', '-');
         String name = quoted(resource.name());
         return switch (resource.type()) {
             case TOPIC ->

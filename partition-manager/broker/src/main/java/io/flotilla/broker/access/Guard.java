@@ -21,8 +21,9 @@ public final class Guard {
     private static final String PLAIN_TEXT =
             "this port wants TLS: set `tls.ca.file` in the profile, or `security.protocol=SASL_SSL` for a Kafka client";
 
-    private static final String NO_LOGIN = "this broker wants a login: give a user and a password, or a certificate that"
-            + " an authority in its tls.clients.ca.file has signed";
+    private static final String NO_LOGIN =
+            "this broker wants a login: give a user and a password, or a certificate that"
+                    + " an authority in its tls.clients.ca.file has signed";
 
     private final SecurityMode mode;
     private final Supplier<Acls> acls;
@@ -58,7 +59,8 @@ public final class Guard {
                 Operation.IDEMPOTENT_WRITE,
                 Resource.CLUSTER,
                 "Write any topic",
-                "; it is allowed by `" + GrantHint.of(who.principal().name(), Operation.WRITE, Resource.topic("<topic>")) + "`",
+                "; it is allowed by `"
+                        + GrantHint.of(who.principal().name(), Operation.WRITE, Resource.topic("<topic>")) + "`",
                 mode == SecurityMode.REQUIRED);
     }
 
@@ -112,7 +114,13 @@ public final class Guard {
     }
 
     private Optional<Refused> refused(Requester who, Operation operation, Resource resource, boolean enforced) {
-        return refused(who, operation, resource, operation + " " + words(resource), remedy(who, operation, resource), enforced);
+        return refused(
+                who,
+                operation,
+                resource,
+                operation + " " + words(resource),
+                remedy(who, operation, resource),
+                enforced);
     }
 
     private Optional<Refused> refused(

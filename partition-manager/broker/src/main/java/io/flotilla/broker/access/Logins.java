@@ -78,7 +78,8 @@ public final class Logins {
         Who who = new Who(user, host);
         User known = access.get().users().get(user);
         boolean remembered = known != null && passwords.remembers(known, password);
-        return inTurn(who, HexFormat.of().formatHex(passwords.markOf(password)), remembered, () -> check(who, password));
+        return inTurn(
+                who, HexFormat.of().formatHex(passwords.markOf(password)), remembered, () -> check(who, password));
     }
 
     /**

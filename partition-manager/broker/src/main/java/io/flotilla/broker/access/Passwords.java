@@ -75,7 +75,8 @@ final class Passwords {
             return true;
         }
         boolean good = !password.isEmpty()
-                && user.keys().entrySet().stream().anyMatch(keys -> keys.getValue().proves(keys.getKey(), password));
+                && user.keys().entrySet().stream()
+                        .anyMatch(keys -> keys.getValue().proves(keys.getKey(), password));
         if (good) {
             proofs.put(user.name(), new Proof(user, markOf(password)));
         }

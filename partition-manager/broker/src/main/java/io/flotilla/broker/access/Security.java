@@ -46,7 +46,8 @@ public final class Security implements AutoCloseable {
     private Security(SecurityMode mode, Optional<BrokerTls> tls, int nodeId) {
         this.mode = mode;
         this.tls = tls;
-        this.thread = new ScheduledThreadPoolExecutor(1, new DefaultThreadFactory("broker-" + nodeId + "-access", true));
+        this.thread =
+                new ScheduledThreadPoolExecutor(1, new DefaultThreadFactory("broker-" + nodeId + "-access", true));
         Executor later = task -> {
             var unused = thread.schedule(task, WRONG_PASSWORD_PAUSE.toMillis(), TimeUnit.MILLISECONDS);
         };
@@ -63,8 +64,9 @@ public final class Security implements AutoCloseable {
      * @throws IOException if they cannot be used
      */
     public static Security open(SecuritySettings settings, int nodeId) throws IOException {
-        Optional<BrokerTls> tls =
-                settings.tls().isPresent() ? Optional.of(BrokerTls.open(settings.tls().get())) : Optional.empty();
+        Optional<BrokerTls> tls = settings.tls().isPresent()
+                ? Optional.of(BrokerTls.open(settings.tls().get()))
+                : Optional.empty();
         Security security = new Security(settings.mode(), tls, nodeId);
         if (tls.isPresent()) {
             security.every(LOOK_INTERVAL, tls.get()::end);

@@ -61,7 +61,8 @@ public final class Sessions {
             return () -> {};
         }
         String user = principal.name();
-        long max = access.get().quotas()
+        long max = access.get()
+                .quotas()
                 .limitOf(QuotaKey.CONNECTIONS_MAX, user, "")
                 .map(Quotas.Limit::value)
                 .orElse(Long.MAX_VALUE);

@@ -114,7 +114,8 @@ public final class Throttles {
         @GuardedBy("this")
         private void fill(long nowNanos) {
             long passed = Math.max(0, nowNanos - filledAtNanos);
-            bytes = Math.min((double) bytesPerSecond, bytes + (double) passed / NANOS_PER_SECOND * (double) bytesPerSecond);
+            bytes = Math.min(
+                    (double) bytesPerSecond, bytes + (double) passed / NANOS_PER_SECOND * (double) bytesPerSecond);
             filledAtNanos += passed;
         }
     }

@@ -77,7 +77,8 @@ final class KafkaAddresses {
                     written.unusable(
                             guarded.get().name()
                                     + " has clients prove who they are or encrypts, which the setting security decides here",
-                            "set security=required with tls.*, or off if that will do, and write listeners=" + converted));
+                            "set security=required with tls.*, or off if that will do, and write listeners="
+                                    + converted));
             return;
         }
         opened = first.map(KafkaListener::name);

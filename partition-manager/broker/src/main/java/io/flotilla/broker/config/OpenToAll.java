@@ -34,8 +34,9 @@ public final class OpenToAll extends ConfigException {
         if (config.security().mode() == SecurityMode.REQUIRED) {
             return Optional.empty();
         }
-        List<HostPort> open =
-                config.listeners().all().stream().filter(address -> !isLoopback(address)).toList();
+        List<HostPort> open = config.listeners().all().stream()
+                .filter(address -> !isLoopback(address))
+                .toList();
         String why = "whoever reaches " + (open.isEmpty() ? "this broker" : open.toString())
                 + " may read, write and delete everything";
         if (config.security().said()) {

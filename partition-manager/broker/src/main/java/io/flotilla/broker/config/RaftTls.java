@@ -77,8 +77,8 @@ public final class RaftTls {
     public static String complaint(BrokerConfig config, UnusableTlsFile unusable) {
         Part part = unusable.part();
         ConfigKey key = config.raftTls().isPresent() ? keyOf(part) : SecurityKeys.keyOf(part);
-        TlsFiles files =
-                config.raftTls().orElseGet(() -> config.security().tls().orElseThrow().own());
+        TlsFiles files = config.raftTls()
+                .orElseGet(() -> config.security().tls().orElseThrow().own());
         return key.name() + " = '" + files.of(part) + "': " + unusable.getMessage();
     }
 }

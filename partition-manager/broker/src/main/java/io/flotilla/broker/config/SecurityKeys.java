@@ -53,13 +53,15 @@ final class SecurityKeys {
                     .filter(key -> path(settings, key).isPresent())
                     .findFirst()
                     .ifPresent(key -> {
-                        throw settings.wrong(key, "it protects nothing by itself; set security=required, or optional or off");
+                        throw settings.wrong(
+                                key, "it protects nothing by itself; set security=required, or optional or off");
                     });
         }
         if (said.orElse(SecurityMode.OFF) == SecurityMode.OFF) {
             if (bound.https().isPresent()) {
                 throw settings.wrong(
-                        BrokerKeys.LISTENERS, "HTTPS needs certificates; write HTTP, or set security=optional or required");
+                        BrokerKeys.LISTENERS,
+                        "HTTPS needs certificates; write HTTP, or set security=optional or required");
             }
             return new SecuritySettings(SecurityMode.OFF, said.isPresent(), Optional.empty());
         }
@@ -75,8 +77,8 @@ final class SecurityKeys {
                 : Optional.of(Arrays.stream(SecurityMode.values())
                         .filter(mode -> mode.name().equals(text.toUpperCase(Locale.ROOT)))
                         .findFirst()
-                        .orElseThrow(() ->
-                                new IllegalArgumentException("there is no such mode; write off, optional or required")));
+                        .orElseThrow(() -> new IllegalArgumentException(
+                                "there is no such mode; write off, optional or required")));
     }
 
     private static Certificates certificates(Settings settings, Listeners advertised) {

@@ -80,7 +80,9 @@ public final class EmbeddedCluster implements AutoCloseable {
         }
     }
 
-    private static EmbeddedCluster start(EmbeddedSettings settings, IntFunction<Map<String, String>> ownSettings, boolean temporary) throws IOException {
+    private static EmbeddedCluster start(
+            EmbeddedSettings settings, IntFunction<Map<String, String>> ownSettings, boolean temporary)
+            throws IOException {
         EmbeddedCluster cluster = new EmbeddedCluster(settings, ownSettings, temporary);
         try {
             for (int nodeId = 1; nodeId <= settings.brokers(); nodeId++) {

@@ -30,8 +30,10 @@ public record Subscription(SortedSet<String> names, Optional<TopicPattern> patte
     /** The same for a member whose pattern is to match only the topics that it may know of. */
     public SortedSet<String> topics(MetadataImage image, Predicate<String> visible) {
         NavigableSet<String> topics = new TreeSet<>(names);
-        pattern.ifPresent(wanted ->
-                image.topics().keySet().stream().filter(wanted::matches).filter(visible).forEach(topics::add));
+        pattern.ifPresent(wanted -> image.topics().keySet().stream()
+                .filter(wanted::matches)
+                .filter(visible)
+                .forEach(topics::add));
         return topics;
     }
 }

@@ -87,8 +87,8 @@ final class AccessEndpoint extends AccessServiceImplBase {
             List<Rule> rules = access.acls().all().stream()
                     .filter(rule -> rule.principal().equals(principal))
                     .toList();
-            boolean hasQuota =
-                    access.quotas().all().keySet().stream().anyMatch(subject -> subject.user().equals(Optional.of(name)));
+            boolean hasQuota = access.quotas().all().keySet().stream()
+                    .anyMatch(subject -> subject.user().equals(Optional.of(name)));
             if (!access.users().containsKey(name) && rules.isEmpty() && !hasQuota) {
                 throw new Refused(
                         ErrorCode.UNKNOWN_USER,
@@ -137,7 +137,8 @@ final class AccessEndpoint extends AccessServiceImplBase {
             if (operation == Operation.ALL) {
                 throw new Refused(ErrorCode.INVALID_REQUEST, "no request needs ALL; ask for each operation by itself");
             }
-            Resource resource = new Resource(WireAccess.typeOf(request.getResourceTypeValue()), request.getResourceName());
+            Resource resource =
+                    new Resource(WireAccess.typeOf(request.getResourceTypeValue()), request.getResourceName());
             CheckAccessResponse.Builder answer = CheckAccessResponse.newBuilder()
                     .setAllowed(access.acls().permits(user, request.getHost(), operation, resource));
             access.acls()
@@ -155,10 +156,13 @@ final class AccessEndpoint extends AccessServiceImplBase {
                     subject,
                     request.getSetMap().entrySet().stream()
                             .collect(Collectors.toMap(
-                                    limit -> WireAccess.keyOf(limit.getKey()), Map.Entry::getValue, (one, other) -> other)),
+                                    limit -> WireAccess.keyOf(limit.getKey()),
+                                    Map.Entry::getValue,
+                                    (one, other) -> other)),
                     request.getRemoveList().stream().map(WireAccess::keyOf).collect(Collectors.toSet()));
             return change(wanted).thenApply(done -> AlterQuotaResponse.newBuilder()
-                    .setQuota(WireAccess.messageOf(subject, admin.current().quotas().all().getOrDefault(subject, Map.of())))
+                    .setQuota(WireAccess.messageOf(
+                            subject, admin.current().quotas().all().getOrDefault(subject, Map.of())))
                     .build());
         });
     }
@@ -167,7 +171,9 @@ final class AccessEndpoint extends AccessServiceImplBase {
     public void listQuotas(ListQuotasRequest request, StreamObserver<ListQuotasResponse> observer) {
         tell(observer, access -> {
             ListQuotasResponse.Builder response = ListQuotasResponse.newBuilder();
-            access.quotas().all().forEach((subject, limits) -> response.addQuotas(WireAccess.messageOf(subject, limits)));
+            access.quotas()
+                    .all()
+                    .forEach((subject, limits) -> response.addQuotas(WireAccess.messageOf(subject, limits)));
             return response.build();
         });
     }

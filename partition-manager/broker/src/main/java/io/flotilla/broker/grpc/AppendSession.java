@@ -178,7 +178,8 @@ final class AppendSession implements StreamObserver<AppendStreamRequest>, OpenSt
         if (lane == null) {
             return;
         }
-        Optional<Refused> revoked = rights.refusal(Operation.WRITE, Resource.topic(lane.name().topic()));
+        Optional<Refused> revoked =
+                rights.refusal(Operation.WRITE, Resource.topic(lane.name().topic()));
         if (revoked.isPresent()) {
             refuse(number, lane.name(), revoked.get());
             return;
@@ -333,7 +334,11 @@ final class AppendSession implements StreamObserver<AppendStreamRequest>, OpenSt
     }
 
     private void requestMore() {
-        if (!refusals.isEmpty() || isUnheard() || isALaneFull() || rights.pauses(QuotaKey.PRODUCER_BYTE_RATE, wake) || budget.whenAvailable(wake)) {
+        if (!refusals.isEmpty()
+                || isUnheard()
+                || isALaneFull()
+                || rights.pauses(QuotaKey.PRODUCER_BYTE_RATE, wake)
+                || budget.whenAvailable(wake)) {
             return; // the end of any of these wakes the task
         }
         long ahead = requested - received.get();

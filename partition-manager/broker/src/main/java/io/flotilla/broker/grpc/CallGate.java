@@ -77,11 +77,12 @@ final class CallGate implements ServerInterceptor {
         return connection
                 .ofHeader(header)
                 .map(CompletableFuture::completedFuture)
-                .orElseGet(() -> BasicLogin.of(security, header, connection.host()).thenApply(principal -> {
-                    connection.countFor(principal, security.sessions());
-                    connection.remember(header, principal);
-                    return principal;
-                }));
+                .orElseGet(
+                        () -> BasicLogin.of(security, header, connection.host()).thenApply(principal -> {
+                            connection.countFor(principal, security.sessions());
+                            connection.remember(header, principal);
+                            return principal;
+                        }));
     }
 
     private <Q, A> ServerCall.Listener<Q> begin(
@@ -104,7 +105,8 @@ final class CallGate implements ServerInterceptor {
         String host = GrpcConnection.hostOf(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
         Requester who = new Requester(principal, host, "");
         boolean encrypted = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION) != null;
-        Optional<Refused> refusal = InternalServiceGrpc.SERVICE_NAME.equals(call.getMethodDescriptor().getServiceName())
+        Optional<Refused> refusal = InternalServiceGrpc.SERVICE_NAME.equals(
+                        call.getMethodDescriptor().getServiceName())
                 ? security.guard().refusalOfOutsider(who)
                 : security.guard().refusalOfStranger(who, encrypted);
         if (refusal.isPresent()) {

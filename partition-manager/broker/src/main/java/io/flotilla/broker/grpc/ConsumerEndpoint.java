@@ -105,7 +105,8 @@ final class ConsumerEndpoint extends ConsumerServiceImplBase {
     @Override
     public StreamObserver<ReadStreamRequest> readStream(StreamObserver<ReadStreamResponse> observer) {
         ServerCallStreamObserver<ReadStreamResponse> call = (ServerCallStreamObserver<ReadStreamResponse>) observer;
-        ReadSession session = new ReadSession(call, Rights.current(), service, errors, streams, executor, timer, streamPartitionsMax);
+        ReadSession session =
+                new ReadSession(call, Rights.current(), service, errors, streams, executor, timer, streamPartitionsMax);
         session.start();
         return session;
     }
@@ -136,9 +137,11 @@ final class ConsumerEndpoint extends ConsumerServiceImplBase {
                 observer,
                 request.getPartition(),
                 name -> service.newestOf(name, request.getKey().toByteArray()),
-                found -> found.map(record -> charged(rights, GetResponse.newBuilder()
-                                .setRecord(Chunks.positioned(record))
-                                .build()))
+                found -> found.map(record -> charged(
+                                rights,
+                                GetResponse.newBuilder()
+                                        .setRecord(Chunks.positioned(record))
+                                        .build()))
                         .orElse(GetResponse.getDefaultInstance()));
     }
 

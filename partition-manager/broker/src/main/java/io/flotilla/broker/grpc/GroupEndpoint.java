@@ -93,7 +93,11 @@ final class GroupEndpoint extends GroupServiceImplBase {
         List<GroupCommand.Position> positions = new ArrayList<>();
         for (int i = 0; i < request.getOffsetsCount(); i++) {
             try {
-                Rights.current().require(Operation.READ, Resource.topic(request.getOffsets(i).getPartition().getTopic()));
+                Rights.current()
+                        .require(
+                                Operation.READ,
+                                Resource.topic(
+                                        request.getOffsets(i).getPartition().getTopic()));
                 positions.add(GroupRequests.position(image, request.getOffsets(i)));
                 results.sent(i);
             } catch (LogException refused) {
@@ -117,7 +121,8 @@ final class GroupEndpoint extends GroupServiceImplBase {
         });
     }
 
-    private static FetchOffsetsResponse fetch(FetchOffsetsRequest request, Groups groups, MetadataImage image, Rights rights) {
+    private static FetchOffsetsResponse fetch(
+            FetchOffsetsRequest request, Groups groups, MetadataImage image, Rights rights) {
         FetchOffsetsResponse.Builder response = FetchOffsetsResponse.newBuilder();
         Optional<GroupEntry> entry = groups.group(request.getGroup());
         if (entry.isEmpty()) {
@@ -178,7 +183,9 @@ final class GroupEndpoint extends GroupServiceImplBase {
                                         + "'; list the groups to find its name",
                                 Map.of("group", request.getGroup())));
                 return access.lag(group).thenApply(lags -> DescribeGroupResponse.newBuilder()
-                        .setDescription(VisibleGroup.of(GroupDescriptions.describe(group, coordinator.image(), coordinator, lags), rights::seesTopic))
+                        .setDescription(VisibleGroup.of(
+                                GroupDescriptions.describe(group, coordinator.image(), coordinator, lags),
+                                rights::seesTopic))
                         .build());
             });
         });

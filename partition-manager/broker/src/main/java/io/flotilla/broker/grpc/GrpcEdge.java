@@ -164,7 +164,8 @@ public final class GrpcEdge implements AutoCloseable {
 
     private static ServerCredentials credentials(Security security) {
         return security.tls()
-                .map(tls -> InternalNettyServerCredentials.create(new TlsOrPlain(tls, security.audit(), security.mode())))
+                .map(tls ->
+                        InternalNettyServerCredentials.create(new TlsOrPlain(tls, security.audit(), security.mode())))
                 .orElseGet(InsecureServerCredentials::create);
     }
 
@@ -193,25 +194,25 @@ public final class GrpcEdge implements AutoCloseable {
         BatchIntake intake =
                 new BatchIntake(services.produce(), appendBudget, new Payloads(Clock.systemUTC()), metrics);
         serve.accept(new ProducerEndpoint(
-                        intake,
-                        services.producerIds(),
-                        appendBudget,
-                        errors,
-                        streams,
-                        executor,
-                        limits.appendStreamInFlightBytesMax(),
-                        limits.appendStreamPartitionsMax()));
+                intake,
+                services.producerIds(),
+                appendBudget,
+                errors,
+                streams,
+                executor,
+                limits.appendStreamInFlightBytesMax(),
+                limits.appendStreamPartitionsMax()));
         serve.accept(new ConsumerEndpoint(
-                        services.fetch(),
-                        services.offsets(),
-                        errors,
-                        streams,
-                        executor,
-                        timer,
-                        limits.readStreamPartitionsMax()));
+                services.fetch(),
+                services.offsets(),
+                errors,
+                streams,
+                executor,
+                timer,
+                limits.readStreamPartitionsMax()));
         TopicChanges changes = new TopicChanges(metadata, config.topicDefaults(), Clock.systemUTC(), executor);
         serve.accept(new TopicEndpoint(
-                        metadata, services.replicas(), descriptions, changes, Clock.systemUTC(), errors, executor));
+                metadata, services.replicas(), descriptions, changes, Clock.systemUTC(), errors, executor));
         ControlRequests requests = new ControlRequests(metadata, Clock.systemUTC(), executor);
         serve.accept(new ClusterEndpoint(config.nodeId(), metadata, partitions::all, requests, errors, executor));
         serve.accept(new PartitionEndpoint(requests, new PartitionRecovery(requests, links), errors, executor));

@@ -92,13 +92,20 @@ final class MethodNeeds {
     }
 
     private static void addTopics(Needs needs, Supplier<MetadataImage> image) {
-        needs.of(TopicServiceGrpc.getCreateTopicMethod(), (rights, request) -> rights.requireCreation(request.getName()))
+        needs.of(
+                        TopicServiceGrpc.getCreateTopicMethod(),
+                        (rights, request) -> rights.requireCreation(request.getName()))
                 .of(TopicServiceGrpc.getAddPartitionsMethod(), onTopic(ALTER, request -> request.getTopic()))
                 .of(TopicServiceGrpc.getAlterTopicConfigMethod(), onTopic(ALTER_CONFIGS, request -> request.getTopic()))
                 .of(TopicServiceGrpc.getPlanTopicChangeMethod(), MethodNeeds::plans)
-                .of(TopicServiceGrpc.getDeleteTopicMethod(), (rights, request) -> deletes(rights, request.getName(), image.get()))
-                .of(TopicServiceGrpc.getUndeleteTopicMethod(), (rights, request) -> deletes(rights, request.getNameOrId(), image.get()))
-                .of(TopicServiceGrpc.getTrimPartitionMethod(), onTopic(DELETE, request -> request.getPartition().getTopic()))
+                .of(
+                        TopicServiceGrpc.getDeleteTopicMethod(),
+                        (rights, request) -> deletes(rights, request.getName(), image.get()))
+                .of(
+                        TopicServiceGrpc.getUndeleteTopicMethod(),
+                        (rights, request) -> deletes(rights, request.getNameOrId(), image.get()))
+                .of(TopicServiceGrpc.getTrimPartitionMethod(), onTopic(DELETE, request -> request.getPartition()
+                        .getTopic()))
                 .of(TopicServiceGrpc.getDescribeTopicsMethod(), (rights, request) -> request.getNamesList()
                         .forEach(name -> rights.require(DESCRIBE, Resource.topic(name))))
                 .inside(TopicServiceGrpc.getListTopicsMethod(), TopicServiceGrpc.getListDeletedTopicsMethod());
@@ -107,8 +114,11 @@ final class MethodNeeds {
     private static void plans(Rights rights, PlanTopicChangeRequest request) {
         switch (request.getChangeCase()) {
             case CREATE -> rights.requireCreation(request.getCreate().getName());
-            case ADD_PARTITIONS -> rights.require(ALTER, Resource.topic(request.getAddPartitions().getTopic()));
-            case ALTER_CONFIG -> rights.require(ALTER_CONFIGS, Resource.topic(request.getAlterConfig().getTopic()));
+            case ADD_PARTITIONS ->
+                rights.require(ALTER, Resource.topic(request.getAddPartitions().getTopic()));
+            case ALTER_CONFIG ->
+                rights.require(
+                        ALTER_CONFIGS, Resource.topic(request.getAlterConfig().getTopic()));
             case CHANGE_NOT_SET -> {} // the method refuses it
         }
     }
@@ -127,7 +137,8 @@ final class MethodNeeds {
             if (!name.equals(nameOrId) && !rights.seesTopic(name)) { // the refusal must not tell the name of an id
                 throw new Refused(
                         ErrorCode.NOT_AUTHORIZED,
-                        "the topic with the id " + nameOrId + " takes the right Delete; ask who administers the cluster for it");
+                        "the topic with the id " + nameOrId
+                                + " takes the right Delete; ask who administers the cluster for it");
             }
             throw refusal.get();
         }

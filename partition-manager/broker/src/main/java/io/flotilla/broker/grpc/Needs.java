@@ -59,7 +59,11 @@ final class Needs {
         private final ErrorAnswers errors;
         private boolean refused;
 
-        Checked(ServerCall.Listener<Q> method, ServerCall<Q, ?> call, BiConsumer<Rights, Object> check, ErrorAnswers errors) {
+        Checked(
+                ServerCall.Listener<Q> method,
+                ServerCall<Q, ?> call,
+                BiConsumer<Rights, Object> check,
+                ErrorAnswers errors) {
             super(method);
             this.call = call;
             this.check = check;

@@ -71,8 +71,8 @@ final class ProducerEndpoint extends ProducerServiceImplBase {
     @Override
     public StreamObserver<AppendStreamRequest> appendStream(StreamObserver<AppendStreamResponse> observer) {
         ServerCallStreamObserver<AppendStreamResponse> call = (ServerCallStreamObserver<AppendStreamResponse>) observer;
-        AppendSession session =
-                new AppendSession(call, Rights.current(), intake, budget, errors, streams, executor, laneBytesMax, lanesMax);
+        AppendSession session = new AppendSession(
+                call, Rights.current(), intake, budget, errors, streams, executor, laneBytesMax, lanesMax);
         session.start();
         return session;
     }

@@ -279,7 +279,8 @@ final class ReadSession implements StreamObserver<ReadStreamRequest>, OpenStream
 
     /** Sends the partition's next chunk. Returns whether there may be more. */
     private boolean serve(AssignedPartition reading) {
-        Optional<Refused> revoked = rights.refusal(Operation.READ, Resource.topic(reading.name().topic()));
+        Optional<Refused> revoked =
+                rights.refusal(Operation.READ, Resource.topic(reading.name().topic()));
         if (revoked.isPresent()) {
             endUnlessNotReady(reading, revoked.get());
             return false;

@@ -84,11 +84,14 @@ final class TlsOrPlain implements InternalProtocolNegotiator.ProtocolNegotiator 
                     .build();
             context.fireUserEventTriggered(InternalProtocolNegotiationEvent.withAttributes(beginning, attributes));
             if (encrypted) { // the event has brought TLS into the pipeline
-                var unused = context.pipeline().get(SslHandler.class).handshakeFuture().addListener(done -> {
-                    if (!done.isSuccess()) {
-                        audit.handshakeFailed("host=" + connection.host(), done.cause());
-                    }
-                });
+                var unused = context.pipeline()
+                        .get(SslHandler.class)
+                        .handshakeFuture()
+                        .addListener(done -> {
+                            if (!done.isSuccess()) {
+                                audit.handshakeFailed("host=" + connection.host(), done.cause());
+                            }
+                        });
             }
             context.fireChannelRead(bytes);
             if (!context.isRemoved()) {

@@ -141,7 +141,9 @@ final class TopicEndpoint extends TopicServiceImplBase {
 
     private static List<Topic> seenIn(MetadataImage image) {
         Rights rights = Rights.current();
-        return image.topics().values().stream().filter(topic -> rights.seesTopic(topic.name())).toList();
+        return image.topics().values().stream()
+                .filter(topic -> rights.seesTopic(topic.name()))
+                .toList();
     }
 
     @Override
@@ -151,7 +153,8 @@ final class TopicEndpoint extends TopicServiceImplBase {
             long nowMillis = clock.millis();
             ListDeletedTopicsResponse.Builder response = ListDeletedTopicsResponse.newBuilder();
             metadata.image().deletedTopics().values().stream()
-                    .filter(deleted -> Rights.current().seesTopic(deleted.topic().name()))
+                    .filter(deleted ->
+                            Rights.current().seesTopic(deleted.topic().name()))
                     .sorted(Comparator.comparing(
                                     (DeletedTopic deleted) -> deleted.topic().name())
                             .thenComparing(DeletedTopic::deletedAtMillis, Comparator.reverseOrder()))

@@ -14,11 +14,14 @@ final class VisibleGroup {
     static GroupDescription of(GroupDescription group, Predicate<String> visible) {
         return group.toBuilder()
                 .clearPartitions()
-                .addAllPartitions(only(group.getPartitionsList(), each -> each.getPartition().getTopic(), visible))
+                .addAllPartitions(only(
+                        group.getPartitionsList(), each -> each.getPartition().getTopic(), visible))
                 .clearMissingTopics()
                 .addAllMissingTopics(only(group.getMissingTopicsList(), name -> name, visible))
                 .clearMembers()
-                .addAllMembers(group.getMembersList().stream().map(member -> of(member, visible)).toList())
+                .addAllMembers(group.getMembersList().stream()
+                        .map(member -> of(member, visible))
+                        .toList())
                 .build();
     }
 
@@ -27,9 +30,11 @@ final class VisibleGroup {
                 .clearTopics()
                 .addAllTopics(only(member.getTopicsList(), name -> name, visible))
                 .clearPartitions()
-                .addAllPartitions(only(member.getPartitionsList(), each -> each.getPartition().getTopic(), visible))
+                .addAllPartitions(only(
+                        member.getPartitionsList(), each -> each.getPartition().getTopic(), visible))
                 .clearRevoked()
-                .addAllRevoked(only(member.getRevokedList(), each -> each.getPartition().getTopic(), visible))
+                .addAllRevoked(only(
+                        member.getRevokedList(), each -> each.getPartition().getTopic(), visible))
                 .clearAwaited()
                 .addAllAwaited(only(member.getAwaitedList(), TopicPartition::getTopic, visible))
                 .build();

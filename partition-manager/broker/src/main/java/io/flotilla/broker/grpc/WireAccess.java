@@ -37,7 +37,8 @@ final class WireAccess {
     }
 
     static Resource.Type typeOf(int number) {
-        return Resource.Type.ofCode(number).orElseThrow(() -> unknown("resource type " + number, Resource.Type.values()));
+        return Resource.Type.ofCode(number)
+                .orElseThrow(() -> unknown("resource type " + number, Resource.Type.values()));
     }
 
     static QuotaKey keyOf(String name) {
@@ -48,7 +49,8 @@ final class WireAccess {
     }
 
     private static Refused unknown(String what, Object[] known) {
-        return new Refused(ErrorCode.INVALID_REQUEST, "there is no " + what + "; give one of " + Arrays.toString(known));
+        return new Refused(
+                ErrorCode.INVALID_REQUEST, "there is no " + what + "; give one of " + Arrays.toString(known));
     }
 
     static AccessRule messageOf(Rule rule) {

@@ -41,8 +41,8 @@ public record HealthReport(List<Problem> problems) {
                 .map(problem ->
                         "{\"subject\":" + quoted(problem.subject()) + ",\"reason\":" + quoted(problem.reason()) + "}")
                 .collect(Collectors.joining(","));
-        return "{\"status\":\"not ok\",\"problems\":[" + told + "],\"untold\":"
-                + Math.max(0, problems.size() - toldMax) + "}\n";
+        return "{\"status\":\"not ok\",\"problems\":[" + told + "],\"untold\":" + Math.max(0, problems.size() - toldMax)
+                + "}\n";
     }
 
     private static String quoted(String text) {

@@ -84,7 +84,8 @@ public final class HttpEdge implements AutoCloseable {
      * @param pages by path
      * @throws IOException naming address, setting and remedy if the port cannot be opened
      */
-    public static HttpEdge listen(HostPort address, SortedMap<String, Function<HttpVisitor, HttpAnswer>> pages) throws IOException {
+    public static HttpEdge listen(HostPort address, SortedMap<String, Function<HttpVisitor, HttpAnswer>> pages)
+            throws IOException {
         return listen(address, "HTTP", HttpServer.create(), pages);
     }
 
@@ -107,7 +108,10 @@ public final class HttpEdge implements AutoCloseable {
     }
 
     private static HttpEdge listen(
-            HostPort address, String name, HttpServer server, SortedMap<String, Function<HttpVisitor, HttpAnswer>> pages)
+            HostPort address,
+            String name,
+            HttpServer server,
+            SortedMap<String, Function<HttpVisitor, HttpAnswer>> pages)
             throws IOException {
         try {
             server.bind(socketAddress(address), BACKLOG);

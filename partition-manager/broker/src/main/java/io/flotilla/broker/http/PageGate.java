@@ -44,17 +44,20 @@ public final class PageGate {
             who = new Requester(principalOf(visitor), visitor.host(), "");
         } catch (CompletionException failed) {
             return Optional.of(
-                    failed.getCause() instanceof LogException refused && !refused.code().retriable()
+                    failed.getCause() instanceof LogException refused
+                                    && !refused.code().retriable()
                             ? HttpAnswer.text(401, String.valueOf(refused.getMessage()))
                             : HttpAnswer.text(503, "the broker cannot check the password now; try again"));
         }
-        Optional<Refused> stranger = security.guard().refusalOfStranger(who, visitor.session().isPresent());
+        Optional<Refused> stranger =
+                security.guard().refusalOfStranger(who, visitor.session().isPresent());
         if (stranger.isPresent()) {
             return Optional.of(
                     visitor.session().isPresent()
                             ? HttpAnswer.text(401, String.valueOf(stranger.get().getMessage()))
                             : HttpAnswer.text(
-                                    403, "with security=required this needs a login; add HTTPS://host:port to 'listeners', and ask there"));
+                                    403,
+                                    "with security=required this needs a login; add HTTPS://host:port to 'listeners', and ask there"));
         }
         return security.guard()
                 .refusal(who, Operation.DESCRIBE, Resource.CLUSTER)
@@ -80,8 +83,9 @@ public final class PageGate {
         }
         return visitor.authorization()
                 .map(header -> BasicLogin.of(security, header, visitor.host()))
-                .orElseGet(() -> CompletableFuture.completedFuture(
-                        security.tls().orElseThrow().principalOf(visitor.session().get())))
+                .orElseGet(() -> CompletableFuture.completedFuture(security.tls()
+                        .orElseThrow()
+                        .principalOf(visitor.session().get())))
                 .orTimeout(LOGIN_MAX.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
     }

@@ -90,7 +90,10 @@ public final class DataFolder implements AutoCloseable {
                 Files.setPosixFilePermissions(path, mode);
             }
         } catch (IOException | UnsupportedOperationException notOurs) {
-            LOG.warn("others may read the data folder; have its owner run chmod 700 on it path={}: {}", path, notOurs.toString());
+            LOG.warn(
+                    "others may read the data folder; have its owner run chmod 700 on it path={}: {}",
+                    path,
+                    notOurs.toString());
         }
     }
 

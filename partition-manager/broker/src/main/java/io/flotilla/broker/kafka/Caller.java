@@ -1,8 +1,6 @@
 package io.flotilla.broker.kafka;
 
 import io.flotilla.broker.access.Requester;
-import io.flotilla.broker.kafka.Pace;
-import io.flotilla.broker.kafka.Rights;
 import io.flotilla.metadata.access.Principal;
 import io.flotilla.metadata.access.QuotaKey;
 

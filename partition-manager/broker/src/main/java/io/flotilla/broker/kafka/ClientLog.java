@@ -27,8 +27,8 @@ public final class ClientLog {
 
     /** @param reason may hold what the client has sent */
     public void turnedAway(String host, String reason) {
-        String text =
-                reason.substring(0, Math.min(reason.length(), REASON_LENGTH_MAX)).replaceAll("\\p{Cc}", "?");
+        String text = reason.substring(0, Math.min(reason.length(), REASON_LENGTH_MAX))
+                .replaceAll("\\p{Cc}", "?");
         if (isNews(host + " " + text)) {
             LOG.warn("refusing a Kafka client: {} (told once a minute) client={}", text, host);
         }

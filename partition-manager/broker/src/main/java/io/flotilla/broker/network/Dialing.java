@@ -80,16 +80,20 @@ public final class Dialing {
             @Override
             public void handlerAdded(ChannelHandlerContext context) {
                 context.pipeline().addAfter(context.name(), null, handshake);
-                var unused = context.pipeline().get(SslHandler.class).handshakeFuture().addListener(done -> {
-                    if (!done.isSuccess()) {
-                        failed(done.cause());
-                    }
-                });
+                var unused = context.pipeline()
+                        .get(SslHandler.class)
+                        .handshakeFuture()
+                        .addListener(done -> {
+                            if (!done.isSuccess()) {
+                                failed(done.cause());
+                            }
+                        });
             }
         }
 
         private void failed(Throwable cause) {
-            if (cause instanceof NotSslRecordException) { // a closed port takes plain text too, only to refuse each call
+            if (cause
+                    instanceof NotSslRecordException) { // a closed port takes plain text too, only to refuse each call
                 fallback.handshakeFailed();
             }
             security.audit().handshakeFailed("the broker at " + broker, cause);

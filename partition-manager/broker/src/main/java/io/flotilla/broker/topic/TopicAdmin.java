@@ -174,7 +174,10 @@ public final class TopicAdmin {
     private CompletableFuture<Topic> created(CreateTopic command, Outcome outcome) {
         if (outcome instanceof Outcome.Rejected rejected
                 && rejected.code() == ErrorCode.TOPIC_ALREADY_EXISTS
-                && metadata.image().topic(command.id()).filter(made -> made.name().equals(command.name())).isPresent()) {
+                && metadata.image()
+                        .topic(command.id())
+                        .filter(made -> made.name().equals(command.name()))
+                        .isPresent()) {
             // An earlier attempt of this very call was applied although its answer was lost.
             return CompletableFuture.completedFuture(
                     metadata.image().topic(command.id()).orElseThrow());

@@ -47,7 +47,8 @@ class AuditTest {
     @Test
     void shouldTellEqualRefusalsOnceAndThenTheirCount() {
         for (int i = 0; i < 4; i++) {
-            assertThat(guard(SecurityMode.REQUIRED).refusal(ANN, Operation.READ, Resource.topic("orders"))).isPresent();
+            assertThat(guard(SecurityMode.REQUIRED).refusal(ANN, Operation.READ, Resource.topic("orders")))
+                    .isPresent();
         }
         audit.sumUp();
         audit.sumUp();
@@ -63,7 +64,8 @@ class AuditTest {
         Guard optional = guard(SecurityMode.OPTIONAL);
 
         assertThat(optional.refusal(ANN, Operation.READ, Resource.group("g"))).isEmpty();
-        assertThat(optional.refusalOfStranger(new Requester(Principal.ANONYMOUS, "10.0.0.2", "app"), false)).isEmpty();
+        assertThat(optional.refusalOfStranger(new Requester(Principal.ANONYMOUS, "10.0.0.2", "app"), false))
+                .isEmpty();
         assertThat(optional.refusalOfAdministration(ANN, Operation.ALTER)).isPresent();
 
         assertThat(lines())
@@ -79,7 +81,12 @@ class AuditTest {
         audit.refused(Audit.Lack.LOGIN, "another kind");
         audit.sumUp();
 
-        assertThat(lines()).hasSize(Audit.DIFFERENT_MAX + 2).contains("refused: another kind").last().asString().endsWith("count=7");
+        assertThat(lines())
+                .hasSize(Audit.DIFFERENT_MAX + 2)
+                .contains("refused: another kind")
+                .last()
+                .asString()
+                .endsWith("count=7");
     }
 
     @Test

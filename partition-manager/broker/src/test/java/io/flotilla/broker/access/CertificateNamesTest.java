@@ -17,14 +17,19 @@ class CertificateNamesTest {
 
     private static Principal nameOf(TestAuthority signer, CertificateBuilder certificate, String rules) {
         return new CertificateNames(
-                        List.of(BROKERS.root().getCertificate()), List.of(USERS.root().getCertificate()), rules)
+                        List.of(BROKERS.root().getCertificate()),
+                        List.of(USERS.root().getCertificate()),
+                        rules)
                 .principalOf(signer.sign(certificate).getCertificate());
     }
 
     @Test
     void shouldMakeABrokerOnlyOfWhatTheBrokersAuthorityHasSignedAsOne() {
         assertThat(nameOf(BROKERS, TestAuthority.ofBroker(3), "DEFAULT")).isEqualTo(Principal.broker("3"));
-        assertThat(nameOf(BROKERS, TestAuthority.of("old").addSanUriName(URI.create("flotilla://c/broker/3-ab")), "DEFAULT"))
+        assertThat(nameOf(
+                        BROKERS,
+                        TestAuthority.of("old").addSanUriName(URI.create("flotilla://c/broker/3-ab")),
+                        "DEFAULT"))
                 .isEqualTo(Principal.broker("3"));
         assertThat(nameOf(USERS, TestAuthority.ofBroker(3), "DEFAULT")).isEqualTo(Principal.user("CN=broker 3"));
         assertThat(nameOf(BROKERS, TestAuthority.of("ann"), "DEFAULT")).isEqualTo(Principal.ANONYMOUS);
@@ -32,13 +37,17 @@ class CertificateNamesTest {
 
     @Test
     void shouldTakeNoCertificateThatHasEnded() {
-        assertThat(nameOf(BROKERS, TestAuthority.ofBroker(3).notAfter(Instant.now().minusSeconds(60)), "DEFAULT"))
+        assertThat(nameOf(
+                        BROKERS,
+                        TestAuthority.ofBroker(3).notAfter(Instant.now().minusSeconds(60)),
+                        "DEFAULT"))
                 .isEqualTo(Principal.ANONYMOUS);
     }
 
     @Test
     void shouldNameUsersByKafkasRules() {
-        assertThat(nameOf(USERS, TestAuthority.of("Ann"), "RULE:^CN=(.*)$/$1/L")).isEqualTo(Principal.user("ann"));
+        assertThat(nameOf(USERS, TestAuthority.of("Ann"), "RULE:^CN=(.*)$/$1/L"))
+                .isEqualTo(Principal.user("ann"));
         assertThat(nameOf(USERS, TestAuthority.of("Ann"), "RULE:^OU=(.*)$/$1/")).isEqualTo(Principal.ANONYMOUS);
     }
 

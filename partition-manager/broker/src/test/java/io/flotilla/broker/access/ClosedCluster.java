@@ -92,7 +92,8 @@ public final class ClosedCluster implements AutoCloseable {
 
     /** Opens a connection to the first broker that shows a certificate. It ends with the cluster. */
     public ManagedChannel connect(TlsFiles own) throws IOException {
-        return connect(trusting().keyManager(own.certificate().toFile(), own.key().toFile()), new Metadata());
+        return connect(
+                trusting().keyManager(own.certificate().toFile(), own.key().toFile()), new Metadata());
     }
 
     /** Opens one whose calls carry a password. */
@@ -153,8 +154,9 @@ public final class ClosedCluster implements AutoCloseable {
             var unusedRemoved = access().removeRules(RemoveRulesRequest.newBuilder()
                     .addAllRules(messagesOf(rules.remove()))
                     .build());
-            var unusedAdded = access().addRules(
-                    AddRulesRequest.newBuilder().addAllRules(messagesOf(rules.add())).build());
+            var unusedAdded = access().addRules(AddRulesRequest.newBuilder()
+                    .addAllRules(messagesOf(rules.add()))
+                    .build());
         } else if (change instanceof AccessChange.ChangeQuota quota) {
             AlterQuotaRequest.Builder request = AlterQuotaRequest.newBuilder();
             quota.subject().user().ifPresent(request.getSubjectBuilder()::setUser);
@@ -164,7 +166,8 @@ public final class ClosedCluster implements AutoCloseable {
             var unused = access().alterQuota(request.build());
         } else {
             String name = ((AccessChange.DeleteUser) change).name();
-            var unused = access().deleteUser(DeleteUserRequest.newBuilder().setName(name).build());
+            var unused = access().deleteUser(
+                            DeleteUserRequest.newBuilder().setName(name).build());
         }
     }
 

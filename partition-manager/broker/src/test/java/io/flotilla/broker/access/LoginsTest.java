@@ -23,7 +23,11 @@ class LoginsTest {
     private final Queue<Runnable> paused = new ArrayDeque<>();
     private final TreeMap<String, User> users = new TreeMap<>();
     private final Logins logins = new Logins(
-            () -> new Access(new TreeMap<>(users), Acls.NONE, Quotas.NONE), passwords, new Audit(), checks::add, paused::add);
+            () -> new Access(new TreeMap<>(users), Acls.NONE, Quotas.NONE),
+            passwords,
+            new Audit(),
+            checks::add,
+            paused::add);
 
     private void user(String name, String password) {
         users.put(name, new User(name, passwords.keysOf(password, true)));

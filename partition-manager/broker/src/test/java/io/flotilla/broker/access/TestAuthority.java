@@ -33,7 +33,9 @@ public final class TestAuthority {
 
     /** Begins that of a broker on the loopback address. */
     public static CertificateBuilder ofBroker(int nodeId) {
-        return of("broker " + nodeId).addSanUriName(URI.create("flotilla:broker/" + nodeId)).addSanIpAddress("127.0.0.1");
+        return of("broker " + nodeId)
+                .addSanUriName(URI.create("flotilla:broker/" + nodeId))
+                .addSanIpAddress("127.0.0.1");
     }
 
     private static X509Bundle made(Callable<X509Bundle> making) {

@@ -21,7 +21,8 @@ class ThrottlesTest {
 
     private final AtomicLong nanos = new AtomicLong();
     private final Throttles throttles = new Throttles(
-            () -> Quotas.NONE.with(Map.of(new QuotaSubject(Optional.of(""), Optional.empty()), Map.of(KEY, RATE))), nanos::get);
+            () -> Quotas.NONE.with(Map.of(new QuotaSubject(Optional.of(""), Optional.empty()), Map.of(KEY, RATE))),
+            nanos::get);
 
     private static Requester user(String name, String clientId) {
         return new Requester(Principal.user(name), "10.0.0.1", clientId);
@@ -50,8 +51,10 @@ class ThrottlesTest {
 
         assertThat(throttles.charge(user("ann", "two"), KEY, 0)).isEqualTo(Duration.ofSeconds(2));
         assertThat(throttles.charge(user("bob", "one"), KEY, RATE)).isZero();
-        assertThat(throttles.charge(user("ann", "one"), QuotaKey.CONSUMER_BYTE_RATE, 9 * RATE)).isZero();
-        assertThat(throttles.charge(new Requester(Principal.broker("1"), "", ""), KEY, 9 * RATE)).isZero();
+        assertThat(throttles.charge(user("ann", "one"), QuotaKey.CONSUMER_BYTE_RATE, 9 * RATE))
+                .isZero();
+        assertThat(throttles.charge(new Requester(Principal.broker("1"), "", ""), KEY, 9 * RATE))
+                .isZero();
     }
 
     @Test

@@ -66,7 +66,10 @@ class SecuritySettingsTest {
                 .isInstanceOf(OpenToAll.class)
                 .hasMessageContainingAll("security=required", "flotilla cert create", "security=off", "127.0.0.1");
         assertThat(OpenToAll.check(unsaid, true)).get().asString().contains("'security' is not set");
-        assertThat(OpenToAll.check(BrokerConfig.of(settings), false)).get().asString().startsWith("security=off");
+        assertThat(OpenToAll.check(BrokerConfig.of(settings), false))
+                .get()
+                .asString()
+                .startsWith("security=off");
     }
 
     @Test
@@ -74,7 +77,8 @@ class SecuritySettingsTest {
         close(AUTHORITY, TestAuthority.ofBroker(1));
         settings.remove("security");
 
-        assertThatThrownBy(() -> BrokerConfig.of(settings)).hasMessageContainingAll("tls.certificate.file", "security=required");
+        assertThatThrownBy(() -> BrokerConfig.of(settings))
+                .hasMessageContainingAll("tls.certificate.file", "security=required");
     }
 
     @Test
@@ -82,7 +86,8 @@ class SecuritySettingsTest {
         close(AUTHORITY, TestAuthority.ofBroker(2));
 
         assertThatThrownBy(() -> BrokerConfig.of(settings))
-                .hasMessageContainingAll("flotilla:broker/2", "this broker is flotilla:broker/1", "cert create 1=127.0.0.1");
+                .hasMessageContainingAll(
+                        "flotilla:broker/2", "this broker is flotilla:broker/1", "cert create 1=127.0.0.1");
     }
 
     @Test
@@ -91,7 +96,8 @@ class SecuritySettingsTest {
         settings.put("listeners", "GRPC://127.0.0.1:9094,INTERNAL://127.0.0.1:9095,KAFKA://127.0.0.1:9092");
         settings.put("advertised.listeners", "GRPC://127.0.0.1:9094,INTERNAL://127.0.0.1:9095,KAFKA://outside:9092");
 
-        assertThatThrownBy(() -> BrokerConfig.of(settings)).hasMessageContainingAll("[127.0.0.1]", "advertised as outside");
+        assertThatThrownBy(() -> BrokerConfig.of(settings))
+                .hasMessageContainingAll("[127.0.0.1]", "advertised as outside");
     }
 
     @Test

@@ -38,7 +38,8 @@ final class AnyCall implements AutoCloseable {
                     @Override
                     public void onClose(Status status, Metadata trailers) {
                         heard.add("END " + status.getCode() + " "
-                                + WireClient.reasonOf(status.asRuntimeException(trailers)) + ": " + status.getDescription());
+                                + WireClient.reasonOf(status.asRuntimeException(trailers)) + ": "
+                                + status.getDescription());
                     }
                 },
                 new Metadata());
@@ -65,7 +66,8 @@ final class AnyCall implements AutoCloseable {
 
     void send(String text) {
         Message.Builder request = Objects.requireNonNull(
-                        ((MethodDescriptor.PrototypeMarshaller<Message>) method.getRequestMarshaller()).getMessagePrototype())
+                        ((MethodDescriptor.PrototypeMarshaller<Message>) method.getRequestMarshaller())
+                                .getMessagePrototype())
                 .newBuilderForType();
         try {
             TextFormat.merge(text, request);
@@ -79,7 +81,8 @@ final class AnyCall implements AutoCloseable {
     String next() {
         try {
             return Objects.requireNonNull(
-                    heard.poll(WireClient.PATIENCE.toSeconds(), TimeUnit.SECONDS), "nothing comes of " + method.getFullMethodName());
+                    heard.poll(WireClient.PATIENCE.toSeconds(), TimeUnit.SECONDS),
+                    "nothing comes of " + method.getFullMethodName());
         } catch (InterruptedException interrupted) {
             throw new IllegalStateException(interrupted);
         }

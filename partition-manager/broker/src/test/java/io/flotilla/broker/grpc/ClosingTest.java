@@ -30,23 +30,25 @@ class ClosingTest {
         try (ClosedCluster closed = ClosedCluster.start(folder, 2, "off", settings);
                 WireClient plain = new WireClient(closed.cluster().brokers().get(0))) {
             plain.createTopic("orders", 2);
-            assertThat(AnyCall.ask(plain.channel(), AccessServiceGrpc.getListUsersMethod(), "")).contains("SECURITY_DISABLED");
+            assertThat(AnyCall.ask(plain.channel(), AccessServiceGrpc.getListUsersMethod(), ""))
+                    .contains("SECURITY_DISABLED");
 
             closed.restart(2, "optional");
             awaitAnAppend(closed);
             closed.restart(1, "optional");
             awaitAnAppend(closed);
-            await().atMost(WireClient.PATIENCE)
-                    .untilAsserted(() -> assertThat(AnyCall.ask(
-                                    plain.channel(), AccessServiceGrpc.getSetUserMethod(), "name: 'a' password: 'b'"))
-                            .contains("NOT_AUTHORIZED", "--broker"));
-            ByteString planting = ByteString.copyFrom(CommandFormat.encode(new ChangeAccess(new AccessChange.DeleteUser("a"))));
+            await().atMost(WireClient.PATIENCE).untilAsserted(() -> assertThat(AnyCall.ask(
+                            plain.channel(), AccessServiceGrpc.getSetUserMethod(), "name: 'a' password: 'b'"))
+                    .contains("NOT_AUTHORIZED", "--broker"));
+            ByteString planting =
+                    ByteString.copyFrom(CommandFormat.encode(new ChangeAccess(new AccessChange.DeleteUser("a"))));
             assertThat(AnyCall.ask(
                             plain.channel(),
                             InternalServiceGrpc.getProposeMetadataMethod(),
                             "command: '" + TextFormat.escapeBytes(planting) + "'"))
                     .contains("NOT_AUTHORIZED");
-            assertThat(AnyCall.ask(plain.channel(), TopicServiceGrpc.getListTopicsMethod(), "")).contains("orders");
+            assertThat(AnyCall.ask(plain.channel(), TopicServiceGrpc.getListTopicsMethod(), ""))
+                    .contains("orders");
 
             closed.restart(1, "required");
             awaitAnAppend(closed);
@@ -57,9 +59,11 @@ class ClosingTest {
     private static void awaitAnAppend(ClosedCluster closed) {
         await().atMost(WireClient.PATIENCE).until(() -> {
             try (WireClient first = new WireClient(closed.cluster().brokers().get(0));
-                    WireClient second = new WireClient(closed.cluster().brokers().get(1))) {
+                    WireClient second =
+                            new WireClient(closed.cluster().brokers().get(1))) {
                 return Stream.of(first.channel(), second.channel(), closed.connect(closed.brokerFiles(1)))
-                        .anyMatch(channel -> AnyCall.ask(channel, ProducerServiceGrpc.getAppendMethod(), APPEND).startsWith("ack"));
+                        .anyMatch(channel -> AnyCall.ask(channel, ProducerServiceGrpc.getAppendMethod(), APPEND)
+                                .startsWith("ack"));
             }
         });
     }

@@ -58,7 +58,8 @@ class LoggedInCallsTest {
         folder = temporary;
         closed = ClosedCluster.start(folder, 1, "required", Map.of());
         AnyCall.ask(closed.administration(), TopicServiceGrpc.getCreateTopicMethod(), "name: 'orders'");
-        await().atMost(WireClient.PATIENCE).until(() -> append(closed.administration()).startsWith("ack"));
+        await().atMost(WireClient.PATIENCE)
+                .until(() -> append(closed.administration()).startsWith("ack"));
     }
 
     @AfterAll
@@ -68,7 +69,9 @@ class LoggedInCallsTest {
 
     private static String append(Channel channel) {
         return AnyCall.ask(
-                channel, ProducerServiceGrpc.getAppendMethod(), "partition {topic: 'orders'} records {records {value: 'v'}}");
+                channel,
+                ProducerServiceGrpc.getAppendMethod(),
+                "partition {topic: 'orders'} records {records {value: 'v'}}");
     }
 
     private static String hello(Channel channel) {
@@ -103,7 +106,9 @@ class LoggedInCallsTest {
         ManagedChannel wrong = closed.connect("bea", "wrong");
         CompletableFuture<String> ofWrong = CompletableFuture.supplyAsync(() -> hello(wrong));
 
-        assertThat(hello(closed.connect("nobody", "pass:wörd"))).contains("NOT_AUTHENTICATED").isEqualTo(ofWrong.join());
+        assertThat(hello(closed.connect("nobody", "pass:wörd")))
+                .contains("NOT_AUTHENTICATED")
+                .isEqualTo(ofWrong.join());
         assertThat(hello(closed.connect("bea", "pass:wörd"))).contains("cluster_id");
     }
 
@@ -111,9 +116,12 @@ class LoggedInCallsTest {
     void shouldRepeatTheMakingOfAUserButKeepAnotherPassword() {
         String request = "name: 'cal' password: 'one'";
 
-        assertThat(AnyCall.ask(closed.administration(), AccessServiceGrpc.getSetUserMethod(), request)).isEmpty();
-        assertThat(AnyCall.ask(closed.administration(), AccessServiceGrpc.getSetUserMethod(), request)).isEmpty();
-        assertThat(AnyCall.ask(closed.administration(), AccessServiceGrpc.getSetUserMethod(), "name: 'cal' password: 'two'"))
+        assertThat(AnyCall.ask(closed.administration(), AccessServiceGrpc.getSetUserMethod(), request))
+                .isEmpty();
+        assertThat(AnyCall.ask(closed.administration(), AccessServiceGrpc.getSetUserMethod(), request))
+                .isEmpty();
+        assertThat(AnyCall.ask(
+                        closed.administration(), AccessServiceGrpc.getSetUserMethod(), "name: 'cal' password: 'two'"))
                 .contains("CONFLICT");
     }
 
@@ -135,7 +143,8 @@ class LoggedInCallsTest {
     void shouldTakeALargeFirstRequestThatComesBeforeItsLoginIsChecked() throws IOException {
         String request = "partition {topic: 'orders'} records {records {value: '" + "v".repeat(900_000) + "'}}";
 
-        assertThat(AnyCall.ask(userWith("kim", Operation.WRITE), ProducerServiceGrpc.getAppendMethod(), request)).startsWith("ack");
+        assertThat(AnyCall.ask(userWith("kim", Operation.WRITE), ProducerServiceGrpc.getAppendMethod(), request))
+                .startsWith("ack");
     }
 
     @Test
@@ -200,7 +209,8 @@ class LoggedInCallsTest {
     @Test
     void shouldNameAUserByItsCertificate() throws IOException {
         ManagedChannel ida = closed.connect(closed.userFiles("ida"));
-        assertThat(append(ida)).contains("User:CN=ida may not Write topic 'orders'", "grant 'CN=ida' --produce 'orders'");
+        assertThat(append(ida))
+                .contains("User:CN=ida may not Write topic 'orders'", "grant 'CN=ida' --produce 'orders'");
 
         closed.grant(onOrders("CN=ida", Operation.WRITE));
 
@@ -229,16 +239,22 @@ class LoggedInCallsTest {
 
     private static Instant endOfTheCertificateShown() throws Exception {
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, new TrustManager[] {new Trust(List.of(closed.signer().root().getCertificate()))}, null);
+        context.init(
+                null,
+                new TrustManager[] {new Trust(List.of(closed.signer().root().getCertificate()))},
+                null);
         int port = closed.cluster().brokers().get(0).grpc().port();
         try (SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket("127.0.0.1", port)) {
-            return ((X509Certificate) socket.getSession().getPeerCertificates()[0]).getNotAfter().toInstant();
+            return ((X509Certificate) socket.getSession().getPeerCertificates()[0])
+                    .getNotAfter()
+                    .toInstant();
         }
     }
 
     private static String metrics() throws IOException {
         HostPort http = closed.cluster().brokers().get(0).http().orElseThrow();
-        try (InputStream page = URI.create("http://" + http + "/metrics").toURL().openStream()) {
+        try (InputStream page =
+                URI.create("http://" + http + "/metrics").toURL().openStream()) {
             return new String(page.readAllBytes(), StandardCharsets.UTF_8);
         }
     }

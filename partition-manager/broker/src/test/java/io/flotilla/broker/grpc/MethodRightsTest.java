@@ -121,7 +121,8 @@ class MethodRightsTest {
         closed.user("ann", "secret");
         ann = closed.connect("ann", "secret");
         await().atMost(WireClient.PATIENCE)
-                .until(() -> AnyCall.reasonIn(AnyCall.ask(ann, GroupServiceGrpc.getListGroupsMethod(), "")).isEmpty());
+                .until(() -> AnyCall.reasonIn(AnyCall.ask(ann, GroupServiceGrpc.getListGroupsMethod(), ""))
+                        .isEmpty());
     }
 
     @AfterAll
@@ -130,14 +131,16 @@ class MethodRightsTest {
     }
 
     static Stream<Row> rows() {
-        return TABLE.lines().map(line -> line.split("\\|", -1)).map(cells -> new Row(
-                cells[0].strip(),
-                Stream.of(cells[1].split(","))
-                        .map(String::strip)
-                        .filter(right -> !right.equals("-"))
-                        .map(MethodRightsTest::rule)
-                        .toList(),
-                cells[2]));
+        return TABLE.lines()
+                .map(line -> line.split("\\|", -1))
+                .map(cells -> new Row(
+                        cells[0].strip(),
+                        Stream.of(cells[1].split(","))
+                                .map(String::strip)
+                                .filter(right -> !right.equals("-"))
+                                .map(MethodRightsTest::rule)
+                                .toList(),
+                        cells[2]));
     }
 
     private static Rule rule(String right) {
@@ -170,7 +173,8 @@ class MethodRightsTest {
     @MethodSource("rows")
     void shouldRefuseWhoLacksOneOfItsRightsAndNobodyElse(Row row) {
         for (Rule lacking : row.needs()) {
-            List<Rule> others = row.needs().stream().filter(rule -> !rule.equals(lacking)).toList();
+            List<Rule> others =
+                    row.needs().stream().filter(rule -> !rule.equals(lacking)).toList();
 
             assertThat(askedWith(others, () -> row.askedBy(ann)))
                     .as("without %s", lacking)
@@ -189,9 +193,11 @@ class MethodRightsTest {
 
                 assertThat(rows().map(row -> row.askedBy(stranger)))
                         .allSatisfy(answer -> assertThat(answer).contains("NOT_AUTHENTICATED", remedy));
-                assertThat(AnyCall.ask(stranger, ServerReflectionGrpc.getServerReflectionInfoMethod(), "list_services: ''"))
+                assertThat(AnyCall.ask(
+                                stranger, ServerReflectionGrpc.getServerReflectionInfoMethod(), "list_services: ''"))
                         .contains("NOT_AUTHENTICATED");
-                assertThat(AnyCall.ask(stranger, HealthGrpc.getCheckMethod(), "")).contains("status: SERVING");
+                assertThat(AnyCall.ask(stranger, HealthGrpc.getCheckMethod(), ""))
+                        .contains("status: SERVING");
             }
         }
     }
@@ -201,7 +207,8 @@ class MethodRightsTest {
         ManagedChannel certified = closed.connect(closed.userFiles("ann"));
         Rule everything = rule("All cluster");
 
-        for (MethodDescriptor<?, ?> method : InternalServiceGrpc.getServiceDescriptor().getMethods()) {
+        for (MethodDescriptor<?, ?> method :
+                InternalServiceGrpc.getServiceDescriptor().getMethods()) {
             assertThat(askedWith(List.of(everything), () -> AnyCall.ask(ann, method, "")))
                     .contains("NOT_AUTHENTICATED", "only brokers");
             assertThat(AnyCall.ask(certified, method, "")).contains("NOT_AUTHENTICATED", "only brokers");
@@ -223,14 +230,18 @@ class MethodRightsTest {
         List<Rule> rules = List.of(rule("Describe seen"), rule("Describe seen-gone"), rule("Read g-seen"));
 
         for (String name : List.of("ListTopics", "DescribeTopics", "ListDeletedTopics", "ListGroups")) {
-            assertThat(askedWith(rules, () -> new Row(name, rules, "").askedBy(ann))).contains("seen").doesNotContain("hidden");
+            assertThat(askedWith(rules, () -> new Row(name, rules, "").askedBy(ann)))
+                    .contains("seen")
+                    .doesNotContain("hidden");
         }
         for (String name : List.of("FetchOffsets", "DescribeGroup")) {
             assertThat(askedWith(rules, () -> new Row(name, rules, "group: 'g-seen'").askedBy(ann)))
                     .contains("topic: \"seen\"")
                     .doesNotContain("hidden");
         }
-        assertThat(askedWith(rules, MethodRightsTest::assignmentOfAPattern)).contains("topic: \"seen\"").doesNotContain("hidden");
+        assertThat(askedWith(rules, MethodRightsTest::assignmentOfAPattern))
+                .contains("topic: \"seen\"")
+                .doesNotContain("hidden");
     }
 
     private static String assignmentOfAPattern() {
@@ -250,9 +261,12 @@ class MethodRightsTest {
         Row undelete = new Row("UndeleteTopic", ofTheId, "name_or_id: '" + id.group(1) + "'");
         Row purge = new Row("DeleteTopic", ofTheId, "now: true name: '" + id.group(1) + "'");
 
-        assertThat(askedWith(ofTheId, () -> undelete.askedBy(ann))).contains("NOT_AUTHORIZED").doesNotContain("theirs");
+        assertThat(askedWith(ofTheId, () -> undelete.askedBy(ann)))
+                .contains("NOT_AUTHORIZED")
+                .doesNotContain("theirs");
         assertThat(askedWith(ofTheId, () -> purge.askedBy(ann))).contains("NOT_AUTHORIZED");
-        assertThat(askedWith(List.of(rule("Delete theirs")), () -> undelete.askedBy(ann))).contains("name: \"theirs\"");
+        assertThat(askedWith(List.of(rule("Delete theirs")), () -> undelete.askedBy(ann)))
+                .contains("name: \"theirs\"");
     }
 
     @Test
@@ -263,7 +277,9 @@ class MethodRightsTest {
         List<Rule> rules = List.of(rule("Create mine"));
         Row create = new Row("CreateTopic", rules, "name: 'mine' request_id: '" + id.group(1) + "'");
 
-        assertThat(askedWith(rules, () -> create.askedBy(ann))).contains("TOPIC_ALREADY_EXISTS").doesNotContain("private");
+        assertThat(askedWith(rules, () -> create.askedBy(ann)))
+                .contains("TOPIC_ALREADY_EXISTS")
+                .doesNotContain("private");
     }
 
     private static String administer(String method, String request) {

@@ -37,22 +37,34 @@ class ClosedPagesTest {
         List<Integer> ports = FreePorts.ofProcess().find(3, Set.of());
         int https = ports.get(2);
         Map<String, String> settings = Map.of(
-                "listeners", "GRPC://127.0.0.1:" + ports.get(0) + ",INTERNAL://127.0.0.1:" + ports.get(1) + ",HTTPS://127.0.0.1:" + https,
+                "listeners",
+                        "GRPC://127.0.0.1:" + ports.get(0) + ",INTERNAL://127.0.0.1:" + ports.get(1)
+                                + ",HTTPS://127.0.0.1:" + https,
                 "cluster.seeds", "1@127.0.0.1:" + ports.get(0));
         try (ClosedCluster closed = ClosedCluster.start(folder, 1, "required", settings)) {
             closed.user("prometheus", "secret");
             String login = ClosedCluster.basic("prometheus", "secret");
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {new Trust(List.of(closed.signer().root().getCertificate()))}, null);
+            context.init(
+                    null,
+                    new TrustManager[] {new Trust(List.of(closed.signer().root().getCertificate()))},
+                    null);
             HttpClient client = HttpClient.newBuilder().sslContext(context).build();
             String base = "https://127.0.0.1:" + https;
 
             assertThat(get(client, base + "/healthz", "").statusCode()).isEqualTo(200);
-            assertThat(get(client, base + "/metrics", "").headers().firstValue("WWW-Authenticate")).isPresent();
+            assertThat(get(client, base + "/metrics", "").headers().firstValue("WWW-Authenticate"))
+                    .isPresent();
             assertThat(get(client, base + "/metrics", login).body()).contains("--operation describe --cluster");
 
             closed.grant(new Rule(
-                    "User:prometheus", Rule.ANY, Operation.DESCRIBE, Resource.Type.CLUSTER, Resource.CLUSTER.name(), false, true));
+                    "User:prometheus",
+                    Rule.ANY,
+                    Operation.DESCRIBE,
+                    Resource.Type.CLUSTER,
+                    Resource.CLUSTER.name(),
+                    false,
+                    true));
 
             assertThat(get(client, base + "/metrics", login).body())
                     .contains("flotilla_access_refused_total{lack=\"rule\"} 1")
@@ -72,7 +84,8 @@ class ClosedPagesTest {
     void shouldShowOnlyWhetherItIsWellInPlainTextBeyondLoopback(@TempDir Path folder) throws IOException {
         TlsFiles files = new TestAuthority("ours").write(folder, TestAuthority.ofBroker(1));
         Certificates certificates = new Certificates(files, Optional.empty(), "DEFAULT", 1, List.of("127.0.0.1"));
-        try (Security security = Security.open(new SecuritySettings(SecurityMode.REQUIRED, true, Optional.of(certificates)), 1)) {
+        try (Security security =
+                Security.open(new SecuritySettings(SecurityMode.REQUIRED, true, Optional.of(certificates)), 1)) {
             PageGate beyond = new PageGate(security, false);
             PageGate loopback = new PageGate(security, true);
 

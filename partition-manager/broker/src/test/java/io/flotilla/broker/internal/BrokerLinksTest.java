@@ -25,7 +25,10 @@ final class BrokerLinksTest {
         HostPort other = new HostPort("127.0.0.1", http.getAddress().getPort());
         try (DataFolder data = DataFolder.open(folder, 1);
                 BrokerLinks links = new BrokerLinks(
-                        new VoterContacts(data, SeedList.parse("1@" + other)), Runnable::run, BrokerNetwork.PLAIN, (channel, address) -> channel.usePlaintext())) {
+                        new VoterContacts(data, SeedList.parse("1@" + other)),
+                        Runnable::run,
+                        BrokerNetwork.PLAIN,
+                        (channel, address) -> channel.usePlaintext())) {
             assertThat(OtherServer.isBehind(
                             catchThrowable(() -> links.identify(other).join())))
                     .isTrue();

@@ -78,10 +78,14 @@ final class ClosedKafka implements AutoCloseable {
 
     private Map<String, Object> overTls(String protocol) {
         return new HashMap<>(Map.of(
-                "bootstrap.servers", port().toString(),
-                "security.protocol", protocol,
-                "ssl.truststore.type", "PEM",
-                "ssl.truststore.location", cluster.authority().toString()));
+                "bootstrap.servers",
+                port().toString(),
+                "security.protocol",
+                protocol,
+                "ssl.truststore.type",
+                "PEM",
+                "ssl.truststore.location",
+                cluster.authority().toString()));
     }
 
     /** Returns a client's settings, which the caller may add to. */

@@ -112,7 +112,8 @@ class KafkaLoginTest {
     void shouldSayTheSameOfAWrongPasswordAndOfAnUnknownUser() throws Exception {
         kafka.cluster().user("cat", "cat's secret");
         List<Admin> clients = Stream.of("PLAIN", "SCRAM-SHA-256")
-                .flatMap(mechanism -> Stream.of("cat", "nobody").map(user -> kafka.byPassword(mechanism, user, "wrong")))
+                .flatMap(
+                        mechanism -> Stream.of("cat", "nobody").map(user -> kafka.byPassword(mechanism, user, "wrong")))
                 .map(Admin::create)
                 .toList();
         try {
@@ -135,7 +136,8 @@ class KafkaLoginTest {
         try (WireKafka client = kafka.wire()) {
             client.ask(new SaslHandshakeRequestData().setMechanism("PLAIN"), 0);
 
-            assertThat(client.askBare(("ann\0ann\0" + PASSWORD).getBytes(UTF_8))).isEmpty();
+            assertThat(client.askBare(("ann\0ann\0" + PASSWORD).getBytes(UTF_8)))
+                    .isEmpty();
             assertThat(client.ask(ALL_TOPICS, 1).toString()).contains("anns");
         }
     }
@@ -172,7 +174,8 @@ class KafkaLoginTest {
     @Test
     void shouldNameTheMechanismsToAClientThatWantsAnother() throws IOException {
         try (WireKafka client = kafka.wire()) {
-            var answer = (SaslHandshakeResponseData) client.ask(new SaslHandshakeRequestData().setMechanism("GSSAPI"), 1);
+            var answer =
+                    (SaslHandshakeResponseData) client.ask(new SaslHandshakeRequestData().setMechanism("GSSAPI"), 1);
 
             assertThat(errorsIn(answer)).containsOnly(Errors.UNSUPPORTED_SASL_MECHANISM);
             assertThat(answer.mechanisms()).containsOnly("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512");

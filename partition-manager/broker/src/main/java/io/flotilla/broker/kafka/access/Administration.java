@@ -26,7 +26,9 @@ final class Administration {
 
     /** With security off nothing is in force, and so there is nothing to tell. */
     Access current() {
-        return security.mode() == SecurityMode.OFF ? Access.NONE : security.admin().current();
+        return security.mode() == SecurityMode.OFF
+                ? Access.NONE
+                : security.admin().current();
     }
 
     /** Nobody is refused a look with security off, since tools that show everything would stop at the error. */

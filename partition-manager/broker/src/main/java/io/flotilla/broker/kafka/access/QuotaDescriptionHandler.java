@@ -66,8 +66,8 @@ final class QuotaDescriptionHandler implements Handler<DescribeClientQuotasReque
             if (part.matchType() < NAMED
                     || part.matchType() > ANY
                     || (part.matchType() == NAMED) != (part.match() != null)) {
-                return Optional.of(Verdict.invalid("the filter for '" + kind + "' has the match type " + part.matchType()
-                        + "; use 0 with a name, or without one 1 for the default and 2 for any"));
+                return Optional.of(Verdict.invalid("the filter for '" + kind + "' has the match type "
+                        + part.matchType() + "; use 0 with a name, or without one 1 for the default and 2 for any"));
             }
         }
         return Optional.empty();

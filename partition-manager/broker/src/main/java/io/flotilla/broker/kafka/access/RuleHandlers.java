@@ -85,7 +85,8 @@ final class RuleHandlers {
         return change(caller, wanted, some -> new AccessChange.ChangeRules(some, List.of()), verdicts)
                 .thenApply(done -> Answer.of(new CreateAclsResponseData()
                         .setResults(request.creations().stream()
-                                .map(creation -> refusal.or(() -> ruleOf(creation).map(verdicts::get))
+                                .map(creation -> refusal.or(
+                                                () -> ruleOf(creation).map(verdicts::get))
                                         .orElseGet(() -> noRule(creation)))
                                 .map(verdict -> new AclCreationResult()
                                         .setErrorCode(verdict.code())
@@ -99,16 +100,15 @@ final class RuleHandlers {
         if (!pattern.isSpecific() || (permission != AclPermissionType.ALLOW && permission != AclPermissionType.DENY)) {
             return Optional.empty();
         }
-        return Resource.Type.ofCode(creation.resourceType())
-                .flatMap(type -> Operation.ofCode(creation.operation())
-                        .map(operation -> new Rule(
-                                creation.principal(),
-                                creation.host(),
-                                operation,
-                                type,
-                                creation.resourceName(),
-                                pattern == PatternType.PREFIXED,
-                                permission == AclPermissionType.ALLOW)));
+        return Resource.Type.ofCode(creation.resourceType()).flatMap(type -> Operation.ofCode(creation.operation())
+                .map(operation -> new Rule(
+                        creation.principal(),
+                        creation.host(),
+                        operation,
+                        type,
+                        creation.resourceName(),
+                        pattern == PatternType.PREFIXED,
+                        permission == AclPermissionType.ALLOW)));
     }
 
     private static Verdict noRule(AclCreation creation) {
@@ -129,8 +129,10 @@ final class RuleHandlers {
                         .map(verdict -> new Picked(verdict, List.of()))
                         .orElseGet(() -> new Picked(Verdict.DONE, filter.pick(all))))
                 .toList();
-        List<Rule> unwanted =
-                picked.stream().flatMap(some -> some.rules().stream()).distinct().toList();
+        List<Rule> unwanted = picked.stream()
+                .flatMap(some -> some.rules().stream())
+                .distinct()
+                .toList();
         Map<Rule, Verdict> verdicts = new ConcurrentHashMap<>();
         return change(caller, unwanted, some -> new AccessChange.ChangeRules(List.of(), some), verdicts)
                 .thenApply(done -> Answer.of(new DeleteAclsResponseData()

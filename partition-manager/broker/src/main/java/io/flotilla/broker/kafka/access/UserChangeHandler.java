@@ -112,7 +112,9 @@ final class UserChangeHandler implements Handler<AlterUserScramCredentialsReques
         for (ScramCredentialUpsertion keys : wish.upsertions()) {
             ScramMechanism mechanism = mechanism(keys.mechanism());
             try {
-                set.put(mechanism, ScramKeys.ofSalted(mechanism, keys.saltedPassword(), keys.salt(), keys.iterations()));
+                set.put(
+                        mechanism,
+                        ScramKeys.ofSalted(mechanism, keys.saltedPassword(), keys.salt(), keys.iterations()));
             } catch (Refused invalid) {
                 return CompletableFuture.completedFuture(ofKeys(Verdict.of(invalid)));
             }

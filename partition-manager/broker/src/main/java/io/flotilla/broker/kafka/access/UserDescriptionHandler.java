@@ -48,7 +48,8 @@ final class UserDescriptionHandler implements Handler<DescribeUserScramCredentia
         var result = new DescribeUserScramCredentialsResult().setUser(name);
         if (user == null) {
             return result.setErrorCode(Errors.RESOURCE_NOT_FOUND.code())
-                    .setErrorMessage("there is no user '" + name + "' with a password; list the users to find its name");
+                    .setErrorMessage(
+                            "there is no user '" + name + "' with a password; list the users to find its name");
         }
         user.keys().forEach((mechanism, keys) -> result.credentialInfos()
                 .add(new CredentialInfo().setMechanism(mechanism.code()).setIterations(keys.iterations())));

@@ -81,8 +81,10 @@ public final class TopicDeletionHandler implements Handler<DeleteTopicsRequestDa
             rights.requireOnTopic(Operation.DELETE, known, asked.topicId());
             result.setName(known);
             MetadataImage image = metadata.image();
-            if (image.deletedTopics().values().stream().anyMatch(gone -> gone.topic().idText().equals(known))) {
-                Topic unused = PartitionName.topicIn(image, known); // a name must not purge the topic whose id it spells
+            if (image.deletedTopics().values().stream()
+                    .anyMatch(gone -> gone.topic().idText().equals(known))) {
+                Topic unused =
+                        PartitionName.topicIn(image, known); // a name must not purge the topic whose id it spells
             }
             return topics.delete(topics.deletion(known, false)).thenApply(deleted -> {
                 result.setTopicId(RequestedPartition.idOf(deleted.topic()));

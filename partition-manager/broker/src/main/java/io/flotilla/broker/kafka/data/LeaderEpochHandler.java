@@ -33,7 +33,8 @@ public final class LeaderEpochHandler implements Handler<OffsetForLeaderEpochReq
         OffsetForLeaderEpochResponseData answer = new OffsetForLeaderEpochResponseData();
         for (OffsetForLeaderTopic topic : request.topics()) {
             OffsetForLeaderTopicResult told = new OffsetForLeaderTopicResult().setTopic(topic.topic());
-            topic.partitions().forEach(partition -> told.partitions().add(endOf(topic.topic(), partition, caller.rights())));
+            topic.partitions()
+                    .forEach(partition -> told.partitions().add(endOf(topic.topic(), partition, caller.rights())));
             answer.topics().add(told);
         }
         return CompletableFuture.completedFuture(Answer.of(answer));

@@ -147,7 +147,8 @@ final class Login {
         bare = request.version() == BARE_TOKENS;
         if (exchange == null) {
             log.turnedAway(
-                    host, "it wants to log in by '" + mechanism + "'; set sasl.mechanism to one of " + answer.mechanisms());
+                    host,
+                    "it wants to log in by '" + mechanism + "'; set sasl.mechanism to one of " + answer.mechanisms());
             return Reply.last(
                     AnswerWriter.write(request, answer.setErrorCode(Errors.UNSUPPORTED_SASL_MECHANISM.code())));
         }

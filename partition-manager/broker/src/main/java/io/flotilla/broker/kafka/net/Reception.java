@@ -108,7 +108,8 @@ final class Reception extends ChannelInboundHandlerAdapter {
     }
 
     private static String whyFailed(Throwable failure) {
-        return "the handshake of TLS has failed: " + failure.getMessage() + "; see that the client trusts tls.ca.file and"
+        return "the handshake of TLS has failed: " + failure.getMessage()
+                + "; see that the client trusts tls.ca.file and"
                 + " dials a host that tls.certificate.file names, and that tls.clients.ca.file has signed its"
                 + " certificate, if it has one";
     }

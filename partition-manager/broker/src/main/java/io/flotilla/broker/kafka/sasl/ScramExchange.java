@@ -85,7 +85,8 @@ final class ScramExchange implements SaslExchange {
             return Optional.empty();
         }
         ScramKeys keys = logins.keysOf(user, mechanism);
-        var told = new ServerFirstMessage(asked.nonce(), formatter.secureRandomString(), keys.salt(), keys.iterations());
+        var told =
+                new ServerFirstMessage(asked.nonce(), formatter.secureRandomString(), keys.salt(), keys.iterations());
         challenge = new Challenge(asked, told, keys);
         return Optional.of(new Step(ByteBuffer.wrap(told.toBytes()), Optional.empty()));
     }

@@ -32,7 +32,8 @@ class CopiedClassesTest {
 
     /** Few of Kafka's classes for security are copied, and one that is missing would show only on the way that needs it. */
     @ParameterizedTest
-    @ValueSource(strings = {"scram/internals/ScramFormatter", "scram/internals/ScramMessages", "ssl/SslPrincipalMapper"})
+    @ValueSource(
+            strings = {"scram/internals/ScramFormatter", "scram/internals/ScramMessages", "ssl/SslPrincipalMapper"})
     void shouldHaveAllClassesForSecurityThatAUsedOneNeeds(String used) throws IOException {
         List<String> needed = new ArrayList<>(List.of(SECURITY + used));
         for (int i = 0; i < needed.size(); i++) {
