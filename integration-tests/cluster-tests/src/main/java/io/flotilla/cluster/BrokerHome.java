@@ -1,6 +1,7 @@
 package io.flotilla.cluster;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -98,6 +99,9 @@ record BrokerHome(
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(classArchive());
         command.addAll(words(JVM_FLAGS));
+        if (encrypts()) { // as the flotilla script has it: only the second compiler uses the processor's AES
+            command.add("-XX:TieredStopAtLevel=4");
+        }
         command.addAll(List.of(
                 "-Xmx" + heapMib + "m",
                 // On two cores the JDK would start a thread for each async stage.
@@ -114,6 +118,16 @@ record BrokerHome(
                 "--config",
                 configFile().toString()));
         return command;
+    }
+
+    private boolean encrypts() {
+        try {
+            return Files.exists(configFile())
+                    && Files.readAllLines(configFile(), StandardCharsets.UTF_8).stream()
+                            .anyMatch(line -> line.matches("security=(optional|required)"));
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
     }
 
     private static List<String> words(String systemProperty) {
