@@ -125,13 +125,13 @@ final class GroupSeek extends ClusterCommand {
             throw new Refused(ErrorCode.GROUP_NOT_EMPTY, "group '" + group + "' has " + members + " members");
         }
         if (found.isEmpty()) {
-            note("group " + group + " is new: its first member will begin there");
+            tell("group " + group + " is new: its first member will begin there");
         } else if (members > 0) {
-            note("group " + group + " has members, which have to stop first");
+            tell("group " + group + " has members, which have to stop first");
         }
     }
 
-    private void note(String text) {
+    private void tell(String text) {
         terminal().err().print(text + "\n");
         terminal().err().flush();
     }
