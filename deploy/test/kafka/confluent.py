@@ -1,6 +1,8 @@
 """Has confluent-kafka write records and read them back. Prints its version and the codecs that it has."""
 
+import json
 import sys
+from pathlib import Path
 
 import confluent_kafka
 from samples import LARGEST_VALUE, SAMPLES
@@ -8,13 +10,14 @@ from samples import LARGEST_VALUE, SAMPLES
 CODECS = ["none", "gzip", "snappy", "lz4", "zstd"]
 RECORDS = 1000
 
-servers, name = sys.argv[1:]
+servers, name = sys.argv[1:3]
+login = json.loads(Path(sys.argv[3]).read_text()) if sys.argv[3:] else {}  # settings for a closed cluster
 
 
 def write(topic, records, *, alone=False, **settings):
     """The records' offsets or errors. With ``alone`` each has a batch of its own."""
     results = []
-    producer = confluent_kafka.Producer({"bootstrap.servers": servers, "enable.idempotence": True, **settings})
+    producer = confluent_kafka.Producer({"bootstrap.servers": servers, "enable.idempotence": True, **login, **settings})
     for key, value, headers in records:
         producer.produce(
             topic, value, key, 0, headers=headers, on_delivery=lambda error, told: results.append(error or told.offset())
@@ -27,7 +30,7 @@ def write(topic, records, *, alone=False, **settings):
 
 def read(topic, count):
     consumer = confluent_kafka.Consumer(
-        {"bootstrap.servers": servers, "group.id": topic, "auto.offset.reset": "earliest"}
+        {"bootstrap.servers": servers, "group.id": topic, "auto.offset.reset": "earliest", **login}
     )
     consumer.subscribe([topic])
     records = []

@@ -2,6 +2,7 @@
 'use strict';
 
 const assert = require('node:assert/strict');
+const { readFileSync } = require('node:fs');
 const { CompressionTypes, Kafka, logLevel } = require('kafkajs');
 const { version } = require('kafkajs/package.json');
 
@@ -15,8 +16,9 @@ const SAMPLES = [
   ...[1, 100, 10_000, 1_000_000, LARGEST_VALUE].map((size) => ({ key: null, value: Buffer.alloc(size), headers: {} })),
 ];
 
-const [servers, name] = process.argv.slice(2);
-const kafka = new Kafka({ clientId: name, brokers: servers.split(','), logLevel: logLevel.NOTHING });
+const [servers, name, loginFile] = process.argv.slice(2);
+const login = loginFile ? JSON.parse(readFileSync(loginFile, 'utf8')) : {}; // settings for a closed cluster
+const kafka = new Kafka({ clientId: name, brokers: servers.split(','), logLevel: logLevel.NOTHING, ...login });
 
 async function read(topic, count) {
   const consumer = kafka.consumer({ groupId: topic });

@@ -50,6 +50,13 @@ public final class ReadWorkload implements Workload {
         return workload;
     }
 
+    /** Starts one consumer at the tail and nothing else, which costs little. */
+    public static ReadWorkload tail(Scene scene, List<Place> places) {
+        ReadWorkload workload = new ReadWorkload();
+        workload.follow(scene, "tail", places, TAIL_POLL_RECORDS, OptionalInt.empty());
+        return workload;
+    }
+
     private void follow(Scene scene, String name, List<Place> places, int pollRecords, OptionalInt seekEvery) {
         ClientPort client = scene.connect();
         clients.add(client);

@@ -1,0 +1,137 @@
+package io.flotilla.chaos.security;
+
+import io.flotilla.chaos.history.Place;
+import io.flotilla.chaos.port.ClientKind;
+import io.flotilla.chaos.port.ClientPort;
+import io.flotilla.chaos.security.Stage.Mode;
+import io.flotilla.client.ClientSecurity;
+import io.flotilla.client.profile.Profile;
+import io.flotilla.cluster.Awaiting;
+import io.flotilla.cluster.BrokerLog;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** These trials renew the certificates of a closed cluster, and show it wrong ones. */
+final class CertificateTrials {
+    /** This broker is started with wrong certificates. */
+    static final int BROKER = 3;
+
+    private static final Pattern TLS_PORT = Pattern.compile("(GRPC|KAFKA|INTERNAL)://127\\.0\\.0\\.1:(\\d+)");
+    private static final int NOT_ALLOWED = 5;
+    private static final String EXPIRED = "is valid from .* renew it";
+
+    private final Stage stage;
+    private final Path keys;
+    private final Path foreign;
+
+    CertificateTrials(Stage stage) throws IOException {
+        this.stage = stage;
+        this.keys = stage.keys;
+        this.foreign = keys.resolve("foreign");
+        stage.commands.flotilla(0, "cert create " + BROKER + "=127.0.0.1 --directory %s", foreign);
+    }
+
+    void renew() throws IOException {
+        String before = Files.readString(keys.resolve("broker-1/broker.pem"));
+        stage.certify();
+        Stage.require(!before.equals(Files.readString(keys.resolve("broker-1/broker.pem"))), "nothing was renewed");
+        requireRenewed();
+        for (String holder : List.of("user-carol/user", "broker-" + BROKER + "/broker")) {
+            String own = keys.resolve(holder).toString();
+            String openssl = "openssl x509 -copy_extensions copy -in %s -out %s ";
+            stage.commands.run(0, openssl + "-x509toreq -key %s", own + ".pem", own + ".csr", own + ".key");
+            stage.commands.run(
+                    0,
+                    openssl + "-req -days 0 -CA %s -CAkey %s", // it ends at once, which `cert create` would not allow
+                    own + ".csr",
+                    own + "-expired.pem",
+                    keys.resolve("ca.pem"),
+                    keys.resolve("ca.key"));
+        }
+    }
+
+    /** Makes sure that a new connection to any port gets the certificate that is in its broker's file. */
+    void requireRenewed() throws IOException {
+        int ports = 0;
+        for (int id : stage.cluster.brokerIds()) {
+            Path own = keys.resolve("broker-" + id);
+            String certificate = Files.readString(own.resolve("broker.pem"));
+            for (Matcher port = TLS_PORT.matcher(Files.readString(stage.cluster.configFile(id))); port.find(); ports++) {
+                String shown = stage.commands.run(
+                        0,
+                        "openssl s_client -alpn h2 -connect 127.0.0.1:" + port.group(2) + " -cert %s -key %s",
+                        own.resolve("broker.pem"),
+                        own.resolve("broker.key"));
+                Stage.require(shown.contains(certificate), port.group() + " shows another certificate:\n" + shown);
+            }
+        }
+        System.out.println("new connections to all " + ports + " ports, those of Raft too, get the renewed certificates");
+    }
+
+    void refuseClients() throws IOException {
+        Path carol = keys.resolve("user-carol");
+        String list = "topic list -b " + stage.cluster.bootstrap() + " --profile %s";
+        String profile = Files.readString(carol.resolve("profile.properties"));
+        stage.commands.flotilla(0, list, carol.resolve("profile.properties"));
+
+        Path other = Files.writeString(carol.resolve("other.properties"), profile.replace("ca.pem", "../foreign/ca.pem"));
+        String twoAuthorities = "Flotilla authority .*Flotilla authority";
+        told("the SDK trusts another authority", stage.commands.flotilla(NOT_ALLOWED, list, other), twoAuthorities);
+        told("Kafka's client trusts another authority", kafkaError(other), "SslAuthenticationException");
+
+        Path late = Files.writeString(carol.resolve("late.properties"), profile.replace("user.pem", "user-expired.pem"));
+        String ended = "refuses this client's certificate.* has not ended";
+        told("the SDK has an expired certificate", stage.commands.flotilla(NOT_ALLOWED, list, late), ended);
+        told("Kafka's client has an expired certificate", kafkaError(late), "SslAuthenticationException");
+        List<String> logged = new ArrayList<>();
+        stage.cluster.brokerIds().forEach(id -> logged.addAll(stage.cluster.log(id).linesWith("CN=carol")));
+        told("brokers log of it", logged.stream().findFirst().orElse(""), EXPIRED);
+    }
+
+    private String kafkaError(Path profile) throws IOException {
+        ClientSecurity security = Profile.named(profile.toString(), Map.of()).security(warning -> {});
+        try (ClientPort client = new Caller(stage, ClientKind.KAFKA, security).connect()) {
+            return stage.commands.keep(client.admin().logEnd(new Place("app-kafka", 0)).error());
+        }
+    }
+
+    /** Starts the broker, which is stopped, with one wrong certificate after the other. */
+    void refuseBrokers() throws IOException {
+        String own = keys.resolve("broker-" + BROKER + "/broker").toString();
+        refuseStart("another broker's", own, keys.resolve("broker-2/broker"), "it names .*broker/2.* this broker is .*broker/3");
+        refuseStart("an expired", own + ".pem", Path.of(own + "-expired.pem"), EXPIRED);
+        refuseStart("another authority's", own, foreign.resolve("broker-" + BROKER + "/broker"), "would not trust it");
+
+        stage.configure(BROKER, Mode.REQUIRED, foreign);
+        stage.cluster.launch(BROKER);
+        BrokerLog log = stage.cluster.log(BROKER);
+        String distrust = "is not trusted here";
+        Awaiting.until(Stage.PATIENCE, "'" + distrust + "'", () -> !log.linesWith(distrust).isEmpty(), log::tail);
+        Stage.require(!stage.cluster.readiness(BROKER).getAsBoolean(), "a broker of another authority has joined");
+        stage.cluster.kill9(BROKER);
+        told("a broker has all files of another authority", log.linesWith(distrust).get(0), "have it signed by");
+    }
+
+    private void refuseStart(String whose, String right, Path wrong, String expected) throws IOException {
+        stage.configure(BROKER, Mode.REQUIRED, keys);
+        Path settings = stage.cluster.configFile(BROKER);
+        Files.writeString(settings, Files.readString(settings).replace(right, wrong.toString()));
+        int lines = stage.cluster.log(BROKER).lines().size();
+        stage.cluster.launch(BROKER);
+        Stage.require(stage.cluster.awaitExit(BROKER) != 0, "a broker with " + whose + " certificate ended with 0");
+        String said = stage.cluster.log(BROKER).lines().stream().skip(lines).collect(Collectors.joining("\n"));
+        told("a broker has " + whose + " certificate", said, expected);
+    }
+
+    private static void told(String when, String message, String expected) {
+        System.out.print(when + ":\n" + message.indent(4));
+        Stage.require(Pattern.compile(expected, Pattern.DOTALL).matcher(message).find(), "that lacks '" + expected + "'");
+    }
+}

@@ -1,0 +1,91 @@
+package io.flotilla.chaos.security;
+
+import io.flotilla.chaos.port.ClientKind;
+import io.flotilla.chaos.security.Flow.Speeds;
+import io.flotilla.chaos.workload.Topic;
+import io.flotilla.client.ClientSecurity;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.function.ToDoubleFunction;
+
+/** These two parts measure bytes a second: under a quota, and with TLS beside plain text. */
+final class Rates {
+    private static final int QUOTA_BYTES = 2 << 20;
+    private static final double DEVIATION_MAX = 0.1;
+    private static final Duration BURST = Duration.ofSeconds(4);
+    private static final Duration UNDER_QUOTA = Duration.ofSeconds(18);
+    private static final int PARTITIONS = 6;
+    private static final int REPETITIONS = 3;
+
+    private Rates() {}
+
+    static String underQuota(Stage stage) throws IOException {
+        List<Callable<String>> trials = new ArrayList<>();
+        for (ClientKind kind : ClientKind.values()) {
+            String name = Caller.nameOf(kind);
+            Caller caller = new Caller(stage, kind, stage.user(name));
+            stage.operate("quota set --for-user %s --produce-rate %s --consume-rate %s", name, QUOTA_BYTES, QUOTA_BYTES);
+            Topic topic = stage.topic(name, 1);
+            trials.add(() -> {
+                Speeds speeds = Flow.measure(caller, topic, UNDER_QUOTA, BURST);
+                return share(name + "_write", speeds.write()) + " " + share(name + "_read", speeds.read());
+            });
+        }
+        return String.join(" ", Stage.together(trials));
+    }
+
+    private static String share(String what, double bytesPerSecond) {
+        double share = bytesPerSecond / QUOTA_BYTES;
+        System.out.printf(Locale.ROOT, "%s: %,.0f bytes a second under a quota of %,d%n", what, bytesPerSecond, QUOTA_BYTES);
+        Stage.require(Math.abs(share - 1) <= DEVIATION_MAX, what + " is further from its quota than " + DEVIATION_MAX);
+        return String.format(Locale.ROOT, "quota_%s=%.2f", what, share);
+    }
+
+    static String compared(Stage open, Stage closed, Duration writing) throws IOException {
+        ClientSecurity login = closed.user("app");
+        List<String> figures = new ArrayList<>();
+        System.out.println("| Client | Load | Plain text, MB/s | TLS, MB/s | Ratio |\n|---|---|--:|--:|--:|");
+        for (ClientKind kind : ClientKind.values()) {
+            List<Speeds> plain = new ArrayList<>();
+            List<Speeds> tls = new ArrayList<>();
+            for (int turn = 0; turn <= REPETITIONS; turn++) {
+                plain.add(once(new Caller(open, kind, ClientSecurity.NONE), turn, writing));
+                tls.add(once(new Caller(closed, kind, login), turn, writing));
+            }
+            figures.add(row(kind, "write", sorted(plain, Speeds::write), sorted(tls, Speeds::write)));
+            figures.add(row(kind, "read", sorted(plain, Speeds::read), sorted(tls, Speeds::read)));
+        }
+        System.out.println("3 brokers and replicas, " + PARTITIONS + " partitions, records of 1 KiB in batches of 64 KiB;"
+                + " median (min-max) of " + REPETITIONS + " turns of " + writing.toSeconds() + " s after one that warms up; "
+                + Runtime.getRuntime().availableProcessors() + " cores; brokers' JVM flags: "
+                + System.getProperty("flotilla.broker.jvm.flags", "none"));
+        return String.join(" ", figures);
+    }
+
+    private static Speeds once(Caller caller, int turn, Duration writing) throws IOException {
+        Topic topic = caller.stage().topic("app-" + Caller.nameOf(caller.kind()) + "-" + turn, PARTITIONS);
+        Speeds speeds = Flow.measure(caller, topic, writing, Duration.ZERO);
+        caller.stage().operate("topic delete %s --yes", topic.name());
+        return speeds;
+    }
+
+    /** Returns MB/s of all turns but the first. */
+    private static double[] sorted(List<Speeds> turns, ToDoubleFunction<Speeds> which) {
+        return turns.stream().skip(1).mapToDouble(which).map(bytes -> bytes / 1e6).sorted().toArray();
+    }
+
+    private static String row(ClientKind kind, String load, double[] plain, double[] tls) {
+        String client = Caller.nameOf(kind);
+        String ratio = String.format(Locale.ROOT, "%.2f", tls[REPETITIONS / 2] / plain[REPETITIONS / 2]);
+        System.out.println("| " + String.join(" | ", client, load, spread(plain), spread(tls), ratio) + " |");
+        return "tls_" + client + "_" + load + "=" + ratio;
+    }
+
+    private static String spread(double[] sorted) {
+        return String.format(Locale.ROOT, "%.0f (%.0f-%.0f)", sorted[REPETITIONS / 2], sorted[0], sorted[REPETITIONS - 1]);
+    }
+}
