@@ -7,6 +7,7 @@ import io.flotilla.broker.Broker;
 import io.flotilla.broker.Page;
 import io.flotilla.broker.grpc.WireClient;
 import io.flotilla.broker.metrics.BrokerMetrics;
+import io.flotilla.broker.metrics.Metric;
 import io.flotilla.broker.metrics.MetricDescription;
 import io.flotilla.broker.metrics.RuntimeMetrics;
 import io.flotilla.protocol.v1.CommitOffsetsRequest;
@@ -55,6 +56,14 @@ class ObservedClusterTest {
                     expected.remove(rare);
                     expected.remove(rare + "_max");
                 }
+            }
+            for (Metric ofClosed : List.of(
+                    Metric.ACCESS_REFUSED,
+                    Metric.ACCESS_WOULD_REFUSE,
+                    Metric.QUOTA_PAUSES,
+                    Metric.CERTIFICATE_END,
+                    Metric.CERTIFICATE_FILES_BAD)) {
+                expected.remove(ofClosed.metricName());
             }
             assertThat(found).isEqualTo(expected);
             assertLabels(scraped);

@@ -68,7 +68,8 @@ class ClosedPagesTest {
 
             assertThat(get(client, base + "/metrics", login).body())
                     .contains("flotilla_access_refused_total{lack=\"rule\"} 1")
-                    .contains("flotilla_certificate_end_timestamp_seconds");
+                    .contains("flotilla_access_would_refuse_total", "flotilla_quota_pauses_total")
+                    .contains("flotilla_certificate_end_timestamp_seconds", "flotilla_certificate_files_bad 0");
         }
     }
 
