@@ -1,12 +1,14 @@
 package io.flotilla.chaos.security;
 
-import io.flotilla.chaos.history.Place;
-import io.flotilla.chaos.port.Answer;
 import io.flotilla.chaos.port.ClientKind;
-import io.flotilla.chaos.port.ClientPort;
-import io.flotilla.chaos.port.ProducerPort;
+import io.flotilla.client.BrokerAddress;
 import io.flotilla.client.ClientSecurity;
+import io.flotilla.client.transport.PemFiles;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,74 +16,106 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Queue;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManagerFactory;
 
-/**
- * In this part a broker is killed under many whole producers, half of them the SDK's and half Kafka's. Each has connections of its
- * own and a record under way, which the restarted broker is to acknowledge soon.
- */
+/** In this part a broker is killed under many bare clients, half of them at each port, which it is to serve again soon. */
 final class Crowd {
     private static final int USERS = 20;
+    private static final String TOPIC = "crowd";
     private static final Duration RETURN_MAX = Duration.ofSeconds(10);
+    /** Whole clients of both kinds try again about this often. */
+    private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    private Crowd() {}
+    private final Stage stage;
+    private final SSLSocketFactory tls;
+    private final Queue<Socket> sockets = new ConcurrentLinkedQueue<>();
 
-    static String run(Stage stage, int size) throws IOException {
-        List<ClientSecurity> users = new ArrayList<>();
-        for (int user = 0; user < USERS; user++) {
-            users.add(stage.user("user-" + user));
-        }
-        stage.operate("acl grant * --produce crowd");
-        Place place = stage.topic("crowd", 1).places().get(0);
-        Queue<ClientPort> clients = new ConcurrentLinkedQueue<>();
-        Queue<ProducerPort> producers = new ConcurrentLinkedQueue<>();
+    Crowd(Stage stage) throws IOException {
+        this.stage = stage;
         try {
-            List<Callable<Boolean>> arrivals = new ArrayList<>();
-            for (int user = 0; user < USERS; user++) {
-                int first = user;
-                arrivals.add(() -> {
-                    for (int number = first; number < size; number += USERS) {
-                        ClientKind kind = number / USERS % 2 == first % 2 ? ClientKind.KAFKA : ClientKind.FLOTILLA;
-                        ClientPort client = new Caller(stage, kind, users.get(first)).connect();
-                        clients.add(client);
-                        ProducerPort producer = client.producer(Flow.PRODUCER);
-                        producers.add(producer);
-                        send(producer, place).join();
-                    }
-                    return true;
-                });
-            }
-            Stage.together(arrivals);
-            return restart(stage, producers, place);
-        } finally {
-            clients.parallelStream().forEach(ClientPort::close);
+            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+            store.load(null, null);
+            store.setCertificateEntry("ca", PemFiles.certificates(stage.keys.resolve("ca.pem")).get(0));
+            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trust.init(store);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, trust.getTrustManagers(), null);
+            this.tls = context.getSocketFactory();
+        } catch (GeneralSecurityException unusable) {
+            throw new IOException(unusable);
         }
     }
 
-    private static CompletableFuture<Long> send(ProducerPort producer, Place place) {
-        return producer.send(place, new byte[0], new byte[1]).thenApply(Answer::get);
+    String run(int size) throws IOException {
+        List<BareClient> clients = new ArrayList<>();
+        for (int user = 0; user < USERS; user++) {
+            ClientSecurity.Login login = stage.user("user-" + user).login().orElseThrow();
+            Stream.of(ClientKind.values()).forEach(kind -> clients.add(new BareClient(kind, login, TOPIC)));
+        }
+        stage.operate("acl grant * --produce " + TOPIC);
+        stage.topic(TOPIC, 1);
+        List<Callable<Instant>> visits = IntStream.range(0, size)
+                .<Callable<Instant>>mapToObj(number -> () -> visit(clients.get(number % clients.size()), number))
+                .toList();
+        try {
+            Stage.together(visits);
+            stage.cluster.kill9(1);
+            // Clients that knocked earlier would delay the start, and warm the broker up before the time counts.
+            stage.cluster.start(1);
+            return judge(visits);
+        } finally {
+            for (Socket socket : sockets) {
+                socket.close();
+            }
+        }
     }
 
-    private static String restart(Stage stage, Queue<ProducerPort> producers, Place place) {
-        stage.cluster.pause(1); // Kafka's producer would block in its send once it knows that the broker is gone
-        List<CompletableFuture<Instant>> answers = producers.stream()
-                .map(producer -> send(producer, place).thenApply(offset -> Instant.now()))
-                .toList();
-        stage.cluster.kill9(1);
-        stage.cluster.start(1);
+    /** Tries until the client is served, and returns when that was. Its connection stays open. */
+    private Instant visit(BareClient client, int number) throws IOException {
+        String address = client.kind() == ClientKind.KAFKA ? stage.cluster.bootstrapServers() : stage.cluster.bootstrap();
+        BrokerAddress broker = BrokerAddress.parse(address);
+        Instant end = Instant.now().plus(Stage.PATIENCE);
+        while (true) {
+            LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(PAUSE.toNanos()));
+            Socket socket = new Socket();
+            try {
+                socket.setSoTimeout((int) Stage.PATIENCE.toMillis());
+                socket.setTcpNoDelay(true);
+                socket.connect(new InetSocketAddress(broker.host(), broker.port()));
+                // Sessions are kept by the port that is named here, and no client is to resume another's.
+                client.ask((SSLSocket) tls.createSocket(socket, broker.host(), number, true));
+                sockets.add(socket);
+                return Instant.now();
+            } catch (IOException notServed) {
+                socket.close();
+                if (Instant.now().isAfter(end)) {
+                    throw notServed;
+                }
+            }
+        }
+    }
+
+    private String judge(List<Callable<Instant>> visits) {
         Instant ready = Instant.now();
         long[] pids = {stage.cluster.pid(1), ProcessHandle.current().pid()};
         double[] before = LongStream.of(pids).mapToDouble(Crowd::cpuSeconds).toArray();
-        double[] seconds = answers.stream()
-                .mapToDouble(answer -> (double) Duration.between(ready, answer.join()).toMillis() / 1e3)
+        double[] seconds = Stage.together(visits).stream()
+                .mapToDouble(moment -> secondsOf(Duration.between(ready, moment)))
                 .sorted()
                 .toArray();
         double last = seconds[seconds.length - 1];
         System.out.printf(
                 Locale.ROOT,
-                "of %d producers of %d users half were served %.1f s after the broker was ready, and all after %.1f s;"
+                "of %d bare clients of %d users half were served %.1f s after the broker was ready, and all after %.1f s;"
                         + " meanwhile it took %.1f s of processor time, and they took %.1f s%n",
                 seconds.length,
                 USERS,
@@ -89,11 +123,15 @@ final class Crowd {
                 last,
                 cpuSeconds(pids[0]) - before[0],
                 cpuSeconds(pids[1]) - before[1]);
-        Stage.require(last <= (double) RETURN_MAX.toSeconds(), "that is more than " + RETURN_MAX.toSeconds() + " s");
+        Stage.require(last <= secondsOf(RETURN_MAX), "that is more than " + RETURN_MAX.toSeconds() + " s");
         return String.format(Locale.ROOT, "crowd=%d crowd_seconds=%.1f", seconds.length, last);
     }
 
     private static double cpuSeconds(long pid) {
-        return (double) ProcessHandle.of(pid).flatMap(process -> process.info().totalCpuDuration()).orElseThrow().toMillis() / 1e3;
+        return secondsOf(ProcessHandle.of(pid).flatMap(process -> process.info().totalCpuDuration()).orElseThrow());
+    }
+
+    private static double secondsOf(Duration duration) {
+        return (double) duration.toMillis() / 1e3;
     }
 }

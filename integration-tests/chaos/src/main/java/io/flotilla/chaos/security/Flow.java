@@ -23,7 +23,7 @@ final class Flow {
     private static final int BATCH_RECORDS = 60;
     private static final int UNANSWERED_MAX = 8 << 10;
     private static final int POLL_RECORDS = 2_000;
-    static final ProducerOptions PRODUCER =
+    private static final ProducerOptions PRODUCER =
             new ProducerOptions(true, 5, 64 << 10, Duration.ofMillis(5), Compression.NONE, Stage.PATIENCE);
 
     /** The figures are bytes of values a second. */

@@ -20,6 +20,8 @@ final class Rates {
     private static final Duration UNDER_QUOTA = Duration.ofSeconds(18);
     private static final int PARTITIONS = 6;
     private static final int REPETITIONS = 3;
+    /** The first turn is so many times as long as the others: AES is slow until the second compiler has come to it. */
+    private static final int WARM_UP_TURNS = 4;
 
     private Rates() {}
 
@@ -60,15 +62,15 @@ final class Rates {
             figures.add(row(kind, "read", sorted(plain, Speeds::read), sorted(tls, Speeds::read)));
         }
         System.out.println("3 brokers and replicas, " + PARTITIONS + " partitions, records of 1 KiB in batches of 64 KiB;"
-                + " median (min-max) of " + REPETITIONS + " turns of " + writing.toSeconds() + " s after one that warms up; "
+                + " median (min-max) of " + REPETITIONS + " turns of " + writing.toSeconds() + " s after a longer one that warms up; "
                 + Runtime.getRuntime().availableProcessors() + " cores; brokers' JVM flags: "
-                + System.getProperty("flotilla.broker.jvm.flags", "none"));
+                + System.getProperty("flotilla.broker.jvm.flags", "none") + ", and with TLS both compilers");
         return String.join(" ", figures);
     }
 
     private static Speeds once(Caller caller, int turn, Duration writing) throws IOException {
         Topic topic = caller.stage().topic("app-" + Caller.nameOf(caller.kind()) + "-" + turn, PARTITIONS);
-        Speeds speeds = Flow.measure(caller, topic, writing, Duration.ZERO);
+        Speeds speeds = Flow.measure(caller, topic, writing.multipliedBy(turn == 0 ? WARM_UP_TURNS : 1), Duration.ZERO);
         caller.stage().operate("topic delete %s --yes", topic.name());
         return speeds;
     }

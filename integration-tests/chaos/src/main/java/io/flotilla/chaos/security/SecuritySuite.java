@@ -87,7 +87,7 @@ public final class SecuritySuite implements Callable<Integer> {
                 case ROLL -> new Roll(stage).run();
                 case CLIENTS -> new ForeignClients(stage, scripts).run();
                 case QUOTA -> Rates.underQuota(stage);
-                case CROWD -> Crowd.run(stage, crowd);
+                case CROWD -> new Crowd(stage).run(crowd);
                 case SPEED -> {
                     try (Stage open = Stage.start(folder.resolve("open"), brokers, Mode.OFF)) {
                         yield Rates.compared(open, stage, Duration.ofSeconds(seconds));
