@@ -162,10 +162,18 @@ final class ArchitectureTest {
                         "io.flotilla.raftlog.raft.ratis.transport..",
                         "io.flotilla.raftlog.link..",
                         "io.flotilla.broker.network..",
+                        // These make the contexts of TLS, and put them before gRPC's port.
+                        "io.flotilla.broker.access..",
+                        "io.flotilla.broker.grpc..",
                         "io.flotilla.broker.kafka.net..",
                         "io.flotilla.broker.kafka.codec..",
                         "io.flotilla.client.transport.."),
-                Fence.around(KAFKA_MESSAGES, "io.flotilla.broker", "io.flotilla.broker.kafka..", DIFFERENTIAL),
+                Fence.around(
+                        KAFKA_MESSAGES,
+                        "io.flotilla.broker",
+                        "io.flotilla.broker.kafka..",
+                        "io.flotilla.broker.access..", // it names users by Kafka's rules
+                        DIFFERENTIAL),
                 Fence.around(
                         "io.grpc..",
                         // The stubs are generated; protocol.error and protocol.record know nothing of them.

@@ -54,7 +54,7 @@ public final class Dialing {
 
         @Override
         public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
-            if (fallback.dialsPlain() && security.mode() == SecurityMode.OPTIONAL) {
+            if (fallback.dialsPlain()) {
                 return InternalProtocolNegotiators.plaintext().newHandler(grpc);
             }
             ChannelHandler handshake = InternalProtocolNegotiators.clientTlsHandler(
@@ -91,12 +91,13 @@ public final class Dialing {
             }
         }
 
+        /** Only an answer in plain text leads there: a closed port takes plain text too, only to refuse each call. */
         private void failed(Throwable cause) {
-            if (cause
-                    instanceof NotSslRecordException) { // a closed port takes plain text too, only to refuse each call
+            if (cause instanceof NotSslRecordException && security.mode() == SecurityMode.OPTIONAL) {
                 fallback.handshakeFailed();
+            } else {
+                security.audit().handshakeFailed("the broker at " + broker, cause);
             }
-            security.audit().handshakeFailed("the broker at " + broker, cause);
         }
     }
 }
