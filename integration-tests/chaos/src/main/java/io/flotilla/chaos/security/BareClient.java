@@ -73,7 +73,8 @@ record BareClient(ClientKind kind, ClientSecurity.Login login, String topic) {
                 "te trailers",
                 "authorization Basic " + basic)) {
             headers.append('\0'); // a literal name and value, each shorter than 127 (RFC 7541, section 6.2.2)
-            Stream.of(header.split(" ", 2)).forEach(text -> headers.append((char) text.length()).append(text));
+            Stream.of(header.split(" ", 2))
+                    .forEach(text -> headers.append((char) text.length()).append(text));
         }
         ByteBuffer request = buffer().put("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(UTF_8));
         putFrame(request, SETTINGS, 0, 0, "");
@@ -93,7 +94,10 @@ record BareClient(ClientKind kind, ClientSecurity.Login login, String topic) {
     }
 
     private static void putFrame(ByteBuffer to, int type, int flags, int stream, String payload) {
-        to.putInt((payload.length() << Byte.SIZE) | type).put((byte) flags).putInt(stream).put(payload.getBytes(UTF_8));
+        to.putInt((payload.length() << Byte.SIZE) | type)
+                .put((byte) flags)
+                .putInt(stream)
+                .put(payload.getBytes(UTF_8));
     }
 
     private static ByteBuffer buffer() {

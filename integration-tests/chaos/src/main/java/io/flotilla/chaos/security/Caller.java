@@ -35,7 +35,9 @@ record Caller(Stage stage, ClientKind kind, ClientSecurity security) {
         if (security.encrypted()) {
             settings.put("security.protocol", security.login().isPresent() ? "SASL_SSL" : "SSL");
             settings.put("ssl.truststore.type", "PEM");
-            settings.put("ssl.truststore.location", security.authorities().orElseThrow().toString());
+            settings.put(
+                    "ssl.truststore.location",
+                    security.authorities().orElseThrow().toString());
         }
         security.login().ifPresent(login -> {
             settings.put("sasl.mechanism", "SCRAM-SHA-512");
@@ -46,8 +48,12 @@ record Caller(Stage stage, ClientKind kind, ClientSecurity security) {
         });
         if (security.certificate().isPresent()) {
             settings.put("ssl.keystore.type", "PEM");
-            settings.put("ssl.keystore.key", Files.readString(security.certificate().get().key()));
-            settings.put("ssl.keystore.certificate.chain", Files.readString(security.certificate().get().certificate()));
+            settings.put(
+                    "ssl.keystore.key",
+                    Files.readString(security.certificate().get().key()));
+            settings.put(
+                    "ssl.keystore.certificate.chain",
+                    Files.readString(security.certificate().get().certificate()));
         }
         return settings;
     }

@@ -63,7 +63,9 @@ final class CertificateTrials {
         for (int id : stage.cluster.brokerIds()) {
             Path own = keys.resolve("broker-" + id);
             String certificate = Files.readString(own.resolve("broker.pem"));
-            for (Matcher port = TLS_PORT.matcher(Files.readString(stage.cluster.configFile(id))); port.find(); ports++) {
+            for (Matcher port = TLS_PORT.matcher(Files.readString(stage.cluster.configFile(id)));
+                    port.find();
+                    ports++) {
                 String shown = stage.commands.run(
                         0,
                         "openssl s_client -alpn h2 -connect 127.0.0.1:" + port.group(2) + " -cert %s -key %s",
@@ -72,7 +74,8 @@ final class CertificateTrials {
                 Stage.require(shown.contains(certificate), port.group() + " shows another certificate:\n" + shown);
             }
         }
-        System.out.println("new connections to all " + ports + " ports, those of Raft too, get the renewed certificates");
+        System.out.println(
+                "new connections to all " + ports + " ports, those of Raft too, get the renewed certificates");
     }
 
     void refuseClients() throws IOException {
@@ -81,31 +84,40 @@ final class CertificateTrials {
         String profile = Files.readString(carol.resolve("profile.properties"));
         stage.commands.flotilla(0, list, carol.resolve("profile.properties"));
 
-        Path other = Files.writeString(carol.resolve("other.properties"), profile.replace("ca.pem", "../foreign/ca.pem"));
+        Path other =
+                Files.writeString(carol.resolve("other.properties"), profile.replace("ca.pem", "../foreign/ca.pem"));
         String twoAuthorities = "Flotilla authority .*Flotilla authority";
         told("the SDK trusts another authority", stage.commands.flotilla(NOT_ALLOWED, list, other), twoAuthorities);
         told("Kafka's client trusts another authority", kafkaError(other), "SslAuthenticationException");
 
-        Path late = Files.writeString(carol.resolve("late.properties"), profile.replace("user.pem", "user-expired.pem"));
+        Path late =
+                Files.writeString(carol.resolve("late.properties"), profile.replace("user.pem", "user-expired.pem"));
         String ended = "refuses this client's certificate.* has not ended";
         told("the SDK has an expired certificate", stage.commands.flotilla(NOT_ALLOWED, list, late), ended);
         told("Kafka's client has an expired certificate", kafkaError(late), "SslAuthenticationException");
         List<String> logged = new ArrayList<>();
-        stage.cluster.brokerIds().forEach(id -> logged.addAll(stage.cluster.log(id).linesWith("CN=carol")));
+        stage.cluster
+                .brokerIds()
+                .forEach(id -> logged.addAll(stage.cluster.log(id).linesWith("CN=carol")));
         told("brokers log of it", logged.stream().findFirst().orElse(""), EXPIRED);
     }
 
     private String kafkaError(Path profile) throws IOException {
         ClientSecurity security = Profile.named(profile.toString(), Map.of()).security(warning -> {});
         try (ClientPort client = new Caller(stage, ClientKind.KAFKA, security).connect()) {
-            return stage.commands.keep(client.admin().logEnd(new Place("app-kafka", 0)).error());
+            return stage.commands.keep(
+                    client.admin().logEnd(new Place("app-kafka", 0)).error());
         }
     }
 
     /** Starts the broker, which is stopped, with one wrong certificate after the other. */
     void refuseBrokers() throws IOException {
         String own = keys.resolve("broker-" + BROKER + "/broker").toString();
-        refuseStart("another broker's", own, keys.resolve("broker-2/broker"), "it names .*broker/2.* this broker is .*broker/3");
+        refuseStart(
+                "another broker's",
+                own,
+                keys.resolve("broker-2/broker"),
+                "it names .*broker/2.* this broker is .*broker/3");
         refuseStart("an expired", own + ".pem", Path.of(own + "-expired.pem"), EXPIRED);
         refuseStart("another authority's", own, foreign.resolve("broker-" + BROKER + "/broker"), "would not trust it");
 
@@ -113,10 +125,17 @@ final class CertificateTrials {
         stage.cluster.launch(BROKER);
         BrokerLog log = stage.cluster.log(BROKER);
         String distrust = "is not trusted here";
-        Awaiting.until(Stage.PATIENCE, "'" + distrust + "'", () -> !log.linesWith(distrust).isEmpty(), log::tail);
+        Awaiting.until(
+                Stage.PATIENCE,
+                "'" + distrust + "'",
+                () -> !log.linesWith(distrust).isEmpty(),
+                log::tail);
         Stage.require(!stage.cluster.readiness(BROKER).getAsBoolean(), "a broker of another authority has joined");
         stage.cluster.kill9(BROKER);
-        told("a broker has all files of another authority", log.linesWith(distrust).get(0), "have it signed by");
+        told(
+                "a broker has all files of another authority",
+                log.linesWith(distrust).get(0),
+                "have it signed by");
     }
 
     private void refuseStart(String whose, String right, Path wrong, String expected) throws IOException {
@@ -132,6 +151,7 @@ final class CertificateTrials {
 
     private static void told(String when, String message, String expected) {
         System.out.print(when + ":\n" + message.indent(4));
-        Stage.require(Pattern.compile(expected, Pattern.DOTALL).matcher(message).find(), "that lacks '" + expected + "'");
+        Stage.require(
+                Pattern.compile(expected, Pattern.DOTALL).matcher(message).find(), "that lacks '" + expected + "'");
     }
 }

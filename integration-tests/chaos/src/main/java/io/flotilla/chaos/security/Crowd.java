@@ -44,7 +44,8 @@ final class Crowd {
         try {
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);
-            store.setCertificateEntry("ca", PemFiles.certificates(stage.keys.resolve("ca.pem")).get(0));
+            store.setCertificateEntry(
+                    "ca", PemFiles.certificates(stage.keys.resolve("ca.pem")).get(0));
             TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             trust.init(store);
             SSLContext context = SSLContext.getInstance("TLS");
@@ -81,7 +82,8 @@ final class Crowd {
 
     /** Tries until the client is served, and returns when that was. Its connection stays open. */
     private Instant visit(BareClient client, int number) throws IOException {
-        String address = client.kind() == ClientKind.KAFKA ? stage.cluster.bootstrapServers() : stage.cluster.bootstrap();
+        String address =
+                client.kind() == ClientKind.KAFKA ? stage.cluster.bootstrapServers() : stage.cluster.bootstrap();
         BrokerAddress broker = BrokerAddress.parse(address);
         Instant end = Instant.now().plus(Stage.PATIENCE);
         while (true) {
@@ -128,7 +130,9 @@ final class Crowd {
     }
 
     private static double cpuSeconds(long pid) {
-        return secondsOf(ProcessHandle.of(pid).flatMap(process -> process.info().totalCpuDuration()).orElseThrow());
+        return secondsOf(ProcessHandle.of(pid)
+                .flatMap(process -> process.info().totalCpuDuration())
+                .orElseThrow());
     }
 
     private static double secondsOf(Duration duration) {

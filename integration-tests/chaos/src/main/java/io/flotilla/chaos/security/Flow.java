@@ -65,7 +65,8 @@ final class Flow {
         Set<String> errors = ConcurrentHashMap.newKeySet();
         try (ClientPort client = caller.connect()) {
             ProducerPort producer = client.producer(PRODUCER);
-            places.forEach(place -> producer.send(place, new byte[0], value).join().get()); // connects
+            places.forEach(
+                    place -> producer.send(place, new byte[0], value).join().get()); // connects
             int sent = 0;
             Meter written = new Meter(skipped);
             for (long end = System.nanoTime() + writing.toNanos(); System.nanoTime() - end < 0; sent++) {

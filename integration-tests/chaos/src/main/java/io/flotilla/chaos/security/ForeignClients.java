@@ -21,9 +21,11 @@ final class ForeignClients {
     private static final String ACLS = "org.apache.kafka.tools.AclCommand";
     private static final String CONFIGS = "kafka.admin.ConfigCommand";
     private static final String BOB = "--entity-type users --entity-name bob";
-    private static final String RULES = " --producer --consumer --topic app- --group app- --resource-pattern-type prefixed"
-            + " --allow-principal User:bob --force";
-    private static final String RECORDS = IntStream.range(0, 1_000).mapToObj(i -> i + "\n").collect(Collectors.joining());
+    private static final String RULES =
+            " --producer --consumer --topic app- --group app- --resource-pattern-type prefixed"
+                    + " --allow-principal User:bob --force";
+    private static final String RECORDS =
+            IntStream.range(0, 1_000).mapToObj(i -> i + "\n").collect(Collectors.joining());
 
     private final Stage stage;
     private final Path scripts;
@@ -99,7 +101,8 @@ final class ForeignClients {
     }
 
     private String sasl(String mechanism) {
-        return "security.protocol=SASL_SSL\nsasl.mechanism=" + mechanism + "\nsasl.username=bob\nsasl.password=" + password;
+        return "security.protocol=SASL_SSL\nsasl.mechanism=" + mechanism + "\nsasl.username=bob\nsasl.password="
+                + password;
     }
 
     private String kcat(String login, String settings) throws IOException {
@@ -113,7 +116,8 @@ final class ForeignClients {
 
     private String kcatWrite(int exitCode, String login) throws IOException {
         String line = "kcat -F %s -b %s -P -p 0 -t app-" + login + " -l %s";
-        return stage.commands.run(exitCode, line, stage.keys.resolve("kcat-" + login), servers, stage.folder.resolve("records"));
+        return stage.commands.run(
+                exitCode, line, stage.keys.resolve("kcat-" + login), servers, stage.folder.resolve("records"));
     }
 
     /** Debian's Python has the packages. */
@@ -128,14 +132,15 @@ final class ForeignClients {
         Path file = secret("kafkajs", """
                 {"ssl": true, "sasl": {"mechanism": "scram-sha-512", "username": "bob", "password": "PASSWORD"}}
                 """.replace("PASSWORD", password));
-        return "kafkajs " + firstLine(stage.commands.run(
-                0,
-                "env %s %s node --no-warnings %s %s app-kafkajs %s",
-                "NODE_PATH=" + stage.folder.resolve("node_modules"),
-                "NODE_EXTRA_CA_CERTS=" + authority,
-                scripts.resolve("round-trip.js"),
-                servers,
-                file));
+        return "kafkajs "
+                + firstLine(stage.commands.run(
+                        0,
+                        "env %s %s node --no-warnings %s %s app-kafkajs %s",
+                        "NODE_PATH=" + stage.folder.resolve("node_modules"),
+                        "NODE_EXTRA_CA_CERTS=" + authority,
+                        scripts.resolve("round-trip.js"),
+                        servers,
+                        file));
     }
 
     private static String firstLine(String printed) {
@@ -148,7 +153,8 @@ final class ForeignClients {
 
     private static String shows(String printed, String... expected) {
         for (String pattern : expected) {
-            Stage.require(Pattern.compile(pattern).matcher(printed).find(), "there is no '" + pattern + "' in:\n" + printed);
+            Stage.require(
+                    Pattern.compile(pattern).matcher(printed).find(), "there is no '" + pattern + "' in:\n" + printed);
         }
         return printed;
     }

@@ -38,7 +38,17 @@ final class Load implements AutoCloseable {
     private static final int OPERATIONS_MIN = 200;
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final WorkloadSettings AMOUNTS = new WorkloadSettings(
-            1, PARTITIONS, 15, 1, 10, PAYLOAD_BYTES_MAX, 2, SECOND, SECOND, Stage.PATIENCE.dividedBy(2), Stage.PATIENCE);
+            1,
+            PARTITIONS,
+            15,
+            1,
+            10,
+            PAYLOAD_BYTES_MAX,
+            2,
+            SECOND,
+            SECOND,
+            Stage.PATIENCE.dividedBy(2),
+            Stage.PATIENCE);
     private static final List<String> SIGNS_OF_LIFE = List.of("send ok", "commit ok", "records read");
     /** Kafka's consumer never repeats a commit that it does not wait for, and says so whenever its coordinator moves. */
     private static final String NOT_REPEATED = "RetriableCommitFailedException";
@@ -57,9 +67,11 @@ final class Load implements AutoCloseable {
         this.topic = caller.stage().topic(name, PARTITIONS);
         this.recorder = Recorder.open(history, "run", new RunClock());
         Values values = new Values(System.nanoTime());
-        this.scene = new Scene(recorder, values, caller.ports(), caller.bootstrap(), new ClientThreads(recorder), AMOUNTS);
+        this.scene =
+                new Scene(recorder, values, caller.ports(), caller.bootstrap(), new ClientThreads(recorder), AMOUNTS);
         int brokers = topic.replicas();
-        recorder.write(nanos -> new Event.RunStarted(nanos, Event.RunStarted.FORMAT, 1, name, brokers, new TreeMap<>()));
+        recorder.write(
+                nanos -> new Event.RunStarted(nanos, Event.RunStarted.FORMAT, 1, name, brokers, new TreeMap<>()));
         recorder.write(nanos -> new Event.TopicUsed(nanos, name, PARTITIONS, brokers, new TreeMap<>()));
         workloads.add(AppendWorkload.idempotent(scene, topic, 1));
         workloads.add(GroupWorkload.steady(scene, topic, 1));
@@ -79,7 +91,8 @@ final class Load implements AutoCloseable {
         before.forEach((load, counts) -> Awaiting.until(
                 Stage.PATIENCE,
                 load.name + " to get beyond " + counts,
-                () -> SIGNS_OF_LIFE.stream().allMatch(sign -> load.recorder.count(sign) > counts.getOrDefault(sign, 0L)),
+                () -> SIGNS_OF_LIFE.stream()
+                        .allMatch(sign -> load.recorder.count(sign) > counts.getOrDefault(sign, 0L)),
                 () -> load.recorder.counts() + " " + load.history));
     }
 
@@ -98,7 +111,9 @@ final class Load implements AutoCloseable {
         recorder.write(nanos -> new Event.PhaseBegan(nanos, "ended"));
         close();
 
-        counts.keySet().stream().filter(what -> what.matches("(?!commit ).* (fail|info)")).forEach(errors::add);
+        counts.keySet().stream()
+                .filter(what -> what.matches("(?!commit ).* (fail|info)"))
+                .forEach(errors::add);
         HistoryReader.read(history, event -> {
             if (event instanceof Event.CommitCompleted commit
                     && commit.outcome() != Outcome.OK

@@ -30,7 +30,8 @@ final class Rates {
         for (ClientKind kind : ClientKind.values()) {
             String name = Caller.nameOf(kind);
             Caller caller = new Caller(stage, kind, stage.user(name));
-            stage.operate("quota set --for-user %s --produce-rate %s --consume-rate %s", name, QUOTA_BYTES, QUOTA_BYTES);
+            stage.operate(
+                    "quota set --for-user %s --produce-rate %s --consume-rate %s", name, QUOTA_BYTES, QUOTA_BYTES);
             Topic topic = stage.topic(name, 1);
             trials.add(() -> {
                 Speeds speeds = Flow.measure(caller, topic, UNDER_QUOTA, BURST);
@@ -42,7 +43,8 @@ final class Rates {
 
     private static String share(String what, double bytesPerSecond) {
         double share = bytesPerSecond / QUOTA_BYTES;
-        System.out.printf(Locale.ROOT, "%s: %,.0f bytes a second under a quota of %,d%n", what, bytesPerSecond, QUOTA_BYTES);
+        System.out.printf(
+                Locale.ROOT, "%s: %,.0f bytes a second under a quota of %,d%n", what, bytesPerSecond, QUOTA_BYTES);
         Stage.require(Math.abs(share - 1) <= DEVIATION_MAX, what + " is further from its quota than " + DEVIATION_MAX);
         return String.format(Locale.ROOT, "quota_%s=%.2f", what, share);
     }
@@ -61,10 +63,12 @@ final class Rates {
             figures.add(row(kind, "write", sorted(plain, Speeds::write), sorted(tls, Speeds::write)));
             figures.add(row(kind, "read", sorted(plain, Speeds::read), sorted(tls, Speeds::read)));
         }
-        System.out.println("3 brokers and replicas, " + PARTITIONS + " partitions, records of 1 KiB in batches of 64 KiB;"
-                + " median (min-max) of " + REPETITIONS + " turns of " + writing.toSeconds() + " s after a longer one that warms up; "
-                + Runtime.getRuntime().availableProcessors() + " cores; brokers' JVM flags: "
-                + System.getProperty("flotilla.broker.jvm.flags", "none") + ", and with TLS both compilers");
+        System.out.println(
+                "3 brokers and replicas, " + PARTITIONS + " partitions, records of 1 KiB in batches of 64 KiB;"
+                        + " median (min-max) of " + REPETITIONS + " turns of " + writing.toSeconds()
+                        + " s after a longer one that warms up; "
+                        + Runtime.getRuntime().availableProcessors() + " cores; brokers' JVM flags: "
+                        + System.getProperty("flotilla.broker.jvm.flags", "none") + ", and with TLS both compilers");
         return String.join(" ", figures);
     }
 
@@ -77,7 +81,12 @@ final class Rates {
 
     /** Returns MB/s of all turns but the first. */
     private static double[] sorted(List<Speeds> turns, ToDoubleFunction<Speeds> which) {
-        return turns.stream().skip(1).mapToDouble(which).map(bytes -> bytes / 1e6).sorted().toArray();
+        return turns.stream()
+                .skip(1)
+                .mapToDouble(which)
+                .map(bytes -> bytes / 1e6)
+                .sorted()
+                .toArray();
     }
 
     private static String row(ClientKind kind, String load, double[] plain, double[] tls) {
@@ -88,6 +97,7 @@ final class Rates {
     }
 
     private static String spread(double[] sorted) {
-        return String.format(Locale.ROOT, "%.0f (%.0f-%.0f)", sorted[REPETITIONS / 2], sorted[0], sorted[REPETITIONS - 1]);
+        return String.format(
+                Locale.ROOT, "%.0f (%.0f-%.0f)", sorted[REPETITIONS / 2], sorted[0], sorted[REPETITIONS - 1]);
     }
 }

@@ -40,7 +40,8 @@ final class Roll {
             certificates.renew();
             Load.awaitProgress(running);
             long refused = stage.metric("flotilla_access_refused_total");
-            Stage.require(refused == 0, "brokers have refused " + refused + " times where all was right; see their logs");
+            Stage.require(
+                    refused == 0, "brokers have refused " + refused + " times where all was right; see their logs");
             certificates.refuseClients();
             restart(CertificateTrials.BROKER, Mode.REQUIRED, certificates::refuseBrokers);
             certificates.requireRenewed();
@@ -100,7 +101,8 @@ final class Roll {
             Load.awaitProgress(running);
         }
         long after = stage.metric(WOULD_REFUSE);
-        Stage.require(after == before, WOULD_REFUSE + " went from " + before + " to " + after + " without plain clients");
+        Stage.require(
+                after == before, WOULD_REFUSE + " went from " + before + " to " + after + " without plain clients");
         System.out.println(WOULD_REFUSE + " stays at " + after + " since the plain clients have gone");
     }
 }

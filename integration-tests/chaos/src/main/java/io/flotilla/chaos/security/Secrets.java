@@ -62,15 +62,16 @@ final class Secrets {
         long bytes = 0;
         for (Path file : files) {
             bytes += Files.size(file);
-            search(file, secret -> found.computeIfAbsent(file, any -> new HashSet<>()).add(secret));
+            search(file, secret -> found.computeIfAbsent(file, any -> new HashSet<>())
+                    .add(secret));
         }
         Files.delete(planted);
         Stage.require(names.keySet().equals(found.remove(planted)), "the search misses secrets that were planted");
         List<String> leaks = new ArrayList<>();
         found.forEach((file, secrets) -> secrets.forEach(secret -> leaks.add(names.get(secret) + " is in " + file)));
         Stage.require(leaks.isEmpty(), String.join("\n", leaks));
-        System.out.println("none of " + names.size() + " secrets is in " + (files.size() - 1) + " files of " + (bytes >> 20)
-                + " MiB, and all were found where they were planted");
+        System.out.println("none of " + names.size() + " secrets is in " + (files.size() - 1) + " files of "
+                + (bytes >> 20) + " MiB, and all were found where they were planted");
     }
 
     private void search(Path file, Consumer<String> finding) throws IOException {

@@ -68,10 +68,12 @@ public final class SecuritySuite implements Callable<Integer> {
                 failure.printStackTrace(System.out);
                 failed.add(name);
             }
-            System.out.println(name + " took " + Duration.between(began, Instant.now()).toSeconds() + " s");
+            System.out.println(
+                    name + " took " + Duration.between(began, Instant.now()).toSeconds() + " s");
         }
         if (!failed.isEmpty()) {
-            System.out.println("VERDICT security FAIL failed=" + String.join(",", failed) + figures + " logs=" + directory);
+            System.out.println(
+                    "VERDICT security FAIL failed=" + String.join(",", failed) + figures + " logs=" + directory);
             return 1;
         }
         DirectoryTree.delete(directory);

@@ -60,7 +60,8 @@ final class Stage implements AutoCloseable {
 
     static Stage start(Path folder, int brokers, Mode mode) throws IOException {
         Map<String, String> more = Map.of("auto.create.topics.enable", "true", "topic.delete.grace.ms", "0");
-        Stage stage = new Stage(folder, ProcessCluster.prepare(new ClusterSettings(brokers, folder, HEAP_MIB, more, true)));
+        Stage stage =
+                new Stage(folder, ProcessCluster.prepare(new ClusterSettings(brokers, folder, HEAP_MIB, more, true)));
         try {
             stage.certify();
             for (int id : stage.cluster.brokerIds()) {
@@ -77,7 +78,8 @@ final class Stage implements AutoCloseable {
 
     /** Makes or renews the certificates of all brokers and of the user carol. */
     void certify() throws IOException {
-        String brokers = cluster.brokerIds().stream().map(id -> id + "=127.0.0.1").collect(Collectors.joining(" "));
+        String brokers =
+                cluster.brokerIds().stream().map(id -> id + "=127.0.0.1").collect(Collectors.joining(" "));
         commands.flotilla(0, "cert create " + brokers + " --user carol --directory %s", keys);
         secrets.addKeys();
     }
@@ -123,10 +125,14 @@ final class Stage implements AutoCloseable {
     long metric(String name) throws IOException {
         List<String> lines = new ArrayList<>();
         for (int id : cluster.runningIds()) {
-            URLConnection page = URI.create("http://" + cluster.httpAddress(id) + "/metrics").toURL().openConnection();
+            URLConnection page = URI.create("http://" + cluster.httpAddress(id) + "/metrics")
+                    .toURL()
+                    .openConnection();
             page.setReadTimeout((int) PATIENCE.toMillis());
             try (InputStream in = page.getInputStream()) {
-                lines.addAll(commands.keep(new String(in.readAllBytes(), UTF_8)).lines().toList());
+                lines.addAll(commands.keep(new String(in.readAllBytes(), UTF_8))
+                        .lines()
+                        .toList());
             }
         }
         return lines.stream()
