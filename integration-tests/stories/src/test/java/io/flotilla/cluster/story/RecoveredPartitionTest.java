@@ -88,7 +88,7 @@ final class RecoveredPartitionTest {
             assertThat(offsetsOf(read(cluster, RECORDS))).containsExactlyElementsOf(upTo(RECORDS));
             assertThat(write(cluster, RECORDS, MORE_RECORDS)).isEqualTo(RECORDS);
 
-            cluster.launch(RETURNING);
+            cluster.start(RETURNING); // its replica is back before it answers clients
             awaitReplicas(admin, SURVIVOR, RETURNING, SPARE);
 
             awaitHighWatermark(admin, RETURNING, RECORDS + MORE_RECORDS);
