@@ -88,7 +88,7 @@
                       </includes>
                       <excludes>
                         <exclude>org/apache/kafka/common/requests/**</exclude>
-                        <exclude>%regex[org/apache/kafka/common/security/(?!scram/|ssl/SslPrincipalMapper|token/delegation/internals/DelegationTokenCredentialCallback|auth/SaslExtensions).*]</exclude>
+                        <exclude>%regex[org/apache/kafka/common/security/(?!scram/|ssl/SslPrincipalMapper|auth/SaslExtensions).*]</exclude>
                         <exclude>org/apache/kafka/common/telemetry/**</exclude>
                         <exclude>org/apache/kafka/common/message/*JsonConverter*</exclude>
                       </excludes>

@@ -65,8 +65,7 @@ final class TopicRules {
                 .findFirst()
                 .flatMap(other -> refused(
                         ErrorCode.INVALID_REQUEST,
-                        "topic id " + command.id() + " belongs to topic '" + other.name()
-                                + "'; propose with a random id",
+                        "topic id " + command.id() + " belongs to another topic; propose with a random id",
                         Map.of("topic_id", command.id().toString())));
     }
 

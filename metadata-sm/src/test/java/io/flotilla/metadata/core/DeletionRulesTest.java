@@ -68,7 +68,7 @@ class DeletionRulesTest {
         assertThat(rejected(renewed, new UndeleteTopic("t")).code()).isEqualTo(ErrorCode.TOPIC_ALREADY_EXISTS);
         assertThat(rejected(deleted, new CreateTopic(topic.id(), "t", 2, 2, Map.of()))
                         .message())
-                .contains("belongs to topic 't'");
+                .contains("belongs to another topic");
     }
 
     @Test

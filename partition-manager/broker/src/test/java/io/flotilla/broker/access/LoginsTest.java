@@ -120,6 +120,21 @@ class LoginsTest {
     }
 
     @Test
+    void shouldRefuseAGoodPasswordTooWhileTheLineIsFull() {
+        user("ann", "good");
+        var unused = logins.byPassword("ann", "good", "10.0.0.1");
+        letThePausePass();
+
+        long waiting = IntStream.range(0, 20)
+                .mapToObj(each -> logins.byPassword("ann", "guess " + each, "10.0.0.9"))
+                .filter(login -> !login.isDone())
+                .count();
+
+        assertThat(waiting).isEqualTo(8);
+        assertThat(logins.byPassword("ann", "good", "10.0.0.9")).isCompletedExceptionally();
+    }
+
+    @Test
     void shouldMakeAGoodProofWaitBehindABadOne() {
         assertThat(logins.byProof("ann", "10.0.0.9", true)).isCompleted();
 

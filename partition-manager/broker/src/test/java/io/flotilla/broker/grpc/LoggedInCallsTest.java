@@ -38,6 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
@@ -86,6 +87,10 @@ class LoggedInCallsTest {
         closed.user(name, "secret");
         closed.grant(onOrders(name, operation));
         return closed.connect(name, "secret");
+    }
+
+    private static void revoke(String user, Operation operation) {
+        closed.change(new AccessChange.ChangeRules(List.of(), List.of(onOrders(user, operation))));
     }
 
     private static void limit(String user, QuotaKey key, long value) {
@@ -153,7 +158,7 @@ class LoggedInCallsTest {
             stream.send(BATCH.formatted("before"));
             assertThat(stream.next()).startsWith("ack");
 
-            closed.change(new AccessChange.ChangeRules(List.of(), List.of(onOrders("eve", Operation.WRITE))));
+            revoke("eve", Operation.WRITE);
             stream.send(BATCH.formatted("after"));
 
             assertThat(stream.next()).startsWith("end").contains("NOT_AUTHORIZED");
@@ -169,7 +174,7 @@ class LoggedInCallsTest {
             assertThat(stream.next()).startsWith("opened");
             assertThat(stream.next()).startsWith("chunk");
 
-            closed.change(new AccessChange.ChangeRules(List.of(), List.of(onOrders("fay", Operation.READ))));
+            revoke("fay", Operation.READ);
             assertThat(append(closed.administration())).startsWith("ack");
             stream.send("credit {total_bytes_granted: 100000000}");
 
@@ -187,9 +192,33 @@ class LoggedInCallsTest {
             assertThat(append(gus)).contains("OVERLOADED", "producer_byte_rate");
 
             IntStream.range(0, 5).forEach(each -> stream.send(BATCH.formatted("more")));
+            revoke("gus", Operation.WRITE); // so the batches that were held are told from those that were read at once
             limit("gus", QuotaKey.PRODUCER_BYTE_RATE, 1_000_000);
 
-            IntStream.range(0, 5).forEach(each -> assertThat(stream.next()).startsWith("ack"));
+            Optional<String> firstOfHeld = Stream.generate(stream::next)
+                    .limit(5)
+                    .filter(answer -> !answer.startsWith("ack"))
+                    .findFirst();
+            assertThat(firstOfHeld).get().asString().contains("NOT_AUTHORIZED");
+        }
+    }
+
+    @Test
+    void shouldSendNoMoreRecordsToAStreamPastItsQuota() throws IOException {
+        ManagedChannel lea = userWith("lea", Operation.READ);
+        limit("lea", QuotaKey.CONSUMER_BYTE_RATE, 1);
+        assertThat(append(closed.administration())).startsWith("ack");
+        try (AnyCall stream = new AnyCall(lea, ConsumerServiceGrpc.getReadStreamMethod())) {
+            stream.send("open {max_chunk_bytes: 1 heartbeat_interval {nanos: 300000000}}");
+            stream.send("assign {partition {topic: 'orders'}}");
+            stream.send("credit {total_bytes_granted: 100000000}");
+            assertThat(stream.next()).startsWith("opened");
+
+            assertThat(Stream.generate(stream::next)
+                            .dropWhile(answer -> answer.startsWith("heartbeat"))
+                            .limit(2))
+                    .satisfiesExactly(first -> assertThat(first).startsWith("chunk"), second -> assertThat(second)
+                            .startsWith("heartbeat"));
         }
     }
 

@@ -282,6 +282,24 @@ class MethodRightsTest {
                 .doesNotContain("private");
     }
 
+    @Test
+    void shouldNotTellOfATopicByItsIdToWhoMayOnlyUseThatTextAsAName() {
+        Matcher id = Pattern.compile("topic_id: \"(\\w+)\"").matcher(administer("CreateTopic", "name: 'secret'"));
+        assertThat(id.find()).isTrue();
+        String spent = " request_id: '" + "ab".repeat(16) + "'";
+        administer("AlterTopicConfig", "topic: 'secret' set {key: 'retention.ms' value: '60000'}" + spent);
+        List<Rule> rules = List.of(rule("Create unused"), rule("AlterConfigs " + id.group(1)));
+        Row create = new Row("CreateTopic", rules, "name: 'unused' request_id: '" + id.group(1) + "'");
+        Row again = new Row("AlterTopicConfig", rules, "topic: '" + id.group(1) + "' unset: 'retention.ms'" + spent);
+
+        assertThat(askedWith(rules, () -> create.askedBy(ann)))
+                .contains("INVALID_REQUEST")
+                .doesNotContain("secret");
+        assertThat(askedWith(rules, () -> again.askedBy(ann)))
+                .contains("UNKNOWN_TOPIC")
+                .doesNotContain("secret");
+    }
+
     private static String administer(String method, String request) {
         String answer = new Row(method, List.of(), request).askedBy(closed.administration());
         assertThat(answer).doesNotContain("ERROR_REASON");

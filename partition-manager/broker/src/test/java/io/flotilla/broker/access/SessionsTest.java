@@ -1,0 +1,38 @@
+package io.flotilla.broker.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.flotilla.metadata.access.Access;
+import io.flotilla.metadata.access.Acls;
+import io.flotilla.metadata.access.Principal;
+import io.flotilla.metadata.access.Quotas;
+import io.flotilla.metadata.access.User;
+import java.time.Duration;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class SessionsTest {
+    private static final Principal ANN = Principal.user("ann");
+
+    private final TreeMap<String, User> users = new TreeMap<>();
+    private final AtomicLong nanos = new AtomicLong();
+    private final Sessions sessions =
+            new Sessions(() -> new Access(new TreeMap<>(users), Acls.NONE, Quotas.NONE), new Audit(), nanos::get);
+
+    @Test
+    void shouldRefuseALoginThatWasUnderWayWhenItsUserWent() {
+        users.put("ann", new User("ann", new Passwords().keysOf("secret", true)));
+        sessions.follow();
+
+        users.clear();
+        sessions.follow();
+
+        assertThatThrownBy(() -> sessions.open(ANN, () -> {})).hasMessageContaining("User:ann has been deleted");
+        nanos.addAndGet(Duration.ofMinutes(1).toNanos());
+        assertThat(sessions.open(ANN, () -> {}))
+                .as("of a certificate with that name")
+                .isNotNull();
+    }
+}
