@@ -112,7 +112,10 @@ final class FailpointFault implements LingeringFault {
         }
     }
 
-    /** A broker that lost a replica by an exception is started anew, as an operator would. */
+    /**
+     * A broker that lost a replica by an exception is started anew, as an operator would. So is one that was told to halt: it
+     * counts its hit before it ends, and may still seem to run.
+     */
     @Override
     public void disarm() {
         try {
@@ -120,7 +123,7 @@ final class FailpointFault implements LingeringFault {
                 FailpointOrder.takeBack(hits.folder(), victim.getValue());
                 boolean same = site.cluster().isRunning(victim.getKey())
                         && site.cluster().pid(victim.getKey()) == victim.getValue();
-                if (same && order.action() == FailpointOrder.Action.EXCEPTION && failuresOf(victim.getValue()) > 0) {
+                if (same && order.action() != FailpointOrder.Action.SLEEP && failuresOf(victim.getValue()) > 0) {
                     site.kill(List.of(victim.getKey()));
                 }
             }

@@ -38,7 +38,11 @@ public class FailpointSwitch extends Counting {
         if (now == null || !now.order.point().id().equals(point) || !now.order.isDue(now.passes.incrementAndGet())) {
             return false;
         }
+        // The harness takes an order back and then counts hits: it sees this one, or this sees that the order is gone.
         hit(point);
+        if (Undisturbed.get(FailpointSwitch::read).filter(now.order::equals).isEmpty()) {
+            return false;
+        }
         return switch (now.order.action()) {
             case EXCEPTION -> true;
             case SLEEP -> {
