@@ -5,7 +5,6 @@ import io.flotilla.chaos.fault.FaultException;
 import io.flotilla.chaos.history.Event;
 import io.flotilla.chaos.history.HistoryReader;
 import io.flotilla.chaos.history.RunClock;
-import io.flotilla.chaos.plan.Episode;
 import io.flotilla.chaos.port.ClientKind;
 import io.flotilla.chaos.port.Ports;
 import io.flotilla.chaos.port.grpc.GrpcPorts;
@@ -19,13 +18,11 @@ import io.flotilla.chaos.workload.Workload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,11 +40,13 @@ public final class ChaosRun {
 
     private final RunSettings settings;
     private final Backend backend;
+    private final Story story;
     private final Path history;
     private final List<String> unverified = new ArrayList<>();
     private final List<String> remarks = new ArrayList<>();
 
-    private ChaosRun(RunSettings settings, Backend backend, Path directory) {
+    private ChaosRun(RunSettings settings, Backend backend, Path directory, Story story) {
+        this.story = story;
         this.settings = settings;
         this.backend = backend;
         this.history = directory.resolve(HISTORY);
@@ -62,6 +61,11 @@ public final class ChaosRun {
      * @throws IllegalStateException if the cluster does not serve even before anything is done to it
      */
     public static RunSummary run(RunSettings settings, Backend backend, Path directory) throws IOException {
+        return run(settings, backend, directory, new PlannedStory(settings, backend));
+    }
+
+    /** Runs a story in place of the plan and the workloads of the settings. */
+    public static RunSummary run(RunSettings settings, Backend backend, Path directory, Story story) throws IOException {
         if (settings.client() == ClientKind.KAFKA && backend.bootstrapServers().isEmpty()) {
             throw new IllegalArgumentException(
                     "it is not known where Kafka's clients reach the brokers; have the file of"
@@ -69,7 +73,7 @@ public final class ChaosRun {
         }
         settings.write(directory);
         Files.createDirectory(directory.resolve(HISTORY));
-        return new ChaosRun(settings, backend, directory).run();
+        return new ChaosRun(settings, backend, directory, story).run();
     }
 
     private RunSummary run() throws IOException {
@@ -120,10 +124,8 @@ public final class ChaosRun {
         return all;
     }
 
-    private SortedMap<String, Long> use(Scene scene, ClusterView view) {
-        Topics topics =
-                Topics.of(settings.workload().partitions(), backend.nodes().size());
-        List<Topic> used = topics.usedBy(settings.workloads());
+    private SortedMap<String, Long> use(Scene scene, ClusterView view) throws IOException {
+        List<Topic> used = story.topics();
         used.forEach(topic -> Topics.create(scene, topic));
         Groups groups = new Groups();
         view.cluster().ifPresent(cluster -> groups.addMetadata(cluster.clusterId()));
@@ -141,12 +143,15 @@ public final class ChaosRun {
             observers.start("observe-processes", PROCESSES_MILLIS, new ProcessObserver(recorder, backend));
             observers.start("observe-resources", RESOURCES_MILLIS, resources);
             Triggers triggers = new Triggers(() -> recorder.count("send ok"), logs::votes, leaders::changes);
-            List<Workload> workloads = new Casting(scene, topics, settings.workloads(), backend).start();
+            EpisodeRunner runner = new EpisodeRunner(recorder, backend, triggers, unverified);
+            Stage stage = new Stage(scene, backend, runner, new Recovery(backend, view, used), resources, remarks);
+            List<Workload> workloads = story.start(scene);
             try {
                 begin(recorder, "faults");
-                steps = follow(new EpisodeRunner(recorder, backend, triggers, unverified), view, resources, used);
+                story.play(stage);
+                steps = new TreeMap<>(runner.steps());
                 begin(recorder, "healed");
-                awaitNanos(System.nanoTime() + settings.healed().toNanos());
+                stage.pass(settings.healed());
                 workloads.forEach(Workload::stop);
             } finally {
                 workloads.forEach(Workload::close);
@@ -155,32 +160,6 @@ public final class ChaosRun {
             readAll(scene, view, used);
         }
         return steps;
-    }
-
-    private SortedMap<String, Long> follow(
-            EpisodeRunner runner, ClusterView view, ResourceObserver resources, List<Topic> used) {
-        Recovery recovery = new Recovery(backend, view, used);
-        long startNanos = System.nanoTime();
-        for (Episode episode : settings.plan().episodes()) {
-            awaitNanos(startNanos + Duration.ofMillis(episode.startMillis()).toNanos());
-            if (!settings.plan().mayBeginAt((System.nanoTime() - startNanos) / 1_000_000)) {
-                runner.leftOut(episode);
-                continue;
-            }
-            if (!recovery.allows(episode)) {
-                remarks.add("episode " + episode.number()
-                        + " was left out: copies that an earlier one had destroyed were not made anew in time");
-                continue;
-            }
-            resources.quiet(false);
-            runner.run(episode);
-            recovery.note(episode);
-            resources.quiet(true);
-            awaitNanos(
-                    System.nanoTime() + Duration.ofMillis(episode.quietMillis()).toNanos());
-        }
-        awaitNanos(startNanos + Duration.ofMillis(settings.plan().minMillis()).toNanos());
-        return new TreeMap<>(runner.steps());
     }
 
     private void readAll(Scene scene, ClusterView view, List<Topic> used) {
@@ -198,11 +177,5 @@ public final class ChaosRun {
 
     private static void begin(Recorder recorder, String phase) {
         recorder.write(nanos -> new Event.PhaseBegan(nanos, phase));
-    }
-
-    private static void awaitNanos(long dueNanos) {
-        while (dueNanos - System.nanoTime() > 0) {
-            LockSupport.parkNanos(dueNanos - System.nanoTime());
-        }
     }
 }

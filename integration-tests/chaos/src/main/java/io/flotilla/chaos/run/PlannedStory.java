@@ -1,0 +1,35 @@
+package io.flotilla.chaos.run;
+
+import io.flotilla.chaos.backend.Backend;
+import io.flotilla.chaos.workload.Scene;
+import io.flotilla.chaos.workload.Topic;
+import io.flotilla.chaos.workload.Workload;
+import java.util.List;
+
+/** This story follows the plan of a run's settings, under the workloads that they name. */
+final class PlannedStory implements Story {
+    private final RunSettings settings;
+    private final Backend backend;
+    private final Topics topics;
+
+    PlannedStory(RunSettings settings, Backend backend) {
+        this.settings = settings;
+        this.backend = backend;
+        this.topics = Topics.of(settings.workload().partitions(), backend.nodes().size());
+    }
+
+    @Override
+    public List<Topic> topics() {
+        return topics.usedBy(settings.workloads());
+    }
+
+    @Override
+    public List<Workload> start(Scene scene) {
+        return new Casting(scene, topics, settings.workloads(), backend).start();
+    }
+
+    @Override
+    public void play(Stage stage) {
+        stage.follow(settings.plan());
+    }
+}

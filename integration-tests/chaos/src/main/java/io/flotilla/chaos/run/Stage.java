@@ -1,0 +1,150 @@
+package io.flotilla.chaos.run;
+
+import io.flotilla.chaos.backend.Backend;
+import io.flotilla.chaos.fault.Site;
+import io.flotilla.chaos.history.Event;
+import io.flotilla.chaos.plan.Episode;
+import io.flotilla.chaos.plan.Plan;
+import io.flotilla.chaos.plan.PlannedFault;
+import io.flotilla.chaos.workload.Scene;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * The stage lets a story strike the cluster of a run, so that the history tells of every fault.
+ *
+ * <p>Threading: confined to the thread that strikes.
+ */
+public final class Stage {
+    private static final String ACKNOWLEDGED = "send ok";
+
+    private final Scene scene;
+    private final Backend backend;
+    private final EpisodeRunner runner;
+    private final Recovery recovery;
+    private final ResourceObserver resources;
+    private final List<String> remarks;
+    private int episodes;
+
+    Stage(
+            Scene scene,
+            Backend backend,
+            EpisodeRunner runner,
+            Recovery recovery,
+            ResourceObserver resources,
+            List<String> remarks) {
+        this.scene = scene;
+        this.backend = backend;
+        this.runner = runner;
+        this.recovery = recovery;
+        this.resources = resources;
+        this.remarks = remarks;
+    }
+
+    /** Returns what the clients of the run share, the history's recorder among it. */
+    public Scene scene() {
+        return scene;
+    }
+
+    public Backend backend() {
+        return backend;
+    }
+
+    /** Lets the episodes of a plan happen, each at its time. */
+    public void follow(Plan plan) {
+        long startNanos = System.nanoTime();
+        for (Episode episode : plan.episodes()) {
+            awaitNanos(startNanos + Duration.ofMillis(episode.startMillis()).toNanos());
+            if (plan.mayBeginAt((System.nanoTime() - startNanos) / 1_000_000)) {
+                run(episode);
+            } else {
+                runner.leftOut(episode);
+            }
+        }
+        awaitNanos(startNanos + Duration.ofMillis(plan.minMillis()).toNanos());
+    }
+
+    /** Lets faults happen now, as one episode, and returns once they are over. */
+    public void strike(PlannedFault... faults) {
+        run(new Episode(episodes + 1, 0, 0, List.of(faults), 0));
+    }
+
+    private void run(Episode episode) {
+        episodes = episode.number();
+        if (!recovery.allows(episode)) {
+            remark("episode " + episode.number()
+                    + " was left out: copies that an earlier one had destroyed were not made anew in time");
+            return;
+        }
+        resources.quiet(false);
+        runner.run(episode);
+        recovery.note(episode);
+        resources.quiet(true);
+        pass(Duration.ofMillis(episode.quietMillis()));
+    }
+
+    /** A deed does something to a cluster that no kind of fault does, and heals it again. */
+    @FunctionalInterface
+    public interface Deed {
+        /** Returns what proves that it had its effect, and throws if nothing does. */
+        String perform() throws IOException;
+    }
+
+    /**
+     * Performs a deed as an episode of its own. The judge demands no service meanwhile.
+     *
+     * @param name  of the deed in the history
+     * @param nodes that it strikes
+     */
+    public void during(String name, List<Integer> nodes, Deed deed) throws IOException {
+        int episode = ++episodes;
+        resources.quiet(false);
+        write(episode, name, "armed", nodes, "");
+        write(episode, name, "verified", nodes, deed.perform());
+        write(episode, name, "disarmed", nodes, "");
+        resources.quiet(true);
+    }
+
+    private void write(int episode, String name, String phase, List<Integer> nodes, String detail) {
+        scene.recorder()
+                .write(nanos -> new Event.FaultStep(nanos, episode, name, phase, nodes, new TreeMap<>(), detail));
+    }
+
+    /** Counts the records that were acknowledged so far. */
+    public long acknowledged() {
+        return scene.recorder().count(ACKNOWLEDGED);
+    }
+
+    /**
+     * Waits until so many more records are acknowledged.
+     *
+     * @throws FaultException if they are not in time
+     */
+    public void awaitAcknowledged(long more, Duration timeout) {
+        long wanted = acknowledged() + more;
+        Site.await(
+                timeout,
+                wanted + " acknowledged records",
+                () -> acknowledged() >= wanted,
+                () -> scene.recorder().counts().toString());
+    }
+
+    /** Lets the clients work for some time. */
+    public void pass(Duration time) {
+        awaitNanos(System.nanoTime() + time.toNanos());
+    }
+
+    /** Notes something wrong that no check of the judge would see; the run goes on, and does not pass. */
+    public void remark(String what) {
+        remarks.add(what);
+    }
+
+    private static void awaitNanos(long dueNanos) {
+        while (dueNanos - System.nanoTime() > 0) {
+            LockSupport.parkNanos(dueNanos - System.nanoTime());
+        }
+    }
+}

@@ -1,0 +1,25 @@
+package io.flotilla.chaos.suite;
+
+import io.flotilla.chaos.check.CheckId;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * A finding tells how an ordeal has ended.
+ *
+ * @param violated   checks of the judge
+ * @param complaints of the judge, the run and the suite; empty if all is well
+ * @param sends      what producers have seen
+ * @param counters   of the judge, by name
+ */
+public record Finding(Set<CheckId> violated, List<String> complaints, SendFigures sends, Map<String, Long> counters) {
+    public boolean passed() {
+        return complaints.isEmpty();
+    }
+
+    /** Counts the records that readers have polled. */
+    public long read() {
+        return counters.getOrDefault("records polled", 0L);
+    }
+}

@@ -1,0 +1,115 @@
+package io.flotilla.chaos.suite;
+
+import io.flotilla.chaos.backend.local.LocalBackend;
+import io.flotilla.chaos.backend.local.LocalSettings;
+import io.flotilla.chaos.check.Judge;
+import io.flotilla.chaos.check.Judgement;
+import io.flotilla.chaos.fault.FaultException;
+import io.flotilla.chaos.plan.Plan;
+import io.flotilla.chaos.plant.Plant;
+import io.flotilla.chaos.run.ChaosRun;
+import io.flotilla.chaos.run.RunSettings;
+import io.flotilla.cluster.DirectoryTree;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** This class runs and judges the ordeals of a suite. A suite takes it in as a picocli mixin, with its options. */
+public final class Ordeals {
+    private static final int BROKERS = 3;
+    private static final int HEAP_MIB = 256;
+    private static final int EXAMPLES_SHOWN = 3;
+    private static final Duration HEALED = Duration.ofSeconds(3);
+    private static final Duration FINAL_TIMEOUT = Duration.ofMinutes(1);
+
+    @Option(names = "--directory", paramLabel = "DIR", description = "Where data and logs go; default a temporary one.")
+    private Path parent = Path.of(System.getProperty("java.io.tmpdir"));
+
+    @Option(
+            names = "--plant",
+            paramLabel = "BUG",
+            description = "Starts brokers with a bug of chaos selftest, to see the suite fail: ${COMPLETION-CANDIDATES}.")
+    private @Nullable Plant plant;
+
+    /**
+     * Runs an ordeal and prints what is wrong. Its folder is deleted if it passes.
+     *
+     * @param name of the suite, fit for a folder's name
+     */
+    public Finding run(String name, long seed, Ordeal ordeal) throws IOException {
+        Path directory = Files.createTempDirectory(Files.createDirectories(parent), "flotilla-" + name + "-" + seed + "-");
+        System.out.println("seed " + seed + ": data, logs and history in " + directory);
+        Finding finding;
+        try {
+            finding = judge(directory, ordeal, endure(name, seed, ordeal, directory));
+        } catch (FaultException | IllegalStateException failure) {
+            failure.printStackTrace(System.out);
+            finding = new Finding(Set.of(), List.of(String.valueOf(failure.getMessage())), SendFigures.NONE, Map.of());
+        }
+        finding.complaints().forEach(System.out::println);
+        if (plant != null) {
+            System.out.println("planted " + plant + " (" + plant.meaning() + "): found by " + finding.violated()
+                    + ", rules that were never met " + plant.missing(directory));
+        }
+        if (finding.passed()) {
+            DirectoryTree.delete(directory);
+        }
+        return finding;
+    }
+
+    /** Returns the complaints of the run and of the suite. */
+    private List<String> endure(String name, long seed, Ordeal ordeal, Path directory) throws IOException {
+        List<String> flags = plant == null ? List.of() : plant.jvmFlags(directory);
+        LocalSettings usual = new LocalSettings(BROKERS, directory, HEAP_MIB, Map.of(), flags).enabling(Set.of());
+        try (LocalBackend backend = ordeal.open(usual)) {
+            RunSettings settings = new RunSettings(
+                    name,
+                    new Plan(seed, name, backend.nodes().size(), 0, List.of(), 0),
+                    ordeal.amounts(seed),
+                    ordeal.client(),
+                    Set.of(),
+                    HEALED,
+                    ordeal.restartsAtEnd(),
+                    FINAL_TIMEOUT);
+            List<String> complaints =
+                    new ArrayList<>(ChaosRun.run(settings, backend, directory, new StoryToItsEnd(ordeal)).remarks());
+            complaints.addAll(ordeal.inspect(backend));
+            return complaints;
+        }
+    }
+
+    private static Finding judge(Path directory, Ordeal ordeal, List<String> others) {
+        Path history = directory.resolve(ChaosRun.HISTORY);
+        Judgement judgement = Judge.judge(history, ordeal.strictness());
+        judgement.writeTo(directory);
+        List<String> complaints = new ArrayList<>(others);
+        if (!judgement.passes()) {
+            complaints.add(judgement.toText(EXAMPLES_SHOWN));
+        }
+        return new Finding(judgement.violated(), List.copyOf(complaints), SendFigures.of(history), judgement.counters());
+    }
+
+    /**
+     * Prints the line by which a suite ends, and returns its exit code.
+     *
+     * @param details of which only the first line is shown
+     */
+    public static int verdict(String suite, boolean passed, String details) {
+        System.out.println("VERDICT " + suite + (passed ? " PASS " : " FAIL ")
+                + details.lines().findFirst().orElse(""));
+        return passed ? 0 : 1;
+    }
+
+    /** Spells a time for a verdict. */
+    public static String seconds(Duration duration) {
+        return String.format(Locale.ROOT, "%.2fs", duration.toMillis() / 1e3);
+    }
+}
