@@ -1,10 +1,10 @@
 package io.flotilla.broker;
 
 import io.flotilla.broker.config.BrokerConfig;
-import io.flotilla.broker.internal.BrokerLinks;
-import io.flotilla.broker.internal.InternalEndpoint;
 import io.flotilla.broker.metadata.BrokerMetadata;
 import io.flotilla.broker.metadata.Heartbeats;
+import io.flotilla.broker.peer.BrokerLinks;
+import io.flotilla.broker.peer.InternalEndpoint;
 import io.flotilla.manager.Controller;
 import io.flotilla.manager.LeaderReporter;
 import io.flotilla.manager.LeaderReporterSettings;

@@ -1,16 +1,16 @@
 package io.flotilla.broker;
 
 import io.flotilla.broker.identity.Membership;
-import io.flotilla.broker.internal.BrokerLinks;
-import io.flotilla.broker.internal.InternalEndpoint;
-import io.flotilla.broker.internal.RemoteVoters;
-import io.flotilla.broker.internal.ServedVoters;
-import io.flotilla.broker.internal.VoterContacts;
 import io.flotilla.broker.metadata.BrokerMetadata;
 import io.flotilla.broker.metadata.FollowedMetadata;
 import io.flotilla.broker.metadata.ImageAwaiter;
 import io.flotilla.broker.metadata.SwitchingMetadata;
 import io.flotilla.broker.metadata.VoterMetadata;
+import io.flotilla.broker.peer.BrokerLinks;
+import io.flotilla.broker.peer.InternalEndpoint;
+import io.flotilla.broker.peer.RemoteVoters;
+import io.flotilla.broker.peer.ServedVoters;
+import io.flotilla.broker.peer.VoterContacts;
 import io.flotilla.manager.MetadataGroup;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.raftlog.raft.Leadership;

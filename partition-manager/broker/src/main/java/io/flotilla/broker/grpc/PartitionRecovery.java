@@ -1,7 +1,7 @@
 package io.flotilla.broker.grpc;
 
-import io.flotilla.broker.internal.BrokerLinks;
 import io.flotilla.broker.internal.v1.DescribeMemberResponse;
+import io.flotilla.broker.peer.BrokerLinks;
 import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.metadata.BrokerRegistration;
 import io.flotilla.metadata.BrokerStatus;

@@ -1,8 +1,8 @@
 package io.flotilla.broker.metadata;
 
-import io.flotilla.broker.internal.BrokerLinks;
-import io.flotilla.broker.internal.MetadataFeed;
-import io.flotilla.broker.internal.VoterContacts;
+import io.flotilla.broker.peer.BrokerLinks;
+import io.flotilla.broker.peer.MetadataFeed;
+import io.flotilla.broker.peer.VoterContacts;
 import io.flotilla.metadata.MetadataCommand;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome;

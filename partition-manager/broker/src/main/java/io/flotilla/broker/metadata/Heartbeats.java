@@ -1,6 +1,6 @@
 package io.flotilla.broker.metadata;
 
-import io.flotilla.broker.internal.BrokerLinks;
+import io.flotilla.broker.peer.BrokerLinks;
 import io.flotilla.raftlog.background.BackgroundTask;
 import io.flotilla.raftlog.raft.PeerId;
 import java.time.Duration;

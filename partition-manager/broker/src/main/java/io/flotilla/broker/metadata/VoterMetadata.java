@@ -1,7 +1,7 @@
 package io.flotilla.broker.metadata;
 
 import io.flotilla.broker.group.GroupStore;
-import io.flotilla.broker.internal.BrokerLinks;
+import io.flotilla.broker.peer.BrokerLinks;
 import io.flotilla.metadata.MetadataCommand;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.MetadataReplica;

@@ -1,10 +1,10 @@
 package io.flotilla.broker.kafka.admin;
 
 import io.flotilla.broker.config.BrokerConfig;
-import io.flotilla.broker.internal.BrokerLinks;
 import io.flotilla.broker.kafka.Handlers;
 import io.flotilla.broker.kafka.codec.Api;
 import io.flotilla.broker.metadata.BrokerMetadata;
+import io.flotilla.broker.peer.BrokerLinks;
 import io.flotilla.broker.topic.TopicAdmin;
 import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.raftlog.partition.PartitionHost;

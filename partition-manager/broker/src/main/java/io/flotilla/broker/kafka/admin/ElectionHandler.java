@@ -1,9 +1,9 @@
 package io.flotilla.broker.kafka.admin;
 
-import io.flotilla.broker.internal.BrokerLinks;
 import io.flotilla.broker.kafka.Answer;
 import io.flotilla.broker.kafka.Caller;
 import io.flotilla.broker.kafka.Handler;
+import io.flotilla.broker.peer.BrokerLinks;
 import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.metadata.BrokerRegistration;

@@ -1,10 +1,10 @@
 package io.flotilla.broker.kafka.admin;
 
-import io.flotilla.broker.internal.BrokerLinks;
 import io.flotilla.broker.kafka.Answer;
 import io.flotilla.broker.kafka.Caller;
 import io.flotilla.broker.kafka.Handler;
 import io.flotilla.broker.metadata.BrokerMetadata;
+import io.flotilla.broker.peer.BrokerLinks;
 import io.flotilla.metadata.BrokerRegistration;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.raftlog.raft.GroupProgress;

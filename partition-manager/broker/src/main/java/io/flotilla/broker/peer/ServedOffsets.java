@@ -1,4 +1,4 @@
-package io.flotilla.broker.internal;
+package io.flotilla.broker.peer;
 
 import io.flotilla.broker.group.PartitionEnds;
 import io.flotilla.broker.group.RecordPosition;

@@ -1,4 +1,4 @@
-package io.flotilla.broker.internal;
+package io.flotilla.broker.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.flotilla.broker.internal;
+package io.flotilla.broker.peer;
 
 import io.flotilla.metadata.SnapshotSource;
 import io.flotilla.raftlog.raft.GroupId;

@@ -1,4 +1,4 @@
-package io.flotilla.broker.internal;
+package io.flotilla.broker.peer;
 
 import io.flotilla.broker.internal.v1.FollowMetadataResponse;
 import io.flotilla.broker.metadata.Quorum;

@@ -1,4 +1,4 @@
-package io.flotilla.broker.internal;
+package io.flotilla.broker.peer;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;

@@ -1,4 +1,4 @@
-package io.flotilla.broker.internal;
+package io.flotilla.broker.peer;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;

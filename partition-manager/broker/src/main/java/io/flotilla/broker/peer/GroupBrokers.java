@@ -1,4 +1,4 @@
-package io.flotilla.broker.internal;
+package io.flotilla.broker.peer;
 
 import io.flotilla.broker.identity.Membership;
 import io.flotilla.metadata.MetadataImage;

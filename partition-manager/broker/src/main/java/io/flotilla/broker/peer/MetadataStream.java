@@ -1,4 +1,4 @@
-package io.flotilla.broker.internal;
+package io.flotilla.broker.peer;
 
 import io.flotilla.broker.concurrent.OpenStreams;
 import io.flotilla.broker.concurrent.WakeableTask;

@@ -1,4 +1,4 @@
-package io.flotilla.broker.internal;
+package io.flotilla.broker.peer;
 
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;

@@ -1,6 +1,7 @@
 /**
- * Talk between brokers, {@code flotilla.internal.v1}: {@link io.flotilla.broker.internal.BrokerLinks} calls the others,
- * {@link io.flotilla.broker.internal.InternalEndpoint} answers them.
+ * Talk between brokers, {@code flotilla.internal.v1}: {@link io.flotilla.broker.peer.BrokerLinks} calls the others,
+ * {@link io.flotilla.broker.peer.InternalEndpoint} answers them. The generated messages and stubs are in
+ * {@code io.flotilla.broker.internal.v1}, which is named after the service on the wire.
  *
  * <h2>Following the metadata</h2>
  *
@@ -15,6 +16,6 @@
  * where a whole image is 155,168 ({@code ImageDeltaTest}).
  */
 @NullMarked
-package io.flotilla.broker.internal;
+package io.flotilla.broker.peer;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.flotilla.broker.internal;
+package io.flotilla.broker.peer;
 
 import io.flotilla.protocol.address.HostPort;
 import io.flotilla.protocol.error.ErrorCode;

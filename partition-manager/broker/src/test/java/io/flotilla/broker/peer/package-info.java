@@ -1,4 +1,4 @@
 @NullMarked
-package io.flotilla.broker.internal;
+package io.flotilla.broker.peer;
 
 import org.jspecify.annotations.NullMarked;

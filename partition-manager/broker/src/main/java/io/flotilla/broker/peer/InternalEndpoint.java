@@ -1,4 +1,4 @@
-package io.flotilla.broker.internal;
+package io.flotilla.broker.peer;
 
 import com.google.protobuf.UnsafeByteOperations;
 import io.flotilla.broker.concurrent.OpenStreams;
