@@ -110,6 +110,18 @@ final class ArchitectureTest {
         rule.check(main);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"entry", "repair", "rules"})
+    void shouldKeepReplicasOutOfThePackagesBelowThem(String below) {
+        noClasses()
+                .that()
+                .resideInAPackage("io.flotilla.raftlog.partition." + below)
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("io.flotilla.raftlog.partition")
+                .check(main);
+    }
+
     /** A third-party library and the only packages that know it. */
     private record Fence(String library, List<String> insiders) {
         static Fence around(String library, String... insiders) {
@@ -183,7 +195,8 @@ final class ArchitectureTest {
                         "io.flotilla.client.admin..",
                         "io.flotilla.client.group..",
                         "io.flotilla.broker.grpc..",
-                        "io.flotilla.broker.internal..",
+                        "io.flotilla.broker.peer..",
+                        "io.flotilla.broker.internal.v1..",
                         "io.flotilla.broker.network.."));
     }
 

@@ -10,7 +10,7 @@ import io.flotilla.broker.metrics.Samples;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.group.ConsumerGroup;
 import io.flotilla.metadata.group.GroupEntry;
-import io.flotilla.raftlog.partition.ScrubProgress;
+import io.flotilla.raftlog.partition.repair.ScrubProgress;
 import io.flotilla.raftlog.raft.GroupProgress;
 import java.util.EnumMap;
 import java.util.List;

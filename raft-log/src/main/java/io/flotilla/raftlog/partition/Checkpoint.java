@@ -1,6 +1,7 @@
 package io.flotilla.raftlog.partition;
 
 import io.flotilla.raftlog.compaction.CompactionOrders;
+import io.flotilla.raftlog.partition.entry.BegunBatch;
 import io.flotilla.raftlog.partition.rules.PartitionRules;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.segment.CleanedPart;

@@ -2,6 +2,7 @@ package io.flotilla.raftlog.partition;
 
 import io.flotilla.raftlog.compaction.Compaction;
 import io.flotilla.raftlog.compaction.Compactor;
+import io.flotilla.raftlog.partition.repair.Damage;
 import io.flotilla.raftlog.segment.CheckedBatches;
 import io.flotilla.raftlog.segment.CleanedFiles;
 import io.flotilla.raftlog.segment.CleanedPart;

@@ -84,9 +84,9 @@ final class CleanupLoop implements AutoCloseable {
         replica.applied()
                 .compactionDue(wanted, nowMillis)
                 .ifPresent(due -> answers.add(
-                        replica.propose(new Compact(id, nowMillis, due.upTo(), due.tombstonesUpTo()).encode())));
+                        replica.propose(id.entries().compact(nowMillis, due.upTo(), due.tombstonesUpTo()))));
         if (end.activeBytes() > 0 && ageOf(replica, end.activeBase(), nowMillis) >= wanted.rollMillis()) {
-            answers.add(replica.propose(new RollSegment(id, nowMillis, end.activeBase()).encode()));
+            answers.add(replica.propose(id.entries().rollSegment(nowMillis, end.activeBase())));
         }
         proposing.add(id);
         var unused = CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))

@@ -5,6 +5,7 @@ import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.NotLeader;
 import io.flotilla.protocol.error.Refused;
+import io.flotilla.raftlog.partition.entry.EntryFormat;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +50,7 @@ final class Coalescer {
             StorageSettings settings,
             Function<List<ByteBuffer>, CompletableFuture<ByteBuffer>> proposer) {
         this.partition = partition;
-        this.entryBytesMax = settings.entryBytesMax() - EntryHeader.BYTES;
+        this.entryBytesMax = settings.entryBytesMax() - EntryFormat.HEADER_BYTES;
         this.proposer = proposer;
         this.queue = new EntryQueue<>(
                 entryBytesMax, ENTRY_BATCHES_MAX, settings.entriesInFlightMax(), settings.pendingBytesMax());
@@ -60,7 +61,7 @@ final class Coalescer {
     /** Completes with the batch's place in the log, or fails with a {@link LogException}. */
     CompletableFuture<AppendResult> append(ByteBuffer batch) {
         // A larger batch counts as one full entry, since its parts go one by one.
-        int bytes = Math.min(entryBytesMax, batch.remaining() + AppendEntry.BATCH_OVERHEAD_BYTES);
+        int bytes = Math.min(entryBytesMax, batch.remaining() + EntryFormat.BATCH_OVERHEAD_BYTES);
         Pending pending = new Pending(batch.slice(), new CompletableFuture<>());
         synchronized (lock) {
             if (!queue.offer(pending, bytes)) {
@@ -73,7 +74,7 @@ final class Coalescer {
 
     /** Tells whether a batch is too large for one entry; the proposer gets it alone then. */
     boolean needsParts(ByteBuffer batch) {
-        return batch.remaining() + AppendEntry.BATCH_OVERHEAD_BYTES > entryBytesMax;
+        return batch.remaining() + EntryFormat.BATCH_OVERHEAD_BYTES > entryBytesMax;
     }
 
     private Refused overloaded(long pendingBytes) {

@@ -2,6 +2,13 @@ package io.flotilla.raftlog.partition;
 
 import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.compaction.CompactionOrders;
+import io.flotilla.raftlog.partition.entry.AdvanceLogStart;
+import io.flotilla.raftlog.partition.entry.AppendEntry;
+import io.flotilla.raftlog.partition.entry.BatchPart;
+import io.flotilla.raftlog.partition.entry.BegunBatch;
+import io.flotilla.raftlog.partition.entry.Compact;
+import io.flotilla.raftlog.partition.entry.PartitionEntry;
+import io.flotilla.raftlog.partition.entry.RollSegment;
 import io.flotilla.raftlog.partition.rules.BatchFacts;
 import io.flotilla.raftlog.partition.rules.PartitionRules;
 import io.flotilla.raftlog.partition.rules.Verdict;

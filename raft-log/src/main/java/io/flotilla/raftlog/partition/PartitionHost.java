@@ -7,6 +7,10 @@ import io.flotilla.raftlog.clock.ClusterClock;
 import io.flotilla.raftlog.clock.SteadyClock;
 import io.flotilla.raftlog.index.IndexStore;
 import io.flotilla.raftlog.index.RenewableIndexStore;
+import io.flotilla.raftlog.partition.repair.ScrubProgress;
+import io.flotilla.raftlog.partition.repair.ScrubSettings;
+import io.flotilla.raftlog.partition.repair.Scrubbable;
+import io.flotilla.raftlog.partition.repair.Scrubber;
 import io.flotilla.raftlog.partition.rules.CleanupSettings;
 import io.flotilla.raftlog.partition.rules.RetentionSettings;
 import io.flotilla.raftlog.raft.GroupId;
@@ -199,9 +203,9 @@ public final class PartitionHost implements AutoCloseable {
      */
     public AutoCloseable startScrubbing(ScrubSettings scrubbing, Collection<GroupId> otherGroups) {
         Scrubber scrubber = new Scrubber(
-                replicas::all,
-                folders::of,
-                exports,
+                () -> replicas.all().stream()
+                        .<Scrubbable>map(replica -> new ReplicaFiles(replica, folders.of(replica.id()), exports))
+                        .toList(),
                 fetcher.source(),
                 lifecycle.host()::verifyLog,
                 List.copyOf(otherGroups),

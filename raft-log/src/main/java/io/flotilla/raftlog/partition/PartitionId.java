@@ -1,5 +1,6 @@
 package io.flotilla.raftlog.partition;
 
+import io.flotilla.raftlog.partition.entry.EntryFormat;
 import io.flotilla.raftlog.raft.GroupId;
 import java.nio.ByteBuffer;
 import java.util.UUID;
@@ -35,6 +36,11 @@ public record PartitionId(UUID topicId, int partition) {
             name.putInt(incarnation);
         }
         return new GroupId(UUID.nameUUIDFromBytes(name.array()));
+    }
+
+    /** Returns what writes and reads the entries of this partition's Raft log. */
+    public EntryFormat entries() {
+        return new EntryFormat(topicId, partition);
     }
 
     /** {@code <topic id>-<partition>}, the name of the replica's folder. */

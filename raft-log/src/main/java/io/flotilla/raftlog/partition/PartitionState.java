@@ -6,6 +6,7 @@ import io.flotilla.raftlog.catchup.ReplicaSource;
 import io.flotilla.raftlog.compaction.CompactionOrders;
 import io.flotilla.raftlog.index.GatheringIndex;
 import io.flotilla.raftlog.index.LogIndex;
+import io.flotilla.raftlog.partition.entry.PartitionEntry;
 import io.flotilla.raftlog.partition.rules.AppendTimes;
 import io.flotilla.raftlog.partition.rules.LeaderEpochs;
 import io.flotilla.raftlog.raft.CatchUp;
@@ -198,10 +199,7 @@ final class PartitionState implements ReplicatedState {
     public ByteBuffer apply(LogPosition position, ByteBuffer entry) throws IOException {
         Open now = openState();
         try {
-            PartitionEntry decoded = PartitionEntry.decode(entry);
-            if (!decoded.partition().equals(partition)) {
-                throw new IOException("entry of partition " + decoded.partition() + " in the log of " + partition);
-            }
+            PartitionEntry decoded = partition.entries().decode(entry);
             ByteBuffer answer;
             synchronized (lock) {
                 answer = now.effects.apply(decoded, position.term());

@@ -6,6 +6,8 @@ import io.flotilla.protocol.error.OffsetOutOfRange;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.clock.SteadyClock;
+import io.flotilla.raftlog.partition.entry.AdvanceLogStart;
+import io.flotilla.raftlog.partition.entry.EntryFormat;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +49,7 @@ final class Proposals {
         this.featureLevel = featureLevel;
         this.refusal = refusal;
         this.proposer = proposer;
-        this.partBytesMax = storage.entryBytesMax() - BatchPart.OVERHEAD_BYTES;
+        this.partBytesMax = storage.entryBytesMax() - EntryFormat.PART_OVERHEAD_BYTES;
         this.coalescer = new Coalescer(partition, storage, this::propose);
     }
 
@@ -83,14 +85,12 @@ final class Proposals {
         if (coalescer.needsParts(batches.get(0))) {
             return proposeParts(RecordBatch.at(batches.get(0), 0), 0);
         }
-        byte version = featureLevel.getAsInt() < 2 ? EntryHeader.FIRST : EntryHeader.COUNTING_TIME;
-        return proposer.apply(AppendEntry.encode(version, partition, clock.millis(), batches));
+        return proposer.apply(partition.entries().append(featureLevel.getAsInt(), clock.millis(), batches));
     }
 
     /** Proposes the parts from a position on, each when the one before is applied. */
     private CompletableFuture<ByteBuffer> proposeParts(RecordBatch batch, int position) {
-        return proposer.apply(BatchPart.of(partition, clock.millis(), batch, position, partBytesMax)
-                        .encode())
+        return proposer.apply(partition.entries().batchPart(clock.millis(), batch, position, partBytesMax))
                 .thenCompose(answer -> {
                     if (position + partBytesMax < batch.sizeInBytes()) {
                         return proposeParts(batch, position + partBytesMax);
@@ -116,7 +116,7 @@ final class Proposals {
             return CompletableFuture.failedFuture(new OffsetOutOfRange(offset, applied.startOffset(), end));
         }
         CompletableFuture<Long> result = new CompletableFuture<>();
-        CompletableFuture<Void> unused = proposer.apply(new AdvanceLogStart(partition, clock.millis(), offset).encode())
+        CompletableFuture<Void> unused = proposer.apply(partition.entries().advanceLogStart(clock.millis(), offset))
                 .handle((answer, failure) -> {
                     if (answer != null) {
                         result.complete(AdvanceLogStart.logStartOffsetIn(answer));

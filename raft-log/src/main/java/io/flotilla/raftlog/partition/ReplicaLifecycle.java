@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.flotilla.raftlog.catchup.ReplicaFetcher;
 import io.flotilla.raftlog.clock.SteadyClock;
 import io.flotilla.raftlog.index.IndexStore;
+import io.flotilla.raftlog.partition.repair.ReplicaRepairs;
 import io.flotilla.raftlog.raft.DamagedMember;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.Peer;
@@ -34,11 +35,12 @@ final class ReplicaLifecycle implements AutoCloseable {
     private final ReplicaRegistry replicas;
     private final ReplicaExports exports;
     private final IndexStore index;
+    private final ReplicaFetcher fetcher;
     private final StorageSettings settings;
     private final SteadyClock clock;
     private final IntSupplier featureLevel;
     private final Incarnations incarnations;
-    private final ReplicaRepairs repairs;
+    private final ReplicaRepairs<PartitionId> repairs;
     private final Object lock = new Object();
 
     @GuardedBy("lock")
@@ -62,11 +64,12 @@ final class ReplicaLifecycle implements AutoCloseable {
         this.replicas = replicas;
         this.exports = exports;
         this.index = index;
+        this.fetcher = fetcher;
         this.settings = settings;
         this.clock = clock;
         this.featureLevel = featureLevel;
         this.incarnations = new Incarnations(folders, new IncarnationAccess());
-        this.repairs = new ReplicaRepairs(folders, fetcher, this::staying, new RepairAccess(), lock, System::nanoTime);
+        this.repairs = new ReplicaRepairs<>(fetcher::hasSource, lock, System::nanoTime);
     }
 
     /** What another incarnation of a partition does with replicas. */
@@ -89,12 +92,8 @@ final class ReplicaLifecycle implements AutoCloseable {
         }
     }
 
-    /** What repairs do with replicas. */
-    private final class RepairAccess implements ReplicaRepairs.Owner {
-        @Override
-        public void reopen(PartitionId id) throws IOException {
-            ReplicaLifecycle.this.reopen(id);
-        }
+    private ReplicaUnderRepair underRepair(PartitionReplica replica) {
+        return new ReplicaUnderRepair(replica, this, folders, fetcher);
     }
 
     /** Lists the replicas whose folders are here; one whose files cannot be trusted as failed. */
@@ -143,7 +142,7 @@ final class ReplicaLifecycle implements AutoCloseable {
                                     + " are gone, so this replica cannot know how it voted"));
                     replica.failed(reason);
                     repairs.refused(id, reason);
-                    repairs.look(replica);
+                    repairs.look(underRepair(replica));
                 } else if (!replica.hasFailed()) {
                     forget(id); // a crash cut its creation short; whoever wanted it asks again
                 }
@@ -190,7 +189,7 @@ final class ReplicaLifecycle implements AutoCloseable {
     void repair(PartitionId id) {
         PartitionReplica replica = staying(id);
         if (replica != null) {
-            repairs.look(replica);
+            repairs.look(underRepair(replica));
         }
     }
 
@@ -234,7 +233,7 @@ final class ReplicaLifecycle implements AutoCloseable {
                 throw failure;
             }
             log.info("created replica, which joins its group partition={}", id);
-            repairs.joining(replica);
+            repairs.joining(underRepair(replica));
         }
     }
 
@@ -298,7 +297,8 @@ final class ReplicaLifecycle implements AutoCloseable {
     }
 
     /** A replica that is here and not being deleted. */
-    private @Nullable PartitionReplica staying(PartitionId id) {
+    @Nullable
+    PartitionReplica staying(PartitionId id) {
         synchronized (lock) {
             return leaving.contains(id) ? null : replicas.get(id);
         }

@@ -1,12 +1,10 @@
 package io.flotilla.raftlog.partition;
 
-import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.index.LogIndex;
 import io.flotilla.raftlog.partition.rules.PartitionRules;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.segment.LogEnd;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -83,31 +81,5 @@ public final class SteppedStorage {
      */
     public SteppedReplica replica(PartitionId id, LogIndex index, StorageSettings settings, LongSupplier nanoTime) {
         return new SteppedReplica(id, folders.of(id), index, settings, nanoTime);
-    }
-
-    /** A Raft entry that appends these batches, each from its position to its limit, as the newest feature level has it. */
-    public static ByteBuffer appendEntry(PartitionId id, long proposedAtMillis, List<ByteBuffer> batches) {
-        return AppendEntry.encode(EntryHeader.COUNTING_TIME, id, proposedAtMillis, batches);
-    }
-
-    /** A Raft entry that drops all records before an offset. */
-    public static ByteBuffer advanceLogStartEntry(PartitionId id, long proposedAtMillis, long offset) {
-        return new AdvanceLogStart(id, proposedAtMillis, offset).encode();
-    }
-
-    /** Makes a Raft entry that ends the segment with this base offset. */
-    public static ByteBuffer rollEntry(PartitionId id, long proposedAtMillis, long baseOffset) {
-        return new RollSegment(id, proposedAtMillis, baseOffset).encode();
-    }
-
-    /** Makes a Raft entry that orders a compaction up to where a segment begins. */
-    public static ByteBuffer compactEntry(PartitionId id, long proposedAtMillis, long upTo, long tombstonesUpTo) {
-        return new Compact(id, proposedAtMillis, upTo, tombstonesUpTo).encode();
-    }
-
-    /** Makes a Raft entry with the part of a batch that begins at a position. */
-    public static ByteBuffer partEntry(
-            PartitionId id, long proposedAtMillis, RecordBatch batch, int position, int bytesMax) {
-        return BatchPart.of(id, proposedAtMillis, batch, position, bytesMax).encode();
     }
 }

@@ -7,6 +7,8 @@ import io.flotilla.protocol.record.Compression;
 import io.flotilla.protocol.record.LogRecord;
 import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.index.InMemoryIndexStore;
+import io.flotilla.raftlog.partition.entry.EntryFormat;
+import io.flotilla.raftlog.partition.repair.Damage;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.segment.LogSpan;
 import io.flotilla.raftlog.segment.SegmentCheck;
@@ -76,10 +78,10 @@ class CleanerTest {
             BatchBuilder batch = new BatchBuilder(Compression.NONE, 1 << 20);
             assertThat(batch.tryAppend(offset, new byte[] {(byte) (offset % 100)}, new byte[10_000], List.of()))
                     .isTrue();
-            apply(SteppedStorage.appendEntry(ID, 0, List.of(batch.build(-1, (short) -1, -1))));
+            apply(ID.entries().append(EntryFormat.LEVEL_COUNTING_TIME, 0, List.of(batch.build(-1, (short) -1, -1))));
         }
-        apply(new RollSegment(ID, 0, 0).encode());
-        apply(new Compact(ID, 0, 200, 0).encode());
+        apply(ID.entries().rollSegment(0, 0));
+        apply(ID.entries().compact(0, 200, 0));
     }
 
     @AfterEach
@@ -149,7 +151,7 @@ class CleanerTest {
         roomBytes = 100_000;
         work();
 
-        apply(new AdvanceLogStart(ID, 0, 200).encode());
+        apply(ID.entries().advanceLogStart(0, 200));
         nowNanos += Duration.ofMinutes(1).toNanos();
         work();
 
@@ -162,8 +164,8 @@ class CleanerTest {
 
     @Test
     void shouldKeepTheTrimmedRecordsThatALaterOrderReads() throws IOException {
-        apply(new Compact(ID, 0, 200, 200).encode());
-        apply(new AdvanceLogStart(ID, 0, 200).encode());
+        apply(ID.entries().compact(0, 200, 200));
+        apply(ID.entries().advanceLogStart(0, 200));
 
         asked.remove().run(); // the first order is carried out
         asked.remove().run(); // and adopted
@@ -179,10 +181,10 @@ class CleanerTest {
             BatchBuilder batch = new BatchBuilder(Compression.GZIP, 1 << 20);
             byte[] key = {1, (byte) (offset % 2 == 0 ? 0 : offset)};
             assertThat(batch.tryAppend(offset, key, new byte[1_000], List.of())).isTrue();
-            apply(SteppedStorage.appendEntry(ID, 0, List.of(batch.build(-1, (short) -1, -1))));
+            apply(ID.entries().append(EntryFormat.LEVEL_COUNTING_TIME, 0, List.of(batch.build(-1, (short) -1, -1))));
         }
-        apply(new RollSegment(ID, 0, 200).encode());
-        apply(new Compact(ID, 0, 220, 0).encode());
+        apply(ID.entries().rollSegment(0, 200));
+        apply(ID.entries().compact(0, 220, 0));
         work();
         work();
 

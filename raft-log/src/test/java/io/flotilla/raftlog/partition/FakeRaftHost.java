@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Groups of one member that commit what they are given at once. Their logs outlive the host, as those on a disk do:
  * {@link #restarted} makes a host that replays them.
  */
-final class FakeRaftHost implements RaftHost {
+public final class FakeRaftHost implements RaftHost {
     private static final PeerId SELF = PeerId.of(1, "d1");
 
     private final ReplicatedStateFactory factory;
@@ -46,7 +46,7 @@ final class FakeRaftHost implements RaftHost {
     private Runnable whileRemoving = () -> {};
     private Runnable whileOpening = () -> {};
 
-    FakeRaftHost(ReplicatedStateFactory factory) {
+    public FakeRaftHost(ReplicatedStateFactory factory) {
         this(factory, new LinkedHashMap<>());
     }
 
@@ -222,7 +222,7 @@ final class FakeRaftHost implements RaftHost {
 
     /** What was called to have members leave their groups and join them anew. */
     /** Every group that was suspended, as often as it was. */
-    List<GroupId> suspended() {
+    public List<GroupId> suspended() {
         return suspended;
     }
 

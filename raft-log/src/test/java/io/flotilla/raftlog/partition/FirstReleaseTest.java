@@ -74,7 +74,7 @@ class FirstReleaseTest {
                 batches.add(TestBatches.numbered(producer, (short) 0, sequence, 1_000 + i, "v"));
                 sequences[producer] = Math.max(sequences[producer], sequence + 1);
             }
-            entries.add(AppendEntry.encode(EntryHeader.FIRST, ID, 5_000 + i * 60_000L, batches));
+            entries.add(ID.entries().append(1, 5_000 + i * 60_000L, batches));
         }
         return entries;
     }

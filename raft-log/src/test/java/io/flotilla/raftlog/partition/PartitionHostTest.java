@@ -12,6 +12,8 @@ import io.flotilla.protocol.record.LogRecord;
 import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.clock.ClusterClock;
 import io.flotilla.raftlog.clock.SteadyClock;
+import io.flotilla.raftlog.partition.entry.EntryFormat;
+import io.flotilla.raftlog.partition.repair.ScrubSettings;
 import io.flotilla.raftlog.partition.rules.LeaderEpochs;
 import io.flotilla.raftlog.partition.rules.RetentionSettings;
 import io.flotilla.raftlog.raft.Leadership;
@@ -372,8 +374,7 @@ class PartitionHostTest {
     void shouldStopAReplicaWhoseEntryIsNotItsOwn() throws IOException {
         Partition partition = host.create(ID, SETTINGS, List.of());
         AppendResult kept = partition.append(TestBatches.of(1_000, "a")).join();
-        ByteBuffer foreign = AppendEntry.encode(
-                EntryHeader.FIRST, new PartitionId(new UUID(1, 1), 0), 1_000, List.of(TestBatches.of(1_000, "b")));
+        ByteBuffer foreign = new EntryFormat(new UUID(1, 1), 0).append(1, 1_000, List.of(TestBatches.of(1_000, "b")));
 
         assertThatThrownBy(() -> group().commit(foreign)).isInstanceOf(IOException.class);
 
@@ -423,8 +424,7 @@ class PartitionHostTest {
     void shouldFailAgainWhenTheCauseIsInTheLog() throws IOException {
         Partition partition = host.create(ID, SETTINGS, List.of());
         AppendResult unused = partition.append(TestBatches.of(1_000, "a")).join();
-        ByteBuffer foreign = AppendEntry.encode(
-                EntryHeader.FIRST, new PartitionId(new UUID(1, 1), 0), 1_000, List.of(TestBatches.of(1_000, "b")));
+        ByteBuffer foreign = new EntryFormat(new UUID(1, 1), 0).append(1, 1_000, List.of(TestBatches.of(1_000, "b")));
         assertThatThrownBy(() -> group().commit(foreign)).isInstanceOf(IOException.class);
 
         assertThatThrownBy(() -> host.reopen(ID)).isInstanceOf(IOException.class);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.index.InMemoryIndexStore;
 import io.flotilla.raftlog.index.LogIndex;
+import io.flotilla.raftlog.partition.entry.EntryFormat;
 import io.flotilla.raftlog.partition.rules.AppendTimes;
 import io.flotilla.raftlog.raft.Leadership;
 import io.flotilla.raftlog.raft.LogPosition;
@@ -210,7 +211,7 @@ class PartitionStatePropertyTest {
                 boolean all = index < ENTRIES / 2 && random.nextInt(5) == 0;
                 long target = all ? offsetsMax : random.nextLong(offsetsMax / 3 + 1);
                 entries.add(
-                        new AdvanceLogStart(ID, 5_000 + index, target).encode().asReadOnlyBuffer());
+                        ID.entries().advanceLogStart(5_000 + index, target).asReadOnlyBuffer());
                 continue;
             }
             List<ByteBuffer> batches = new ArrayList<>();
@@ -229,8 +230,8 @@ class PartitionStatePropertyTest {
                 offsetsMax += RecordBatch.at(batch, 0).lastOffsetDelta() + 1;
             }
             assertThat(batches).allSatisfy(batch -> RecordBatch.at(batch, 0).checkCrc());
-            byte version = index < ENTRIES / 3 ? EntryHeader.FIRST : EntryHeader.COUNTING_TIME;
-            entries.add(AppendEntry.encode(version, ID, 5_000 + index, batches).asReadOnlyBuffer());
+            int featureLevel = index < ENTRIES / 3 ? 1 : EntryFormat.LEVEL_COUNTING_TIME;
+            entries.add(ID.entries().append(featureLevel, 5_000 + index, batches).asReadOnlyBuffer());
         }
         return entries;
     }

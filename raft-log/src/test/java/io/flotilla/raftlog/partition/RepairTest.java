@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.protocol.error.Refused;
+import io.flotilla.raftlog.partition.repair.ScrubSettings;
 import io.flotilla.raftlog.raft.DamagedState;
 import io.flotilla.raftlog.raft.Leadership;
 import io.flotilla.raftlog.raft.StoppedMember;

@@ -5,7 +5,7 @@ import io.flotilla.protocol.record.Compression;
 import io.flotilla.protocol.record.LogRecord;
 import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.partition.PartitionId;
-import io.flotilla.raftlog.partition.SteppedStorage;
+import io.flotilla.raftlog.partition.entry.EntryFormat;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -48,8 +48,8 @@ final class KeyedHistory {
     void grow(long activeBase) {
         int action = random.nextInt(20);
         if (action < 9) {
-            entries.add(SteppedStorage.appendEntry(
-                    PARTITION, MILLIS, List.of(batch(true).buffer())));
+            entries.add(PARTITION.entries().append(
+                    EntryFormat.LEVEL_COUNTING_TIME, MILLIS, List.of(batch(true).buffer())));
         } else if (action < 12) {
             boolean whole = random.nextInt(3) > 0;
             RecordBatch batch = batch(whole);
@@ -58,15 +58,15 @@ final class KeyedHistory {
             IntStream.range(0, 3)
                     .filter(part -> part != lost)
                     .forEach(part -> entries.add(
-                            SteppedStorage.partEntry(PARTITION, MILLIS, batch, part * partBytes, partBytes)));
+                            PARTITION.entries().batchPart(MILLIS, batch, part * partBytes, partBytes)));
         } else if (action < 15) {
-            entries.add(SteppedStorage.rollEntry(PARTITION, MILLIS, activeBase));
+            entries.add(PARTITION.entries().rollSegment(MILLIS, activeBase));
         } else if (action < 19 && activeBase > start) {
             compact(activeBase);
         } else {
             start = random.nextInt(8) == 0 ? end : random.nextLong(start, (start + end) / 2 + 1);
             left.headMap(start).clear();
-            entries.add(SteppedStorage.advanceLogStartEntry(PARTITION, MILLIS, start));
+            entries.add(PARTITION.entries().advanceLogStart(MILLIS, start));
         }
     }
 
@@ -92,6 +92,6 @@ final class KeyedHistory {
                 .values()
                 .removeIf(record -> !seen.add(Arrays.toString(record.key()))
                         || (record.value() == null && record.offset() < tombstonesUpTo));
-        entries.add(SteppedStorage.compactEntry(PARTITION, MILLIS, upTo, tombstonesUpTo));
+        entries.add(PARTITION.entries().compact(MILLIS, upTo, tombstonesUpTo));
     }
 }

@@ -2,7 +2,7 @@ package io.flotilla.simulation.storage;
 
 import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.partition.PartitionId;
-import io.flotilla.raftlog.partition.SteppedStorage;
+import io.flotilla.raftlog.partition.entry.EntryFormat;
 import io.flotilla.raftlog.raft.LogPosition;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -46,13 +46,13 @@ final class RaftLog {
         for (ByteBuffer batch : batches) {
             reference.apply(RecordBatch.at(batch, 0), Math.toIntExact(term), millis);
         }
-        return add(term, SteppedStorage.appendEntry(partition, millis, batches));
+        return add(term, partition.entries().append(EntryFormat.LEVEL_COUNTING_TIME, millis, batches));
     }
 
     /** Commits an entry that drops the records before an offset. */
     Entry commitLogStart(long term, long millis, long offset) {
         reference.advanceStart(offset, millis);
-        return add(term, SteppedStorage.advanceLogStartEntry(partition, millis, offset));
+        return add(term, partition.entries().advanceLogStart(millis, offset));
     }
 
     /** Commits an entry of the group itself. */

@@ -8,7 +8,7 @@ import io.flotilla.manager.LeaderWorkSettings;
 import io.flotilla.protocol.address.HostPort;
 import io.flotilla.raftlog.catchup.CatchUpSettings;
 import io.flotilla.raftlog.partition.PartitionSettings;
-import io.flotilla.raftlog.partition.ScrubSettings;
+import io.flotilla.raftlog.partition.repair.ScrubSettings;
 import io.flotilla.raftlog.partition.rules.RetentionSettings;
 import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.raft.tls.TlsFiles;

@@ -7,7 +7,7 @@ import static io.flotilla.broker.config.ConfigKey.text;
 
 import io.flotilla.metadata.core.Limits;
 import io.flotilla.raftlog.partition.PartitionSettings;
-import io.flotilla.raftlog.partition.ScrubSettings;
+import io.flotilla.raftlog.partition.repair.ScrubSettings;
 import io.flotilla.raftlog.partition.rules.RetentionSettings;
 import java.util.LinkedHashMap;
 import java.util.List;

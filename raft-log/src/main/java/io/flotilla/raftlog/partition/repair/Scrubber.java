@@ -1,4 +1,4 @@
-package io.flotilla.raftlog.partition;
+package io.flotilla.raftlog.partition.repair;
 
 import io.flotilla.raftlog.catchup.ReplicaSource;
 import io.flotilla.raftlog.catchup.plan.DigestVote;
@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,15 +35,13 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Threading: one thread of its own; {@link #close} by any.
  */
-final class Scrubber implements AutoCloseable {
+public final class Scrubber implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Scrubber.class);
 
     /** Not a whole interval, or a broker that is restarted more often would never look. */
     private static final Duration FIRST_LOOK_AFTER = Duration.ofMinutes(10);
 
-    private final Supplier<Collection<PartitionReplica>> replicas;
-    private final Function<PartitionId, Path> folders;
-    private final ReplicaExports exports;
+    private final Supplier<List<Scrubbable>> replicas;
     private final ReplicaSource others;
     private final LogCheck logs;
     private final Collection<GroupId> otherGroups;
@@ -55,15 +52,13 @@ final class Scrubber implements AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
 
     /** Reads the closed files of a group's Raft log; a damaged one stops its member. */
-    interface LogCheck {
+    public interface LogCheck {
         void verify(GroupId group) throws IOException;
     }
 
     /** @param otherGroups groups without a replica of a partition, whose Raft logs are read too */
-    Scrubber(
-            Supplier<Collection<PartitionReplica>> replicas,
-            Function<PartitionId, Path> folders,
-            ReplicaExports exports,
+    public Scrubber(
+            Supplier<List<Scrubbable>> replicas,
             ReplicaSource others,
             LogCheck logs,
             Collection<GroupId> otherGroups,
@@ -71,8 +66,6 @@ final class Scrubber implements AutoCloseable {
             ScrubProgress progress,
             SteadyClock clock) {
         this.replicas = replicas;
-        this.folders = folders;
-        this.exports = exports;
         this.others = others;
         this.logs = logs;
         this.otherGroups = otherGroups;
@@ -82,7 +75,7 @@ final class Scrubber implements AutoCloseable {
         this.pace = new Pace(settings.bytesPerSecond(), System.nanoTime());
     }
 
-    void start() {
+    public void start() {
         Thread thread = new Thread(this::run, "flotilla-scrub");
         thread.setDaemon(true);
         thread.start();
@@ -92,7 +85,7 @@ final class Scrubber implements AutoCloseable {
         try {
             long waitMillis = Math.min(settings.interval().toMillis(), FIRST_LOOK_AFTER.toMillis());
             while (!closed.await(waitMillis, TimeUnit.MILLISECONDS)) {
-                for (PartitionReplica replica : replicas.get()) {
+                for (Scrubbable replica : replicas.get()) {
                     scrub(replica);
                 }
                 otherGroups.forEach(this::verifyLog);
@@ -104,34 +97,33 @@ final class Scrubber implements AutoCloseable {
         }
     }
 
-    private void scrub(PartitionReplica replica) throws InterruptedIOException {
+    private void scrub(Scrubbable replica) throws InterruptedIOException {
         try {
             look(replica);
             verifyLog(replica.groupId());
         } catch (RuntimeException | Error bug) { // the other replicas, and the next round, must not miss their turns
-            log.error("could not look for damage, tried again at the next round partition={}", replica.id(), bug);
+            log.error("could not look for damage, tried again at the next round partition={}", replica.name(), bug);
         }
     }
 
-    private void look(PartitionReplica replica) throws InterruptedIOException {
+    private void look(Scrubbable replica) throws InterruptedIOException {
         List<SegmentSummary> found = new ArrayList<>();
-        AppliedLog applied = replica.applied();
-        CleanedPart cleaned = applied.cleaned();
-        for (SegmentDescription segment : applied.closedSegments()) {
-            Path file = folders.apply(replica.id()).resolve(SegmentCheck.nameOf(segment.baseOffset()));
+        CleanedPart cleaned = replica.cleaned();
+        for (SegmentDescription segment : replica.closedSegments()) {
+            Path file = replica.folder().resolve(SegmentCheck.nameOf(segment.baseOffset()));
             try {
                 SegmentSummary summary = checked(file, segment, cleaned.compactionOf(segment.baseOffset()));
-                if (!applied.hasFilesOf(cleaned)) {
+                if (!replica.hasFilesOf(cleaned)) {
                     break; // compaction has just read and written them
                 }
-                found.add(unchanged(file, summary));
+                found.add(unchanged(replica, file, summary));
             } catch (InterruptedIOException ended) {
                 throw ended;
             } catch (IOException damaged) {
                 boolean isBack = damaged instanceof NoSuchFileException && Files.exists(file);
                 if (!isBack
-                        && applied.hasFilesOf(cleaned)
-                        && applied.closedSegments().contains(segment)) { // else it was trimmed or replaced
+                        && replica.hasFilesOf(cleaned)
+                        && replica.closedSegments().contains(segment)) { // else it was trimmed or replaced
                     replica.failed(damaged);
                     return;
                 }
@@ -158,8 +150,8 @@ final class Scrubber implements AutoCloseable {
         return new SegmentSummary(segment.baseOffset(), segment.bytes(), checked.crc(), compaction);
     }
 
-    private SegmentSummary unchanged(Path file, SegmentSummary now) throws CorruptLog {
-        Optional<SegmentSummary> before = exports.learn(file, now);
+    private static SegmentSummary unchanged(Scrubbable replica, Path file, SegmentSummary now) throws CorruptLog {
+        Optional<SegmentSummary> before = replica.learn(file, now);
         if (before.isPresent() && !before.get().equals(now)) {
             throw new CorruptLog("segment " + file + " is corrupt: its bytes have changed, " + before.get()
                     + " was read before and " + now + " now");
@@ -168,7 +160,7 @@ final class Scrubber implements AutoCloseable {
     }
 
     /** Asks the other replicas what they have. */
-    private void compare(PartitionReplica replica, List<SegmentSummary> found) {
+    private void compare(Scrubbable replica, List<SegmentSummary> found) {
         if (found.isEmpty()) {
             return;
         }
@@ -181,7 +173,7 @@ final class Scrubber implements AutoCloseable {
             switch (DigestVote.of(own, same)) {
                 case RIGHT -> {}
                 case WRONG -> {
-                    replica.failed(new CorruptLog("segment " + own + " of partition " + replica.id()
+                    replica.failed(new CorruptLog("segment " + own + " of partition " + replica.name()
                             + " is not what most of the other replicas have: " + known.keySet() + " have "
                             + same.get(0)));
                     return;
@@ -190,7 +182,7 @@ final class Scrubber implements AutoCloseable {
                     log.error(
                             "replicas differ and nobody can tell which is right; compare them and empty the wrong one"
                                     + " partition={} here={} on {}={}",
-                            replica.id(),
+                            replica.name(),
                             own,
                             known.keySet(),
                             same);

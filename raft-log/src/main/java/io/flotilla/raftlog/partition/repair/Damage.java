@@ -1,4 +1,4 @@
-package io.flotilla.raftlog.partition;
+package io.flotilla.raftlog.partition.repair;
 
 import io.flotilla.raftlog.index.FailedIndex;
 import io.flotilla.raftlog.raft.DamagedMember;
@@ -10,7 +10,7 @@ import java.nio.file.NoSuchFileException;
 import java.util.Optional;
 
 /** What of a replica is damaged, as far as its failure tells. Pure. */
-enum Damage {
+public enum Damage {
     /** Nothing that a repair would help against: a disk that fails, or a replica that was stopped on purpose. */
     NONE,
     /** Nothing: what the replica needs of its broker has stopped, and from its files it can be opened again. */
@@ -23,7 +23,7 @@ enum Damage {
     private static final int CAUSES_MAX = 16;
 
     /** The worst that is among a failure and its causes. */
-    static Damage of(Optional<? extends Throwable> failure) {
+    public static Damage of(Optional<? extends Throwable> failure) {
         Damage worst = NONE;
         Throwable cause = failure.orElse(null);
         for (int i = 0; i < CAUSES_MAX && cause != null; i++) {

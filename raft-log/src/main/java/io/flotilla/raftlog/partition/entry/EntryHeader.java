@@ -1,4 +1,4 @@
-package io.flotilla.raftlog.partition;
+package io.flotilla.raftlog.partition.entry;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -27,7 +27,7 @@ import java.util.zip.CRC32C;
  * </table>
  */
 record EntryHeader(
-        byte version, Kind kind, PartitionId partition, long proposedAtMillis, int batchCount, int bodyBytes) {
+        byte version, Kind kind, UUID topicId, int partition, long proposedAtMillis, int batchCount, int bodyBytes) {
     /** What every release reads. */
     static final byte FIRST = 1;
 
@@ -67,9 +67,9 @@ record EntryHeader(
     ByteBuffer encode() {
         ByteBuffer entry = ByteBuffer.allocate(Math.addExact(BYTES, bodyBytes));
         entry.putInt(MAGIC).put(version).put(kind.number).putShort((short) BYTES);
-        entry.putLong(partition.topicId().getMostSignificantBits());
-        entry.putLong(partition.topicId().getLeastSignificantBits());
-        entry.putInt(partition.partition());
+        entry.putLong(topicId.getMostSignificantBits());
+        entry.putLong(topicId.getLeastSignificantBits());
+        entry.putInt(partition);
         entry.putLong(proposedAtMillis).putInt(batchCount).putInt(bodyBytes);
         return entry.putInt(crcOf(entry));
     }
@@ -95,9 +95,9 @@ record EntryHeader(
             throw new IOException("entry header has CRC-32C " + Integer.toHexString(entry.getInt(CRC_AT))
                     + ", its bytes have " + Integer.toHexString(expectedCrc));
         }
-        PartitionId partition = new PartitionId(new UUID(entry.getLong(), entry.getLong()), entry.getInt());
+        UUID topicId = new UUID(entry.getLong(), entry.getLong());
         EntryHeader header = new EntryHeader(
-                version, Kind.ofNumber(kind), partition, entry.getLong(), entry.getInt(), entry.getInt());
+                version, Kind.ofNumber(kind), topicId, entry.getInt(), entry.getLong(), entry.getInt(), entry.getInt());
         entry.position(BYTES);
         if (header.bodyBytes != entry.remaining()) {
             throw new IOException(
@@ -106,18 +106,7 @@ record EntryHeader(
         return header;
     }
 
-    /** Makes an entry whose body is some fields and their CRC-32C. */
-    static ByteBuffer sealed(Kind kind, PartitionId partition, long proposedAtMillis, ByteBuffer fields) {
-        CRC32C crc = new CRC32C();
-        crc.update(fields.duplicate());
-        return new EntryHeader(FIRST, kind, partition, proposedAtMillis, 0, fields.remaining() + Integer.BYTES)
-                .encode()
-                .put(fields)
-                .putInt((int) crc.getValue())
-                .flip();
-    }
-
-    /** Returns the fields in the body of a {@link #sealed} entry, at which the buffer stands. */
+    /** Returns the fields of a body that ends with their CRC-32C, and at which the buffer stands. */
     ByteBuffer fieldsIn(ByteBuffer body) throws IOException {
         ByteBuffer fields = body.slice(BYTES, Math.max(0, bodyBytes - Integer.BYTES));
         CRC32C crc = new CRC32C();

@@ -1,4 +1,4 @@
-package io.flotilla.raftlog.partition;
+package io.flotilla.raftlog.partition.entry;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -20,21 +20,17 @@ import java.util.zip.CRC32C;
  * @param proposedAtMillis steady time of the proposer, milliseconds since the epoch
  * @param offset           first record to keep, 0 or more
  */
-record AdvanceLogStart(PartitionId partition, long proposedAtMillis, long offset) implements PartitionEntry {
+public record AdvanceLogStart(long proposedAtMillis, long offset) implements PartitionEntry {
     private static final int BODY_BYTES = Long.BYTES + Integer.BYTES;
 
-    AdvanceLogStart {
+    public AdvanceLogStart {
         if (offset < 0) {
             throw new IllegalArgumentException("log start offset " + offset + " is negative");
         }
     }
 
-    ByteBuffer encode() {
-        return EntryHeader.sealed(
-                EntryHeader.Kind.ADVANCE_LOG_START,
-                partition,
-                proposedAtMillis,
-                ByteBuffer.allocate(Long.BYTES).putLong(0, offset));
+    ByteBuffer fields() {
+        return ByteBuffer.allocate(Long.BYTES).putLong(0, offset);
     }
 
     /** Reads the body, at which the buffer stands. */
@@ -49,7 +45,7 @@ record AdvanceLogStart(PartitionId partition, long proposedAtMillis, long offset
             throw new IOException("entry that advances the log start to " + offset + " has CRC-32C "
                     + Integer.toHexString(crc) + ", its bytes have " + Integer.toHexString(crcOf(offset)));
         }
-        return new AdvanceLogStart(header.partition(), header.proposedAtMillis(), offset);
+        return new AdvanceLogStart(header.proposedAtMillis(), offset);
     }
 
     private static int crcOf(long offset) {
@@ -58,11 +54,11 @@ record AdvanceLogStart(PartitionId partition, long proposedAtMillis, long offset
         return (int) crc.getValue();
     }
 
-    static ByteBuffer answer(long logStartOffset) {
+    public static ByteBuffer answer(long logStartOffset) {
         return ByteBuffer.allocate(Long.BYTES).putLong(logStartOffset).flip();
     }
 
-    static long logStartOffsetIn(ByteBuffer answer) {
+    public static long logStartOffsetIn(ByteBuffer answer) {
         return answer.getLong(answer.position());
     }
 

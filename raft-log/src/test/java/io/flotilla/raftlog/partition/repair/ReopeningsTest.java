@@ -1,4 +1,4 @@
-package io.flotilla.raftlog.partition;
+package io.flotilla.raftlog.partition.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

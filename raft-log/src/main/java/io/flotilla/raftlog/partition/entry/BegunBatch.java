@@ -1,4 +1,4 @@
-package io.flotilla.raftlog.partition;
+package io.flotilla.raftlog.partition.entry;
 
 import io.flotilla.protocol.record.RecordBatch;
 import java.nio.ByteBuffer;
@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: none; the owner's lock.
  */
-final class BegunBatch {
-    static final ByteBuffer NOTHING = ByteBuffer.allocate(0).asReadOnlyBuffer();
+public final class BegunBatch {
+    public static final ByteBuffer NOTHING = ByteBuffer.allocate(0).asReadOnlyBuffer();
 
     private static final int LENGTH_AT = 8;
     private static final int CRC_AT = 17;
@@ -19,7 +19,7 @@ final class BegunBatch {
     private @Nullable ByteBuffer batch;
 
     /** @param begun what {@link #bytes} returned */
-    BegunBatch(ByteBuffer begun) {
+    public BegunBatch(ByteBuffer begun) {
         batch = begun.hasRemaining() ? roomFor(begun).put(begun.duplicate()) : null;
     }
 
@@ -28,7 +28,7 @@ final class BegunBatch {
     }
 
     /** Returns the batch if this part completes it. A part that does not follow the others drops them. */
-    Optional<RecordBatch> add(BatchPart part) {
+    public Optional<RecordBatch> add(BatchPart part) {
         ByteBuffer filled = part.position() == 0 ? roomFor(part.bytes()) : batch;
         batch = null;
         if (filled == null
@@ -44,12 +44,12 @@ final class BegunBatch {
         return Optional.of(RecordBatch.at(filled, 0));
     }
 
-    void drop() {
+    public void drop() {
         batch = null;
     }
 
     /** Returns the bytes so far, which later parts do not change. */
-    ByteBuffer bytes() {
+    public ByteBuffer bytes() {
         return batch == null ? NOTHING : batch.asReadOnlyBuffer().flip();
     }
 }

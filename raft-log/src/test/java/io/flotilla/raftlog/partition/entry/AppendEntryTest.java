@@ -1,9 +1,11 @@
-package io.flotilla.raftlog.partition;
+package io.flotilla.raftlog.partition.entry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.protocol.record.RecordBatch;
+import io.flotilla.raftlog.partition.StoredExample;
+import io.flotilla.raftlog.partition.TestBatches;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -12,15 +14,14 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class AppendEntryTest {
-    private static final PartitionId ID = new PartitionId(new UUID(0x0102030405060708L, 0x090a0b0c0d0e0f10L), 17);
+    private static final EntryFormat FORMAT = new EntryFormat(new UUID(0x0102030405060708L, 0x090a0b0c0d0e0f10L), 17);
 
     private static ByteBuffer entry() {
-        return entry(EntryHeader.FIRST);
+        return entry(1);
     }
 
-    private static ByteBuffer entry(byte version) {
-        return AppendEntry.encode(
-                version, ID, 1_234, List.of(TestBatches.of(1_000, "a", "b"), TestBatches.of(2_000, "c")));
+    private static ByteBuffer entry(int featureLevel) {
+        return FORMAT.append(featureLevel, 1_234, List.of(TestBatches.of(1_000, "a", "b"), TestBatches.of(2_000, "c")));
     }
 
     @Test
@@ -28,9 +29,8 @@ class AppendEntryTest {
         ByteBuffer padded = ByteBuffer.allocate(entry().remaining() + 10);
         padded.position(7).put(entry()).flip().position(7);
 
-        AppendEntry decoded = (AppendEntry) PartitionEntry.decode(padded.asReadOnlyBuffer());
+        AppendEntry decoded = (AppendEntry) FORMAT.decode(padded.asReadOnlyBuffer());
 
-        assertThat(decoded.partition()).isEqualTo(ID);
         assertThat(decoded.proposedAtMillis()).isEqualTo(1_234);
         assertThat(decoded.batches())
                 .extracting(RecordBatch::buffer)
@@ -40,20 +40,30 @@ class AppendEntryTest {
 
     @Test
     void shouldKeepTheFormOfVersionOne() throws IOException {
-        ByteBuffer stored = StoredExample.read("append-entry-1.hex");
+        ByteBuffer stored = StoredExample.read(getClass(), "append-entry-1.hex");
 
         assertThat(entry()).isEqualTo(stored);
-        assertThat(((AppendEntry) PartitionEntry.decode(stored)).batches()).hasSize(2);
+        assertThat(((AppendEntry) FORMAT.decode(stored)).batches()).hasSize(2);
     }
 
     @Test
     void shouldSayByItsVersionThatTimesCount() throws IOException {
-        assertThat(((AppendEntry) PartitionEntry.decode(entry())).countsTime()).isFalse();
+        assertThat(((AppendEntry) FORMAT.decode(entry())).countsTime()).isFalse();
 
-        ByteBuffer second = entry(EntryHeader.COUNTING_TIME);
-        assertThat(((AppendEntry) PartitionEntry.decode(second)).countsTime()).isTrue();
+        ByteBuffer second = entry(2);
+        assertThat(((AppendEntry) FORMAT.decode(second)).countsTime()).isTrue();
         assertThat(second.get(4)).isEqualTo((byte) 2);
-        assertThatThrownBy(() -> PartitionEntry.decode(entry((byte) 3))).hasMessageContaining("run a newer one");
+        assertThatThrownBy(() -> FORMAT.decode(second.put(4, (byte) 3))).hasMessageContaining("run a newer one");
+    }
+
+    @Test
+    void shouldRefuseAnEntryOfAnotherPartition() {
+        UUID topicId = new UUID(0x0102030405060708L, 0x090a0b0c0d0e0f10L);
+
+        assertThatThrownBy(() -> new EntryFormat(topicId, 18).decode(entry()))
+                .hasMessage("entry of partition %s-17 in the log of %s-18", topicId, topicId);
+        assertThatThrownBy(() -> new EntryFormat(new UUID(1, 1), 17).decode(entry()))
+                .hasMessageContaining("in the log of");
     }
 
     @Test
@@ -66,7 +76,7 @@ class AppendEntryTest {
                 continue;
             }
 
-            assertThatThrownBy(() -> PartitionEntry.decode(damaged))
+            assertThatThrownBy(() -> FORMAT.decode(damaged))
                     .as("byte %d", at)
                     .isInstanceOf(IOException.class);
         }
@@ -85,10 +95,10 @@ class AppendEntryTest {
         for (int length = 0; length < entry().remaining(); length++) {
             ByteBuffer cut = entry().limit(length);
 
-            assertThatThrownBy(() -> PartitionEntry.decode(cut)).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> FORMAT.decode(cut)).isInstanceOf(IOException.class);
         }
         ByteBuffer longer =
                 ByteBuffer.allocate(entry().remaining() + 1).put(entry()).rewind();
-        assertThatThrownBy(() -> PartitionEntry.decode(longer)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> FORMAT.decode(longer)).isInstanceOf(IOException.class);
     }
 }

@@ -1,4 +1,4 @@
-package io.flotilla.raftlog.partition;
+package io.flotilla.raftlog.partition.entry;
 
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.record.RecordBatch;
@@ -16,37 +16,18 @@ import java.util.List;
  * <tr><td>48</td><td></td><td>for each batch its size in bytes (4) and the batch, a RecordBatch v2 with its own CRC</td></tr>
  * </table>
  *
+ * @param countsTime       whether the times of entries count from this one on
  * @param proposedAtMillis steady time of the proposer, milliseconds since the epoch
  * @param batches          views of the entry's bytes
  */
-record AppendEntry(byte version, PartitionId partition, long proposedAtMillis, List<RecordBatch> batches)
+public record AppendEntry(boolean countsTime, long proposedAtMillis, List<RecordBatch> batches)
         implements PartitionEntry {
-    /** Bytes an entry needs for a batch besides those of the batch. */
-    static final int BATCH_OVERHEAD_BYTES = Integer.BYTES;
-
-    /**
-     * Copies batches, each from position to limit, into one entry.
-     *
-     * @param version as {@link EntryHeader} describes them
-     */
-    static ByteBuffer encode(byte version, PartitionId partition, long proposedAtMillis, List<ByteBuffer> batches) {
-        int bodyBytes = 0;
-        for (ByteBuffer batch : batches) {
-            bodyBytes = Math.addExact(bodyBytes, BATCH_OVERHEAD_BYTES + batch.remaining());
-        }
-        ByteBuffer entry = new EntryHeader(
-                        version, EntryHeader.Kind.APPEND, partition, proposedAtMillis, batches.size(), bodyBytes)
-                .encode();
-        for (ByteBuffer batch : batches) {
-            entry.putInt(batch.remaining()).put(batch.duplicate());
-        }
-        return entry.flip();
-    }
-
     /** Views the batches of the body, at which the buffer stands. */
     static AppendEntry decode(EntryHeader header, ByteBuffer body) throws IOException {
         return new AppendEntry(
-                header.version(), header.partition(), header.proposedAtMillis(), batchesOf(body, header.batchCount()));
+                header.version() >= EntryHeader.COUNTING_TIME,
+                header.proposedAtMillis(),
+                batchesOf(body, header.batchCount()));
     }
 
     private static List<RecordBatch> batchesOf(ByteBuffer body, int count) throws IOException {
@@ -74,11 +55,6 @@ record AppendEntry(byte version, PartitionId partition, long proposedAtMillis, L
             throw new IOException("entry has " + batches.size() + " batches, expected " + count);
         }
         return batches;
-    }
-
-    /** Whether the times of entries count from this one on. */
-    boolean countsTime() {
-        return version >= EntryHeader.COUNTING_TIME;
     }
 
     @Override

@@ -1,8 +1,6 @@
-package io.flotilla.raftlog.partition;
+package io.flotilla.raftlog.partition.repair;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.flotilla.raftlog.background.Obstacles;
-import io.flotilla.raftlog.catchup.ReplicaFetcher;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.raft.PeerChanges;
 import io.flotilla.raftlog.raft.RaftHost;
@@ -17,7 +15,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,8 +35,10 @@ import org.slf4j.LoggerFactory;
  * Each attempt is bounded, but for fetching; who owns the replicas calls {@link #look} again and again.
  *
  * <p>Threading: safe for all threads; attempts run on threads of their own, one at one time for each replica.
+ *
+ * @param <K> names a partition
  */
-final class ReplicaRepairs implements AutoCloseable {
+public final class ReplicaRepairs<K> implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ReplicaRepairs.class);
 
     /** Attempts at one time: each may wait for another broker, and a group that is joined costs its leader work. */
@@ -54,47 +54,29 @@ final class ReplicaRepairs implements AutoCloseable {
         JOINING
     }
 
-    /** What the owner of the replicas does. */
-    interface Owner {
-        /** Opens a replica again from its files. */
-        void reopen(PartitionId id) throws IOException;
-    }
-
-    private final ReplicaFolders folders;
-    private final ReplicaFetcher fetcher;
-    private final Function<PartitionId, @Nullable PartitionReplica> replicas;
-    private final Owner owner;
+    private final BooleanSupplier canFetch;
     private final Object lifecycle;
     private final LongSupplier nanoTime;
     private final ThreadPoolExecutor threads;
-    private final Map<PartitionId, Stage> rejoining = new ConcurrentHashMap<>();
-    private final Set<PartitionId> underWay = ConcurrentHashMap.newKeySet();
+    private final Map<K, Stage> rejoining = new ConcurrentHashMap<>();
+    private final Set<K> underWay = ConcurrentHashMap.newKeySet();
 
     /** Of replicas whose last attempt failed. */
-    private final Map<PartitionId, Obstacles> obstacles = new ConcurrentHashMap<>();
+    private final Map<K, Obstacles> obstacles = new ConcurrentHashMap<>();
 
     /** Of replicas that have stopped without damage. */
-    private final Map<PartitionId, Reopenings> reopenings = new ConcurrentHashMap<>();
+    private final Map<K, Reopenings> reopenings = new ConcurrentHashMap<>();
 
     private volatile @Nullable RaftHost raft;
     private volatile PeerChanges peers = PeerChanges.NONE;
 
     /**
-     * @param replicas  those that are here
+     * @param canFetch  tells whether there is anybody to fetch files from
      * @param lifecycle held by whoever opens, closes or removes a replica
      * @param nanoTime  tells how long a replica has been waiting, in nanoseconds
      */
-    ReplicaRepairs(
-            ReplicaFolders folders,
-            ReplicaFetcher fetcher,
-            Function<PartitionId, @Nullable PartitionReplica> replicas,
-            Owner owner,
-            Object lifecycle,
-            LongSupplier nanoTime) {
-        this.folders = folders;
-        this.fetcher = fetcher;
-        this.replicas = replicas;
-        this.owner = owner;
+    public ReplicaRepairs(BooleanSupplier canFetch, Object lifecycle, LongSupplier nanoTime) {
+        this.canFetch = canFetch;
         this.lifecycle = lifecycle;
         this.nanoTime = nanoTime;
         AtomicInteger number = new AtomicInteger();
@@ -109,35 +91,35 @@ final class ReplicaRepairs implements AutoCloseable {
     }
 
     /** From now on there is something to repair with. */
-    void attach(RaftHost host, PeerChanges changes) {
+    public void attach(RaftHost host, PeerChanges changes) {
         raft = host;
         peers = changes;
     }
 
     /** Learns why a replica's member does not open. */
-    void refused(PartitionId id, Throwable reason) {
+    public void refused(K id, Throwable reason) {
         if (Damage.of(Optional.of(reason)) == Damage.MEMBER) {
             rejoining.putIfAbsent(id, Stage.LEAVING);
         }
     }
 
     /** Learns of a replica that is new, and open, and no voter yet. */
-    void joining(PartitionReplica replica) {
+    public void joining(Repairable<K> replica) {
         rejoining.put(replica.id(), Stage.JOINING);
         look(replica);
     }
 
     /** Forgets a replica that is here no more. */
-    void forget(PartitionId id) {
+    public void forget(K id) {
         rejoining.remove(id);
         obstacles.remove(id);
         reopenings.remove(id);
     }
 
     /** Starts what a replica needs, if it needs anything and that is not under way. */
-    void look(PartitionReplica replica) {
+    public void look(Repairable<K> replica) {
         RaftHost host = raft;
-        PartitionId id = replica.id();
+        K id = replica.id();
         if (host == null || !needsRepair(replica) || !underWay.add(id)) {
             return;
         }
@@ -151,26 +133,26 @@ final class ReplicaRepairs implements AutoCloseable {
         }
     }
 
-    boolean isUnderWay(PartitionReplica replica) {
+    boolean isUnderWay(Repairable<K> replica) {
         return underWay.contains(replica.id());
     }
 
-    private boolean needsRepair(PartitionReplica replica) {
+    private boolean needsRepair(Repairable<K> replica) {
         Stage stage = rejoining.get(replica.id());
-        if (stage == Stage.LEAVING || (stage == Stage.JOINING && !replica.hasFailed())) {
+        if (stage == Stage.LEAVING || (stage == Stage.JOINING && replica.failure().isEmpty())) {
             return true;
         }
         return switch (Damage.of(replica.failure())) {
             case NONE -> false;
             case STOPPED -> isReopeningDue(replica.id());
-            case FILES -> fetcher.hasSource();
+            case FILES -> canFetch.getAsBoolean();
             case MEMBER -> true;
         };
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // what it would hold is handled
-    private void attempt(PartitionReplica replica, RaftHost host) {
-        PartitionId id = replica.id();
+    private void attempt(Repairable<K> replica, RaftHost host) {
+        K id = replica.id();
         CompletableFuture<?> fetch = CompletableFuture.completedFuture(null);
         try {
             fetch = repair(replica, host);
@@ -182,7 +164,7 @@ final class ReplicaRepairs implements AutoCloseable {
         }
     }
 
-    private void met(PartitionId id, Throwable obstacle) {
+    private void met(K id, Throwable obstacle) {
         long now = nanoTime.getAsLong();
         obstacles
                 .computeIfAbsent(id, first -> new Obstacles(now))
@@ -195,9 +177,9 @@ final class ReplicaRepairs implements AutoCloseable {
                         obstacle));
     }
 
-    private CompletableFuture<?> repair(PartitionReplica replica, RaftHost host) throws IOException {
+    private CompletableFuture<?> repair(Repairable<K> replica, RaftHost host) throws IOException {
         Stage stage = rejoining.get(replica.id());
-        if (stage == Stage.JOINING && !replica.hasFailed()) {
+        if (stage == Stage.JOINING && replica.failure().isEmpty()) {
             becomeVoter(replica, host);
             return CompletableFuture.completedFuture(null);
         }
@@ -215,12 +197,12 @@ final class ReplicaRepairs implements AutoCloseable {
         };
     }
 
-    private boolean isReopeningDue(PartitionId id) {
+    private boolean isReopeningDue(K id) {
         return reopenings.getOrDefault(id, Reopenings.NONE).isDue(nanoTime.getAsLong());
     }
 
-    private void reopen(PartitionReplica replica) throws IOException {
-        PartitionId id = replica.id();
+    private void reopen(Repairable<K> replica) throws IOException {
+        K id = replica.id();
         Reopenings tries = reopenings.getOrDefault(id, Reopenings.NONE).triedAt(nanoTime.getAsLong());
         reopenings.put(id, tries);
         log.warn(
@@ -235,28 +217,28 @@ final class ReplicaRepairs implements AutoCloseable {
                             + " cause and restart the broker partition={}",
                     id);
         }
-        owner.reopen(id);
+        replica.reopen();
     }
 
-    private CompletableFuture<?> refetch(PartitionReplica replica, RaftHost host) throws IOException {
-        PartitionId id = replica.id();
+    private CompletableFuture<?> refetch(Repairable<K> replica, RaftHost host) throws IOException {
+        K id = replica.id();
         synchronized (lifecycle) {
-            if (!isHere(replica)) {
+            if (!replica.isHere()) {
                 return CompletableFuture.completedFuture(null);
             }
             host.suspend(replica.groupId()); // what is left of its member
         }
         // The Raft log must go on from what is fetched, and what was durable here must be in it.
-        long minIndex = Math.max(durablePosition(id).index(), logStart(replica, host) - 1);
+        long minIndex = Math.max(durablePosition(replica).index(), logStart(replica, host) - 1);
         log.error(
                 "fetching a damaged replica anew partition={} minIndex={}: {}",
                 id,
                 minIndex,
                 replica.failure().map(Throwable::toString).orElse(""));
-        return fetch(replica, minIndex).thenRun(() -> openRepaired(replica));
+        return replica.fetch(minIndex).thenRun(() -> openRepaired(replica));
     }
 
-    private long logStart(PartitionReplica replica, RaftHost host) throws IOException {
+    private long logStart(Repairable<K> replica, RaftHost host) throws IOException {
         try {
             return host.logStart(replica.groupId());
         } catch (IOException unreadable) {
@@ -266,40 +248,27 @@ final class ReplicaRepairs implements AutoCloseable {
     }
 
     /** That of a replica's checkpoint; NONE if it cannot be read, which proves nothing. */
-    private LogPosition durablePosition(PartitionId id) {
+    private LogPosition durablePosition(Repairable<K> replica) {
         try {
-            return CheckpointFile.read(folders.of(id), id).position();
+            return replica.durablePosition();
         } catch (IOException unreadable) {
-            log.error("the checkpoint of a damaged replica cannot be read either partition={}", id, unreadable);
+            log.error("the checkpoint of a damaged replica cannot be read either partition={}", replica.id(), unreadable);
             return LogPosition.NONE;
         }
     }
 
-    private CompletableFuture<LogPosition> fetch(PartitionReplica replica, long minIndex) {
-        PartitionId id = replica.id();
-        PartitionCatchUp fetch = new PartitionCatchUp(id, replica.groupId(), folders.of(id), fetcher, () -> {
-            throw new IllegalStateException("a damaged replica is not open");
-        });
-        return fetch.fetchForRepair(minIndex);
-    }
-
-    private void openRepaired(PartitionReplica replica) {
+    private void openRepaired(Repairable<K> replica) {
         try {
-            owner.reopen(replica.id());
-            learnSettings(replica);
+            replica.reopen();
+            replica.learnSettings();
             log.warn("repaired replica partition={}", replica.id());
         } catch (Throwable failure) {
             log.error("a replica was fetched anew, but does not open partition={}", replica.id(), failure);
         }
     }
 
-    private void learnSettings(PartitionReplica replica) throws IOException {
-        replica.learn(
-                CheckpointFile.read(folders.of(replica.id()), replica.id()).settings());
-    }
-
-    private CompletableFuture<?> rejoin(PartitionReplica replica, RaftHost host) throws IOException {
-        PartitionId id = replica.id();
+    private CompletableFuture<?> rejoin(Repairable<K> replica, RaftHost host) throws IOException {
+        K id = replica.id();
         if (rejoining.put(id, Stage.LEAVING) == null || !obstacles.containsKey(id)) {
             log.error(
                     "a damaged member leaves its group to join it anew partition={}: {}",
@@ -312,53 +281,40 @@ final class ReplicaRepairs implements AutoCloseable {
                 return CompletableFuture.completedFuture(null);
             }
         } catch (IOException failure) {
-            if (Damage.of(Optional.of(failure)) != Damage.FILES || !fetcher.hasSource()) {
+            if (Damage.of(Optional.of(failure)) != Damage.FILES || !canFetch.getAsBoolean()) {
                 throw failure;
             }
             log.error("fetching a damaged replica anew, out of its group partition={}: {}", id, failure.toString());
-            return fetch(replica, LogPosition.NONE.index());
+            return replica.fetch(LogPosition.NONE.index());
         }
         becomeVoter(replica, host);
         return CompletableFuture.completedFuture(null);
     }
 
     /** Returns whether the replica is still here. */
-    private boolean openAnew(PartitionReplica replica, RaftHost host) throws IOException {
-        PartitionId id = replica.id();
+    private boolean openAnew(Repairable<K> replica, RaftHost host) throws IOException {
+        K id = replica.id();
         synchronized (lifecycle) {
-            if (!isHere(replica)) {
+            if (!replica.isHere()) {
                 return false;
             }
             host.suspend(replica.groupId());
-            folders.markJoined(id);
-            replica.resuming();
-            try {
-                replica.attach(host.rejoin(replica.groupId()));
-                learnSettings(replica);
-            } catch (IOException | RuntimeException failure) {
-                replica.failed(failure);
-                throw failure;
-            }
+            replica.rejoin(host);
             rejoining.put(id, Stage.JOINING);
             return true;
         }
     }
 
-    private void becomeVoter(PartitionReplica replica, RaftHost host) throws IOException {
-        PartitionId id = replica.id();
+    private void becomeVoter(Repairable<K> replica, RaftHost host) throws IOException {
+        K id = replica.id();
         peers.add(replica.groupId());
         synchronized (lifecycle) {
-            if (isHere(replica)) {
+            if (replica.isHere()) {
                 host.rejoined(replica.groupId());
                 rejoining.remove(id);
                 log.warn("a replica's member has joined its group and votes partition={}", id);
             }
         }
-    }
-
-    @GuardedBy("lifecycle")
-    private boolean isHere(PartitionReplica replica) {
-        return replicas.apply(replica.id()) == replica;
     }
 
     /** Breaks off what is under way; the next start goes on with it. */

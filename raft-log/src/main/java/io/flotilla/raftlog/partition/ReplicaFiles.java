@@ -1,0 +1,48 @@
+package io.flotilla.raftlog.partition;
+
+import io.flotilla.raftlog.catchup.plan.SegmentSummary;
+import io.flotilla.raftlog.partition.repair.Scrubbable;
+import io.flotilla.raftlog.raft.GroupId;
+import io.flotilla.raftlog.segment.CleanedPart;
+import io.flotilla.raftlog.segment.SegmentDescription;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** This shows the scrubber a replica's segments, and keeps their digests where other brokers ask for them. */
+record ReplicaFiles(PartitionReplica replica, Path folder, ReplicaExports exports) implements Scrubbable {
+    @Override
+    public String name() {
+        return replica.id().toString();
+    }
+
+    @Override
+    public GroupId groupId() {
+        return replica.groupId();
+    }
+
+    @Override
+    public List<SegmentDescription> closedSegments() {
+        return replica.applied().closedSegments();
+    }
+
+    @Override
+    public CleanedPart cleaned() {
+        return replica.applied().cleaned();
+    }
+
+    @Override
+    public boolean hasFilesOf(CleanedPart part) {
+        return replica.applied().hasFilesOf(part);
+    }
+
+    @Override
+    public Optional<SegmentSummary> learn(Path file, SegmentSummary found) {
+        return exports.learn(file, found);
+    }
+
+    @Override
+    public void failed(Throwable cause) {
+        replica.failed(cause);
+    }
+}
