@@ -2,8 +2,6 @@ package io.flotilla.chaos.workload;
 
 import io.flotilla.chaos.history.Records;
 import io.flotilla.chaos.port.Received;
-import io.flotilla.cluster.history.ValueId;
-import io.flotilla.cluster.traffic.Envelope;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
@@ -11,38 +9,48 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the values of a run and recognises them: an {@link Envelope} whose payload begins with the CRC-32C of the record's
- * key, so that a value under a foreign key is foreign too.
+ * This record makes the values of a run and recognises them, so that any foreign, cut or altered byte is seen, and so is a
+ * value under another key.
+ *
+ * <pre>
+ * bytes  field, big-endian
+ *     4  magic
+ *     8  run
+ *     4  producer
+ *     8  sequence
+ *     4  length of the next two fields
+ *     4  CRC-32C of the record's key
+ *     n  filling
+ *     4  CRC-32C of all bytes before it
+ * </pre>
  *
  * @param run told apart from other runs by this
  */
 public record Values(long run) {
-    private static final int KEY_CHECK_BYTES = Integer.BYTES;
-
     /** Bytes of a value with nothing in it. */
-    public static final int OVERHEAD_BYTES = Envelope.OVERHEAD_BYTES + KEY_CHECK_BYTES;
+    public static final int OVERHEAD_BYTES = 36;
 
-    /** Behind magic, run, producer, sequence and length. */
-    private static final int PAYLOAD_AT = 28;
-
+    private static final int MAGIC = 0x464c5431;
+    private static final int CRC_BYTES = Integer.BYTES;
     private static final int SMALL_BYTES = 256;
     private static final int MEDIUM_BYTES = 4 << 10;
     private static final int LARGE_BYTES = 64 << 10;
 
-    static byte[] key(int number) {
+    public static byte[] key(int number) {
         return ("key-" + number).getBytes(StandardCharsets.UTF_8);
     }
 
     /** A value of so many bytes beyond the least. */
-    byte[] value(int producer, long sequence, byte[] key, int bytes, SplittableRandom random) {
-        byte[] payload = new byte[KEY_CHECK_BYTES + bytes];
-        ByteBuffer.wrap(payload).putInt(crcOf(key));
+    public byte[] value(int producer, long sequence, byte[] key, int bytes, SplittableRandom random) {
+        ByteBuffer value = ByteBuffer.allocate(OVERHEAD_BYTES + bytes);
+        value.putInt(MAGIC).putLong(run).putInt(producer).putLong(sequence);
+        value.putInt(CRC_BYTES + bytes).putInt(crcOf(key, key.length));
         // Half noise, half nothing: compression has something to do and cannot do it all.
-        ByteBuffer noise = ByteBuffer.wrap(payload, KEY_CHECK_BYTES, bytes / 2);
-        while (noise.remaining() >= Long.BYTES) {
-            noise.putLong(random.nextLong());
+        for (int i = 0; i < bytes / 2 / Long.BYTES; i++) {
+            value.putLong(random.nextLong());
         }
-        return Envelope.of(run, new ValueId(producer, sequence), payload);
+        int crcAt = value.capacity() - CRC_BYTES;
+        return value.putInt(crcAt, crcOf(value.array(), crcAt)).array();
     }
 
     /** Mostly small: of a thousand some 850 below 256 bytes, 130 below 4 KiB, 19 below 64 KiB, one up to the most. */
@@ -60,18 +68,26 @@ public record Values(long run) {
     /** The same of a record that does not come from a client. */
     public void add(
             Records records, long offset, long timestampMillis, byte @Nullable [] key, byte @Nullable [] value) {
-        ValueId id = value == null || key == null ? ValueId.UNRECOGNISED : Envelope.idOf(run, value);
-        boolean whole = !id.equals(ValueId.UNRECOGNISED)
-                && value != null
-                && key != null
-                && value.length >= OVERHEAD_BYTES
-                && ByteBuffer.wrap(value).getInt(PAYLOAD_AT) == crcOf(key);
-        records.add(offset, whole ? id.producer() : Records.FOREIGN, whole ? id.sequence() : -1, timestampMillis);
+        if (key != null && value != null && value.length >= OVERHEAD_BYTES) {
+            ByteBuffer fields = ByteBuffer.wrap(value);
+            boolean ours = fields.getInt() == MAGIC && fields.getLong() == run;
+            int producer = fields.getInt();
+            long sequence = fields.getLong();
+            int crcAt = value.length - CRC_BYTES;
+            if (ours
+                    && fields.getInt() == CRC_BYTES + value.length - OVERHEAD_BYTES
+                    && fields.getInt() == crcOf(key, key.length)
+                    && fields.getInt(crcAt) == crcOf(value, crcAt)) {
+                records.add(offset, producer, sequence, timestampMillis);
+                return;
+            }
+        }
+        records.add(offset, Records.FOREIGN, -1, timestampMillis);
     }
 
-    private static int crcOf(byte[] key) {
+    private static int crcOf(byte[] bytes, int length) {
         CRC32C crc = new CRC32C();
-        crc.update(key, 0, key.length);
+        crc.update(bytes, 0, length);
         return (int) crc.getValue();
     }
 }

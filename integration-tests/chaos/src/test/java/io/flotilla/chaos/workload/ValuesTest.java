@@ -3,6 +3,7 @@ package io.flotilla.chaos.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.chaos.history.Records;
+import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -29,8 +30,11 @@ class ValuesTest {
             byte[] damaged = value.clone();
             damaged[i] ^= 1;
             assertThat(read(damaged, KEY).producer(0)).as("byte %d", i).isEqualTo(Records.FOREIGN);
+            byte[] cut = Arrays.copyOf(value, i);
+            assertThat(read(cut, KEY).producer(0)).as("length %d", i).isEqualTo(Records.FOREIGN);
         }
-        assertThat(read(new byte[0], KEY).producer(0)).isEqualTo(Records.FOREIGN);
+        assertThat(read(Arrays.copyOf(value, value.length + 1), KEY).producer(0))
+                .isEqualTo(Records.FOREIGN);
         assertThat(read(null, KEY).producer(0)).isEqualTo(Records.FOREIGN);
         assertThat(read(value, null).producer(0)).isEqualTo(Records.FOREIGN);
     }
