@@ -56,6 +56,25 @@ public record JudgeSettings(
                 Optional.empty());
     }
 
+    /** Returns settings by which only what is stored and read counts: one success is enough, however late it comes. */
+    public static JudgeSettings ofSafety() {
+        JudgeSettings usual = defaults();
+        Duration never = Duration.ofNanos(Long.MAX_VALUE);
+        return new JudgeSettings(
+                1,
+                0,
+                never,
+                usual.grace,
+                never,
+                never,
+                usual.armingLead,
+                usual.leakPercent,
+                usual.registerSearchMax,
+                usual.retentionSlack,
+                usual.metricLag,
+                usual.scratch);
+    }
+
     /** For short histories, in which few operations are enough. */
     public JudgeSettings withOkOperationsMin(long operations) {
         return new JudgeSettings(

@@ -30,13 +30,14 @@ public final class SimA {
 
     private final SimPlan plan;
     private final SimCluster cluster;
-    private final SimHistory history = new SimHistory();
+    private final SimHistory history;
     private final AtomicBoolean ended = new AtomicBoolean();
     private final SimReader reader;
 
-    private SimA(SimPlan plan, SimCluster cluster) {
+    private SimA(SimPlan plan, SimCluster cluster, SimHistory history) {
         this.plan = plan;
         this.cluster = cluster;
+        this.history = history;
         this.reader = new SimReader(plan, cluster, history);
     }
 
@@ -52,8 +53,9 @@ public final class SimA {
             Path directory = Files.isWritable(MEMORY)
                     ? Files.createTempDirectory(MEMORY, "sim-a-")
                     : Files.createTempDirectory("sim-a-");
-            try (SimCluster cluster = SimCluster.start(plan, directory, hooks)) {
-                return new SimA(plan, cluster).live(startNanos);
+            try (SimHistory history = SimHistory.open(directory.resolve("history"), plan);
+                    SimCluster cluster = SimCluster.start(plan, directory, hooks)) {
+                return new SimA(plan, cluster, history).live(startNanos);
             } finally {
                 DirectoryTree.delete(directory);
             }
@@ -65,7 +67,6 @@ public final class SimA {
 
     private SimResult live(long startNanos) throws IOException {
         Duration recovery = Duration.ZERO;
-        List<SimJudge.NodeLog> logs = new ArrayList<>();
         SimProducer prober = new SimProducer(0, true, plan, cluster, history);
         List<Thread> clients = startClients();
         try {
@@ -84,10 +85,7 @@ public final class SimA {
             // What nobody knows the outcome of yet comes before the last value, or never.
             awaitValue(prober, "the last value");
             awaitEqualReplicas();
-            for (SimNode node : cluster.nodes()) {
-                logs.add(reader.logOf(
-                        node, offset -> history.violated("node " + node.number() + " has a hole before " + offset)));
-            }
+            cluster.nodes().forEach(reader::readAll);
             SimCluster.end(cluster.nodes(), false);
             SimSegments.differences(cluster.nodes()).forEach(history::violated);
         } catch (IllegalStateException stuck) {
@@ -95,15 +93,15 @@ public final class SimA {
         } finally {
             end(clients);
         }
-        SimHistory.Facts facts = history.facts();
+        List<String> violations = history.judge();
         return new SimResult(
                 plan,
-                facts.acknowledged().size(),
-                facts.read().size(),
+                history.acknowledgedCount(),
+                history.offsetsRead(),
                 history.terms(),
                 recovery,
                 Duration.ofNanos(System.nanoTime() - startNanos),
-                SimJudge.judge(facts, logs));
+                violations);
     }
 
     private List<Thread> startClients() {

@@ -1,102 +1,159 @@
 package io.flotilla.chaos.sim;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.flotilla.cluster.history.ValueId;
+import io.flotilla.chaos.check.CheckResult;
+import io.flotilla.chaos.check.Judge;
+import io.flotilla.chaos.check.JudgeSettings;
+import io.flotilla.chaos.history.Event;
+import io.flotilla.chaos.history.Outcome;
+import io.flotilla.chaos.history.Place;
+import io.flotilla.chaos.history.Records;
+import io.flotilla.chaos.history.RunClock;
+import io.flotilla.chaos.workload.Recorder;
 import io.flotilla.raftlog.partition.AppendResult;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What producers and readers of a simulation asked, and what they were answered. What contradicts itself is a violation
- * at once; {@link SimJudge} compares the rest with the logs at the end.
+ * This class writes what the producers and readers of a simulation ask and are answered, and has the {@link Judge} judge
+ * it. It also collects the violations that only a simulation can see.
  *
  * <p>Threading: safe for all threads.
  */
-final class SimHistory {
+final class SimHistory implements AutoCloseable {
+    private static final Place PLACE = new Place("sim", 0);
     private static final int VIOLATIONS_MAX = 32;
 
+    /** The log of this node counts as the final log; the judge compares the others with it. */
+    private static final int FIRST_NODE = 1;
+
+    private final Path directory;
+    private final Recorder recorder;
+
+    /** Producer and sequence of the value that was first read at an offset. */
     @GuardedBy("this")
-    private final Map<Integer, Long> sent = new HashMap<>();
+    private final Map<Long, List<Long>> read = new HashMap<>();
 
     @GuardedBy("this")
-    private final Map<Long, ValueId> acknowledged = new TreeMap<>();
-
-    @GuardedBy("this")
-    private final Map<Long, ValueId> read = new TreeMap<>();
-
-    @GuardedBy("this")
-    private final Map<Long, Integer> leaders = new HashMap<>();
+    private final Map<Integer, Set<Integer>> leadersByTerm = new HashMap<>();
 
     @GuardedBy("this")
     private final List<String> violations = new ArrayList<>();
 
-    /** Highest offset acknowledged: what is appended from now on must come behind it, and what is read now must see it. */
     @GuardedBy("this")
-    private long floor = -1;
+    private @Nullable String firstExtent;
+
+    @GuardedBy("this")
+    private boolean readsDiffer;
+
+    @GuardedBy("this")
+    private int polls;
+
+    @GuardedBy("this")
+    private int acknowledged;
 
     @GuardedBy("this")
     private long trimmedTo;
 
-    /**
-     * Values are about to be sent for the first time.
-     *
-     * @return the floor: their offsets must be higher
-     */
-    synchronized long sending(int producer, long lastSequence) {
-        sent.put(producer, lastSequence);
-        return floor;
+    private SimHistory(Path directory, Recorder recorder) {
+        this.directory = directory;
+        this.recorder = recorder;
     }
 
-    synchronized void acknowledged(int producer, long firstSequence, int count, AppendResult result, long floorBefore) {
+    /** Begins a history in a folder, which is made if it is missing. */
+    static SimHistory open(Path directory, SimPlan plan) {
+        Recorder recorder = Recorder.open(directory, "sim", new RunClock());
+        recorder.write(nanos ->
+                new Event.RunStarted(nanos, Event.RunStarted.FORMAT, plan.seed(), "sim", plan.nodes(), new TreeMap<>()));
+        return new SimHistory(directory, recorder);
+    }
+
+    /** Returns the time of the history. */
+    long nanos() {
+        return recorder.nanos();
+    }
+
+    /** Notes values that are about to be sent for the first time. */
+    void sending(int producer, long firstSequence, int count) {
+        if (firstSequence == 0) {
+            // A producer without an id sends nothing twice, so it is owed the same as an idempotent one.
+            recorder.write(nanos -> new Event.ProducerOpened(nanos, producer, producer, true));
+        }
+        LongStream.range(firstSequence, firstSequence + count)
+                .forEach(sequence -> recorder.write(
+                        nanos -> new Event.SendInvoked(nanos, sequence + 1, producer, PLACE, producer, sequence, 0)));
+    }
+
+    synchronized void acknowledged(int producer, long firstSequence, int count, AppendResult result) {
         if (result.lastOffset() - result.baseOffset() + 1 != count) {
             violated("a batch of " + count + " values of producer " + producer + " was acknowledged as " + result);
         }
-        if (result.baseOffset() <= floorBefore) {
-            violated("value " + producer + "/" + firstSequence + " was acknowledged at offset " + result.baseOffset()
-                    + ", and offset " + floorBefore + " before it was sent");
-        }
         for (int i = 0; i < count; i++) {
-            ValueId value = new ValueId(producer, firstSequence + i);
-            ValueId before = acknowledged.put(result.baseOffset() + i, value);
-            if (before != null) {
-                violated("offset " + (result.baseOffset() + i) + " was acknowledged for " + before + " and " + value);
-            }
+            completed(producer, firstSequence + i, Outcome.OK, result.baseOffset() + i, "");
         }
-        floor = Math.max(floor, result.lastOffset());
+        acknowledged += count;
     }
 
-    synchronized void read(int node, long offset, ValueId value) {
-        if (value.equals(ValueId.UNRECOGNISED)) {
-            violated("node " + node + " has at offset " + offset + " what nobody has sent");
-        }
-        ValueId before = read.putIfAbsent(offset, value);
-        if (before != null && !before.equals(value)) {
-            violated("offset " + offset + " was read as " + before + ", and from node " + node + " as " + value);
+    /** Notes values that are sent no more, and may or may not be stored. */
+    void givenUp(int producer, long firstSequence, int count) {
+        for (int i = 0; i < count; i++) {
+            completed(producer, firstSequence + i, Outcome.INFO, -1, "given up");
         }
     }
 
-    /** A read barrier was asked for at a floor, and passed at a high watermark. */
-    synchronized void barrierPassed(int node, long floorBefore, long highWatermark) {
-        if (highWatermark <= floorBefore) {
-            violated("node " + node + " read up to " + highWatermark + " behind a barrier, and offset " + floorBefore
-                    + " was acknowledged before it");
+    private void completed(int producer, long sequence, Outcome outcome, long offset, String error) {
+        recorder.write(nanos -> new Event.SendCompleted(nanos, sequence + 1, producer, outcome, offset, error));
+    }
+
+    /** Notes one read, not empty, of a node. Each counts as a consumer of its own, whose number ends with the node's. */
+    synchronized void read(int node, long startNanos, Records records) {
+        int consumer = 10 * ++polls + node;
+        recorder.write(nanos -> new Event.Polled(nanos, startNanos, consumer, PLACE, records));
+        for (int i = 0; i < records.size(); i++) {
+            List<Long> value = List.of((long) records.producer(i), records.sequence(i));
+            readsDiffer |= !value.equals(read.computeIfAbsent(records.offset(i), offset -> value));
         }
     }
 
-    /** A node acknowledged, or says that it leads, in a term. */
-    synchronized void led(int node, long term) {
-        Integer before = leaders.putIfAbsent(term, node);
-        if (before != null && before != node) {
-            violated("nodes " + before + " and " + node + " both led in term " + term);
+    /** Notes the high watermark of a node behind a read barrier that was asked for at some time. */
+    void barrierPassed(int node, long startNanos, long highWatermark) {
+        recorder.write(nanos -> new Event.BoundRead(nanos, startNanos, node, PLACE, true, highWatermark));
+    }
+
+    /** Notes that a node has acknowledged in a term. */
+    synchronized void led(int node, int term) {
+        if (leadersByTerm.computeIfAbsent(term, any -> new HashSet<>()).add(node)) {
+            recorder.write(nanos -> new Event.LeaderSeen(nanos, PLACE, term, node));
         }
     }
 
-    /** Records before an offset may be gone from now on. */
+    /** Notes that records before an offset may be gone from now on. */
     synchronized void trimming(long offset) {
         trimmedTo = Math.max(trimmedTo, offset);
+    }
+
+    /** Notes the bounds of a node's log at the end, and all records between them. The first node comes first. */
+    synchronized void holds(int node, long start, long end, Records records) {
+        String extent = records.size() + " records of offsets " + start + " to " + end;
+        int copy = node == FIRST_NODE ? Event.FinalRead.FROM_LEADER : node;
+        recorder.write(nanos -> new Event.FinalRead(nanos, PLACE, copy, records));
+        if (node == FIRST_NODE) {
+            recorder.write(nanos -> new Event.FinalBounds(nanos, PLACE, copy, start, end, ""));
+            firstExtent = extent;
+        } else if (!extent.equals(firstExtent)) {
+            violated("node " + FIRST_NODE + " has " + firstExtent + ", and node " + node + " has " + extent);
+        }
+        if (start > trimmedTo) {
+            violated("the log of node " + node + " begins at " + start + ", and was trimmed to " + trimmedTo);
+        }
     }
 
     synchronized void violated(String what) {
@@ -105,43 +162,41 @@ final class SimHistory {
         }
     }
 
+    /** Says whether the simulation is sure to fail, so that nobody need wait for its replicas to agree. */
     synchronized boolean isViolated() {
-        return !violations.isEmpty();
+        return readsDiffer || !violations.isEmpty();
     }
 
-    synchronized long floor() {
-        return floor;
+    synchronized int acknowledgedCount() {
+        return acknowledged;
+    }
+
+    synchronized int offsetsRead() {
+        return read.size();
     }
 
     synchronized int terms() {
-        return leaders.size();
+        return leadersByTerm.size();
     }
 
-    /** All of it, as it is now. */
-    synchronized Facts facts() {
-        return new Facts(sent, acknowledged, read, trimmedTo, violations);
-    }
-
-    /**
-     * What is known at the end.
-     *
-     * @param sent         highest sequence by producer
-     * @param acknowledged values by offset
-     * @param read         values by offset
-     * @param trimmedTo    records before it may be gone
-     * @param violations   found already
-     */
-    record Facts(
-            Map<Integer, Long> sent,
-            Map<Long, ValueId> acknowledged,
-            Map<Long, ValueId> read,
-            long trimmedTo,
-            List<String> violations) {
-        Facts {
-            sent = Map.copyOf(sent);
-            acknowledged = new TreeMap<>(acknowledged);
-            read = new TreeMap<>(read);
-            violations = List.copyOf(violations);
+    /** Ends the history and returns what is wrong with it. {@link SimA} bounds the time of a recovery itself. */
+    synchronized List<String> judge() {
+        recorder.write(nanos -> new Event.PhaseBegan(nanos, "ended"));
+        recorder.close();
+        List<String> found = new ArrayList<>(violations);
+        JudgeSettings settings = JudgeSettings.ofSafety().withScratch(directory);
+        for (CheckResult result : Judge.judge(directory, settings).results().values()) {
+            String check = result.id() + " " + result.id().title() + ": ";
+            result.examples().forEach(example -> found.add(check + example));
+            if (result.status() == CheckResult.Status.UNKNOWN) {
+                found.add(check + result.note());
+            }
         }
+        return found;
+    }
+
+    @Override
+    public void close() {
+        recorder.close();
     }
 }

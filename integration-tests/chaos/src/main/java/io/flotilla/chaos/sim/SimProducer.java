@@ -1,7 +1,6 @@
 package io.flotilla.chaos.sim;
 
-import io.flotilla.cluster.history.ValueId;
-import io.flotilla.cluster.traffic.Envelope;
+import io.flotilla.chaos.workload.Values;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.record.BatchBuilder;
@@ -26,6 +25,7 @@ import java.util.function.BooleanSupplier;
  * <p>Threading: confined to one thread.
  */
 final class SimProducer {
+    private static final byte[] KEY = {'k'};
     private static final int BATCH_BYTES_MAX = 16 * 1024;
     private static final int VALUES_MAX = 4;
     private static final int PAYLOAD_BYTES_MAX = 3_000;
@@ -67,15 +67,16 @@ final class SimProducer {
         long first = nextSequence;
         nextSequence += count;
         ByteBuffer batch = batchOf(first, count);
-        long floor = history.sending(number, first + count - 1);
+        history.sending(number, first, count);
         do {
             Optional<AppendResult> result = attempt(batch.duplicate());
             if (result.isPresent()) {
-                history.acknowledged(number, first, count, result.get(), floor);
+                history.acknowledged(number, first, count, result.get());
                 return true;
             }
             LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(random.nextInt(PAUSE_MICROS_MAX)));
         } while (idempotent && !ended.getAsBoolean());
+        history.givenUp(number, first, count);
         return false;
     }
 
@@ -83,9 +84,9 @@ final class SimProducer {
         BatchBuilder batch = new BatchBuilder(Compression.NONE, BATCH_BYTES_MAX);
         boolean large = random.nextInt(4) == 0;
         for (int i = 0; i < count; i++) {
-            byte[] payload = new byte[large ? random.nextInt(PAYLOAD_BYTES_MAX) : 0];
-            byte[] value = Envelope.of(plan.seed(), new ValueId(number, first + i), payload);
-            if (!batch.tryAppend(System.currentTimeMillis(), null, value, List.of())) {
+            int bytes = large ? random.nextInt(PAYLOAD_BYTES_MAX) : 0;
+            byte[] value = new Values(plan.seed()).value(number, first + i, KEY, bytes, random);
+            if (!batch.tryAppend(System.currentTimeMillis(), KEY, value, List.of())) {
                 throw new IllegalStateException(count + " values do not fit in " + BATCH_BYTES_MAX + " bytes");
             }
         }

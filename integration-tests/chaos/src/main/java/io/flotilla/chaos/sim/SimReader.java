@@ -1,26 +1,23 @@
 package io.flotilla.chaos.sim;
 
-import io.flotilla.cluster.history.ValueId;
-import io.flotilla.cluster.traffic.Envelope;
+import io.flotilla.chaos.history.Records;
+import io.flotilla.chaos.workload.Values;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.record.LogRecord;
 import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.partition.FetchedBatches;
 import io.flotilla.raftlog.partition.Partition;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongConsumer;
 
 /**
  * Reads here and there what replicas call committed, and asks leaders for read barriers.
  *
- * <p>Threading: confined to one thread, but for {@link #logOf}.
+ * <p>Threading: confined to one thread, but for {@link #readAll}.
  */
 final class SimReader {
     private static final int BYTES_MAX = 16 * 1024;
@@ -61,64 +58,59 @@ final class SimReader {
         Optional<Partition> replica =
                 node.replica().filter(found -> found.leadership().ready());
         if (replica.isPresent()) {
-            long floor = history.floor();
+            long startNanos = history.nanos();
             replica.get()
                     .readBarrier()
                     .orTimeout(BARRIER_MILLIS_MAX, TimeUnit.MILLISECONDS)
                     .join();
-            history.barrierPassed(node.number(), floor, replica.get().highWatermark());
+            history.barrierPassed(node.number(), startNanos, replica.get().highWatermark());
         }
     }
 
     private void read(SimNode node) {
-        boolean unused = node.look(replica -> {
+        long startNanos = history.nanos();
+        node.look(replica -> {
                     long start = replica.logStartOffset();
                     long end = replica.highWatermark();
-                    if (end <= start) {
-                        return false;
+                    Records records = new Records();
+                    if (start < end) {
+                        add(records, replica.read(random.nextLong(start, end), BYTES_MAX), 0);
                     }
-                    FetchedBatches fetched = replica.read(random.nextLong(start, end), BYTES_MAX);
-                    for (RecordBatch batch : RecordBatch.in(fetched.batches())) {
-                        for (LogRecord found : batch.records()) {
-                            history.read(node.number(), found.offset(), valueOf(found));
-                        }
+                    return records;
+                })
+                .filter(records -> records.size() > 0)
+                .ifPresent(records -> history.read(node.number(), startNanos, records));
+    }
+
+    /** Tells the history all that a node has. */
+    void readAll(SimNode node) {
+        boolean runs = node.look(replica -> {
+                    long start = replica.logStartOffset();
+                    long end = replica.highWatermark();
+                    Records records = new Records();
+                    long next = start;
+                    while (next < end) {
+                        FetchedBatches fetched = replica.read(next, BYTES_MAX);
+                        add(records, fetched, start); // a batch that was cut through by a trim comes whole
+                        next = fetched.nextOffset();
                     }
+                    history.holds(node.number(), start, next, records);
                     return true;
                 })
                 .isPresent();
+        if (!runs) {
+            throw new IllegalStateException("node " + node.number() + " does not run");
+        }
     }
 
-    private ValueId valueOf(LogRecord found) {
-        byte[] value = found.value();
-        return value == null ? ValueId.UNRECOGNISED : Envelope.idOf(plan.seed(), value);
-    }
-
-    /**
-     * All that a node has.
-     *
-     * @param gap told of an offset where another was expected
-     */
-    SimJudge.NodeLog logOf(SimNode node, LongConsumer gap) {
-        return node.look(replica -> {
-                    long start = replica.logStartOffset();
-                    List<ValueId> values = new ArrayList<>();
-                    long next = start;
-                    while (next < replica.highWatermark()) {
-                        FetchedBatches fetched = replica.read(next, BYTES_MAX);
-                        for (RecordBatch batch : RecordBatch.in(fetched.batches())) {
-                            for (LogRecord found : batch.records()) {
-                                if (found.offset() >= start) { // a batch that was cut through by a trim comes whole
-                                    if (found.offset() != start + values.size()) {
-                                        gap.accept(found.offset());
-                                    }
-                                    values.add(valueOf(found));
-                                }
-                            }
-                        }
-                        next = fetched.nextOffset();
-                    }
-                    return new SimJudge.NodeLog(node.number(), start, values);
-                })
-                .orElseThrow(() -> new IllegalStateException("node " + node.number() + " does not run"));
+    private void add(Records records, FetchedBatches fetched, long offsetMin) {
+        Values values = new Values(plan.seed());
+        for (RecordBatch batch : RecordBatch.in(fetched.batches())) {
+            for (LogRecord found : batch.records()) {
+                if (found.offset() >= offsetMin) {
+                    values.add(records, found.offset(), found.timestampMillis(), found.key(), found.value());
+                }
+            }
+        }
     }
 }

@@ -54,7 +54,7 @@ class SimATest {
 
         SimResult result = SimA.run(plan, PlantedBug.acknowledgesEarly());
 
-        assertThat(result.violations()).anyMatch(found -> found.contains("acknowledged"));
+        assertThat(result.violations()).anyMatch(found -> found.startsWith("C1 lost write"));
     }
 
     @Test
@@ -69,7 +69,7 @@ class SimATest {
     void shouldFindThatWhatIsSentAgainIsStoredTwice() {
         SimResult result = SimA.run(quiet(2), PlantedBug.forgetsProducers());
 
-        assertThat(result.violations()).anyMatch(found -> found.matches("value .* is at offsets .* and .*"));
+        assertThat(result.violations()).anyMatch(found -> found.startsWith("C4 duplicate"));
     }
 
     @Test
