@@ -179,6 +179,7 @@ final class ArchitectureTest {
                         "io.flotilla.broker.grpc..",
                         "io.flotilla.broker.kafka.net..",
                         "io.flotilla.broker.kafka.codec..",
+                        "io.flotilla.chaos.net..",
                         "io.flotilla.client.transport.."),
                 Fence.around(
                         KAFKA_MESSAGES,

@@ -1,5 +1,10 @@
 package io.flotilla.chaos.net;
 
+import io.netty.channel.EventLoop;
+import io.netty.channel.SingleThreadIoEventLoop;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -13,12 +18,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -32,21 +41,24 @@ import org.jspecify.annotations.Nullable;
  * reset. Bytes of a cut link stay in the proxy, up to a bound, then in the sender's buffers, and arrive when the link is
  * healed, as TCP would send them again.
  *
- * <p>Whoever opens proxies closes them. Threading: safe for all threads.
+ * <p>Whoever opens proxies closes them. Threading: safe for all threads. One event loop owns the connections and moves
+ * their bytes. Each proxy accepts on a thread of its own, since the search for a socket's owner would stall the loop.
  */
 public final class LinkProxies implements Links, AutoCloseable {
     private static final int BACKLOG = 1024;
+    private static final int CLOSE_SECONDS_MAX = 10;
 
     private final List<Integer> nodes;
-    private final ProxyLoop loop;
+    private final EventLoop loop = new SingleThreadIoEventLoop(
+            null, new DefaultThreadFactory("link-proxies", true), NioIoHandler.newFactory());
+    private final Set<ProxyConnection> connections = new HashSet<>();
     private final Map<Integer, Map<Listener, ServerSocketChannel>> doors = new TreeMap<>();
     private final Map<Integer, Map<Listener, InetSocketAddress>> targets = new ConcurrentHashMap<>();
     private final Map<Integer, Map<Integer, Link>> links = new TreeMap<>();
     private volatile Supplier<Map<Integer, Long>> sources = Map::of;
 
-    private LinkProxies(Collection<Integer> nodes, ProxyLoop loop) {
+    private LinkProxies(Collection<Integer> nodes) {
         this.nodes = List.copyOf(new TreeSet<>(nodes));
-        this.loop = loop;
         List<Integer> ends = new ArrayList<>(this.nodes);
         ends.add(CLIENTS);
         for (int from : ends) {
@@ -63,7 +75,7 @@ public final class LinkProxies implements Links, AutoCloseable {
      * @param nodes node ids, 0 or more
      */
     public static LinkProxies open(Collection<Integer> nodes) throws IOException {
-        LinkProxies proxies = new LinkProxies(nodes, ProxyLoop.start());
+        LinkProxies proxies = new LinkProxies(nodes);
         try {
             for (int node : proxies.nodes) {
                 Map<Listener, ServerSocketChannel> ofNode = new EnumMap<>(Listener.class);
@@ -93,7 +105,7 @@ public final class LinkProxies implements Links, AutoCloseable {
         while (door.isOpen()) {
             try {
                 admit(door.accept(), node, which);
-            } catch (AsynchronousCloseException closed) {
+            } catch (AsynchronousCloseException | RejectedExecutionException closed) {
                 return;
             } catch (IOException failure) {
                 if (door.isOpen()) {
@@ -114,7 +126,7 @@ public final class LinkProxies implements Links, AutoCloseable {
                             sources.get())
                     .orElse(CLIENTS);
             if (target != null) {
-                ProxyConnection.begin(loop, accepted, target, which, link(from, node), link(node, from));
+                begin(accepted, target, which, link(from, node), link(node, from));
                 taken = true;
             }
         } finally {
@@ -123,6 +135,11 @@ public final class LinkProxies implements Links, AutoCloseable {
                 accepted.close();
             }
         }
+    }
+
+    private void begin(SocketChannel accepted, InetSocketAddress target, Listener which, Link forth, Link back) {
+        loop.execute(() -> new ProxyConnection(new NioSocketChannel(accepted), target, which, forth, back, connections)
+                .begin(loop));
     }
 
     /** The port on loopback at which others are to reach a broker's listener. */
@@ -174,7 +191,7 @@ public final class LinkProxies implements Links, AutoCloseable {
                     "proxies pass on streams, which have no packets that could be lost; use network namespaces, as root");
         }
         link(from, to).rule(rule);
-        loop.forEach(ProxyConnection::step);
+        each(ProxyConnection::step);
     }
 
     @Override
@@ -188,11 +205,16 @@ public final class LinkProxies implements Links, AutoCloseable {
     }
 
     private void each(int from, int to, Consumer<ProxyConnection> action) {
-        loop.forEach(connection -> {
+        each(connection -> {
             if (connection.isFrom(from, to)) {
                 action.accept(connection);
             }
         });
+    }
+
+    /** Has the loop do something with every connection, and returns when that is done. */
+    private void each(Consumer<ProxyConnection> action) {
+        var unused = loop.submit(() -> List.copyOf(connections).forEach(action)).syncUninterruptibly();
     }
 
     @Override
@@ -212,7 +234,7 @@ public final class LinkProxies implements Links, AutoCloseable {
                 return Optional.empty();
             }
             try (Socket probe = new Socket(inside.getAddress(), inside.getPort())) {
-                ProxyConnection.begin(loop, door.accept(), target, Listener.GRPC, link(from, to), link(to, from));
+                begin(door.accept(), target, Listener.GRPC, link(from, to), link(to, from));
                 probe.setSoTimeout(Math.max(1, (int) timeout.toMillis()));
                 return probe.getInputStream().read() < 0
                         ? Optional.empty()
@@ -238,9 +260,13 @@ public final class LinkProxies implements Links, AutoCloseable {
 
     /** Stops listening and resets all connections. May be called twice. */
     @Override
-    public void close() {
+    public synchronized void close() {
         doors.values().forEach(ofNode -> ofNode.values().forEach(LinkProxies::close));
-        loop.close();
+        if (!loop.isShuttingDown()) {
+            each(ProxyConnection::abort);
+            loop.shutdownGracefully(0, CLOSE_SECONDS_MAX, TimeUnit.SECONDS)
+                    .awaitUninterruptibly(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
+        }
     }
 
     private static void close(ServerSocketChannel door) {
