@@ -25,7 +25,6 @@
     <include name="io/flotilla/launcher/Dev*"/>
     <include name="io/flotilla/raftlog/link/LinkHandler*"/>
     <include name="io/flotilla/raftlog/link/WatchedServerChannel*"/>
-    <include name="io/flotilla/raftlog/partition/Stepped*"/>
     <include name="io/flotilla/raftlog/raft/ratis/simulation/**"/>
     <include name="META-INF/services/io.flotilla.cli.CommandProvider"/>
   </patternset>

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -30,21 +31,23 @@ class FirstReleaseTest {
     private static final int PRODUCERS = 6_000;
 
     @Test
-    void shouldDoAsItDidWithItsEntries(@TempDir Path root) throws IOException {
+    void shouldDoAsItDidWithItsEntries(@TempDir Path folder) throws IOException {
         CRC32C answers = new CRC32C();
-        SteppedStorage storage = SteppedStorage.open(root);
         LogIndex index = new InMemoryIndexStore().of(ID.groupId());
-        storage.create(ID, new PartitionSettings(64 << 10, 64 << 10), index);
-        try (SteppedReplica replica = storage.replica(ID, index, StorageSettings.DEFAULT, () -> 0)) {
-            assertThat(replica.open().isNone()).isTrue();
+        PartitionSettings settings = new PartitionSettings(64 << 10, 64 << 10);
+        CheckpointFile.write(folder, Checkpoint.initial(ID, settings));
+        var replica = new PartitionReplica(ID, 0, settings, StorageSettings.DEFAULT, () -> 0, () -> 1);
+        try (var flusher = new BackgroundFlusher(1, Duration.ofMinutes(1));
+                var state = new PartitionState(ID, folder, index, StorageSettings.DEFAULT, flusher, () -> 0, replica)) {
+            assertThat(state.open().isNone()).isTrue();
             List<ByteBuffer> entries = entries();
             for (int i = 0; i < ENTRIES; i++) {
-                answers.update(asAtFirst(replica.apply(new LogPosition(1 + i / 100, i), entries.get(i))));
+                answers.update(asAtFirst(state.apply(new LogPosition(1 + i / 100, i), entries.get(i))));
             }
         }
 
         CRC32C checkpoint = new CRC32C();
-        checkpoint.update(Files.readAllBytes(storage.folderOf(ID).resolve("checkpoint")));
+        checkpoint.update(Files.readAllBytes(folder.resolve("checkpoint")));
         assertThat(List.of(answers.getValue(), checkpoint.getValue()))
                 .isEqualTo(List.of(3_530_157_195L, 3_463_410_956L));
     }

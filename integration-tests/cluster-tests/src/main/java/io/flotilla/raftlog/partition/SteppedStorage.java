@@ -11,7 +11,8 @@ import java.util.function.LongSupplier;
 
 /**
  * A broker's partition storage by itself, without Raft groups, threads and clock: {@link PartitionHost} as a simulation
- * drives it, call by call, on any file system and with any index.
+ * drives it, call by call, on any file system and with any index. It stands in the product's package, though in no jar of the
+ * product, so that folders, checkpoints and states need not be public.
  *
  * <p>Threading: confined to one thread.
  */
