@@ -136,7 +136,7 @@ public final class ChaosRun {
             Recorder recorder = scene.recorder();
             LeaderObserver leaders = new LeaderObserver(
                     recorder, backend, view, used.stream().map(Topic::name).collect(Collectors.toSet()));
-            LogObserver logs = new LogObserver(recorder, backend, groups::of);
+            LogObserver logs = new LogObserver(recorder, backend, groups::of, story);
             ResourceObserver resources = new ResourceObserver(recorder, backend);
             observers.start("observe-leaders", LEADERS_MILLIS, leaders);
             observers.start("observe-logs", LOGS_MILLIS, logs);

@@ -12,12 +12,16 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * W7: topics of few names are created, altered, deleted and described by several clients. A name is a register: what it
  * holds is the topic's {@code retention.ms}, of which no two calls write the same, or nothing while there is no topic.
  */
 public final class AdminWorkload implements Workload {
+    /** The names of its topics begin so. */
+    public static final String PREFIX = "register-";
+
     private static final int CLIENTS = 3;
     private static final int NAMES = 3;
     private static final double CALLS_PER_SECOND = 1;
@@ -39,21 +43,39 @@ public final class AdminWorkload implements Workload {
 
     /** @param replicas of each topic */
     public static AdminWorkload start(Scene scene, int replicas) {
+        return start(scene, replicas, CLIENTS, AdminWorkload::paced);
+    }
+
+    /**
+     * Starts clients whose moments the caller chooses.
+     *
+     * @param timing makes a client's step of one that makes a single call at once
+     */
+    public static AdminWorkload start(Scene scene, int replicas, int clients, UnaryOperator<ClientThreads.Step> timing) {
         AdminWorkload workload = new AdminWorkload(scene.recorder(), replicas);
-        for (int i = 0; i < CLIENTS; i++) {
+        for (int i = 0; i < clients; i++) {
             String name = "W7-" + i;
             ClientPort client = scene.connect();
             workload.clients.add(client);
             Calling calling = workload.new Calling(client.admin(), scene.random(name));
-            workload.threads.add(scene.threads().start(name, calling.process, calling));
+            workload.threads.add(scene.threads().start(name, calling.process, timing.apply(calling)));
         }
         return workload;
+    }
+
+    private static ClientThreads.Step paced(ClientThreads.Step call) {
+        Pace pace = new Pace(CALLS_PER_SECOND);
+        return () -> {
+            if (pace.awaitDue()) {
+                pace.done(1);
+                call.run();
+            }
+        };
     }
 
     private final class Calling implements ClientThreads.Step {
         private final AdminPort admin;
         private final SplittableRandom random;
-        private final Pace pace = new Pace(CALLS_PER_SECOND);
         private int process = recorder.nextProcess();
 
         Calling(AdminPort admin, SplittableRandom random) {
@@ -63,11 +85,7 @@ public final class AdminWorkload implements Workload {
 
         @Override
         public void run() {
-            if (!pace.awaitDue()) {
-                return;
-            }
-            pace.done(1);
-            String topic = "register-" + random.nextInt(NAMES);
+            String topic = PREFIX + random.nextInt(NAMES);
             String value = Long.toString(lastValue.incrementAndGet());
             switch (random.nextInt(6)) {
                 case 0 ->
