@@ -24,6 +24,8 @@ import io.flotilla.broker.peer.ServedOffsets;
 import io.flotilla.broker.peer.ServedPeerChanges;
 import io.flotilla.broker.peer.ServedReplicas;
 import io.flotilla.broker.peer.VoterContacts;
+import io.flotilla.broker.voter.MetadataSeat;
+import io.flotilla.broker.voter.VoterSeat;
 import io.flotilla.manager.DiskReporter;
 import io.flotilla.manager.Reconciler;
 import io.flotilla.manager.ReconcilerSettings;
@@ -213,7 +215,8 @@ final class ClusterMember implements AutoCloseable {
                 new RemoteVoters(config.nodeId(), contacts, links),
                 peerChanges,
                 links,
-                threads,
+                threads.timer(),
+                threads.requests(),
                 stop));
         voterSeat = opened;
         boolean votes = opened.prepare(isSeed());
@@ -222,7 +225,8 @@ final class ClusterMember implements AutoCloseable {
         start(host);
         internal.serve(new ServedPeerChanges(membership.clusterId(), host, neighbours));
         partitions.attach(host, peerChanges);
-        return MetadataSeat.take(membership, opened, host, internal, links, contacts, threads, votes);
+        return MetadataSeat.take(
+                membership, opened, host, internal, links, contacts, threads.timer(), threads.requests(), votes);
     }
 
     private boolean isSeed() {
@@ -307,8 +311,8 @@ final class ClusterMember implements AutoCloseable {
                 id -> metadata.image().topic(id.topicId()).map(Topic::cleanup), config.cleanupInterval()));
         duties = own(ClusterDuties.start(config, self, metadata, seat, replicas, links, internal, clock, threads));
         own(TopicPurger.start(metadata, seat::isReadyLeader, TopicPurgerSettings.DEFAULT, clock));
-        GroupCoordinator coordinator = own(
-                GroupCoordinator.start(new SeatGroups(seat::voter, metadata), config.groups(), clock, threads.timer()));
+        GroupCoordinator coordinator =
+                own(GroupCoordinator.start(seat.groups(), config.groups(), clock, threads.timer()));
         groups = coordinator;
         GroupLag lag = own(new GroupLag(coordinator, links::readHighWatermarks, Clock.systemUTC()));
         groupLag = lag;

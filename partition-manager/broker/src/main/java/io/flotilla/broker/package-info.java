@@ -1,32 +1,9 @@
 /**
  * One broker process. {@link io.flotilla.broker.Broker} wires it by hand, in one place: data folder and identity
  * ({@code identity}), forming or joining a cluster ({@code formation}), the cluster's metadata as this broker knows it
- * ({@code metadata}), and the gRPC edge ({@code grpc}) over the plain services that append and read
+ * ({@code metadata}) and votes on it ({@code voter}), and the gRPC edge ({@code grpc}) over the plain services that append and read
  * ({@code produce}, {@code fetch}) and the coordinator of consumer groups ({@code group}). Each edge asks
  * {@code access} who calls and what they may do.
- *
- * <h2>The voters of the metadata</h2>
- *
- * <p>The seeds are the first voters. A seed that is no voter yet becomes one at its start: for the voter it was before its disk
- * was wiped, which then goes, or as one more while there are fewer voters than seeds ({@code VoterRepair},
- * {@code MetadataAdmission}).
- *
- * <p>The voters change while the cluster runs, too, so that none of the first has to stay. The image holds who votes, as the
- * group's leader has it in a committed configuration, and who shall ({@code MetadataVoters}); {@code VoterRules} says who shall.
- *
- * <pre>{@code
- * StartOperation(Decommission) -> broker leaves -> ControllerSteps on the leader: ChangeMetadataVoters(voters, target)
- *      +----------------------------+------------------------------+---------+
- *      v                            v                                        v
- * leader (MetadataVoterSteps)  nominated broker (MetadataSeat)         voter that shall go (MetadataSeat)
- * hands over if it shall go >  opens its replica, catches up, asks >   asks who votes (RemoteVoters); once it is out,
- * then takes out who is left   (VoterRepair); leader lets it in;       deletes its Raft files and follows
- *                              SwitchingMetadata changes over
- *      +----------------------------+--------------> voters without it -> EndOperation(DONE)
- * }</pre>
- *
- * <p>Nobody tells a voter that was taken out while it was away. So one that has stopped, knows no leader, or finds itself
- * unwanted asks other brokers ({@code SeatRules}).
  *
  * <h2>Threads</h2>
  *

@@ -1,4 +1,4 @@
-package io.flotilla.broker;
+package io.flotilla.broker.voter;
 
 import io.flotilla.broker.group.GroupStore;
 import io.flotilla.broker.metadata.BrokerMetadata;

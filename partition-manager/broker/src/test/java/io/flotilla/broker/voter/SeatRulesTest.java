@@ -1,4 +1,4 @@
-package io.flotilla.broker;
+package io.flotilla.broker.voter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.flotilla.broker;
+package io.flotilla.broker.voter;
 
 import io.flotilla.metadata.MetadataVoters;
 import io.flotilla.raftlog.raft.Leadership;

@@ -1,4 +1,4 @@
-package io.flotilla.broker;
+package io.flotilla.broker.voter;
 
 import io.flotilla.broker.identity.DataFolder;
 import io.flotilla.broker.identity.Identity;
@@ -21,6 +21,8 @@ import java.io.InterruptedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: {@link #state} may be called by any thread, the rest by one at a time.
  */
-final class VoterSeat implements AutoCloseable {
+public final class VoterSeat implements AutoCloseable {
     private final DataFolder folder;
     private final Membership membership;
     private final GroupId group;
@@ -39,7 +41,8 @@ final class VoterSeat implements AutoCloseable {
     private final PeerChanges changes;
     private final RemoteVoters remote;
     private final BrokerLinks links;
-    private final BrokerThreads threads;
+    private final ScheduledExecutorService timer;
+    private final Executor requests;
     private final CountDownLatch stop;
     private volatile @Nullable MetadataReplica replica;
 
@@ -49,7 +52,7 @@ final class VoterSeat implements AutoCloseable {
      * @param changes has the group's leader make this broker a voter
      * @param stop    ends waiting for that when it reaches zero
      */
-    VoterSeat(
+    public VoterSeat(
             DataFolder folder,
             Membership membership,
             SnapshotSource snapshots,
@@ -57,7 +60,8 @@ final class VoterSeat implements AutoCloseable {
             RemoteVoters remote,
             PeerChanges changes,
             BrokerLinks links,
-            BrokerThreads threads,
+            ScheduledExecutorService timer,
+            Executor requests,
             CountDownLatch stop) {
         this.folder = folder;
         this.membership = membership;
@@ -68,7 +72,8 @@ final class VoterSeat implements AutoCloseable {
         this.remote = remote;
         this.changes = changes;
         this.links = links;
-        this.threads = threads;
+        this.timer = timer;
+        this.requests = requests;
         this.stop = stop;
     }
 
@@ -77,7 +82,7 @@ final class VoterSeat implements AutoCloseable {
      * voter last, and a seed: in place of the voter that it was before its disk was wiped, or as one more if the seeds have
      * grown. One whose voter has left the group waits until it is nominated again.
      */
-    boolean prepare(boolean isSeed) {
+    public boolean prepare(boolean isSeed) {
         Identity identity = folder.identity();
         boolean votes =
                 !identity.metadataRetired() && (identity.metadataStarted() || membership.isVoter(self) || isSeed);
@@ -99,7 +104,7 @@ final class VoterSeat implements AutoCloseable {
     }
 
     /** What the host's factory answers for the metadata's group. */
-    Optional<ReplicatedState> state() {
+    public Optional<ReplicatedState> state() {
         return Optional.ofNullable(replica).map(MetadataReplica::state);
     }
 
@@ -177,7 +182,7 @@ final class VoterSeat implements AutoCloseable {
 
     private VoterMetadata voter(MetadataReplica prepared, ReplicatedGroup member) {
         prepared.attach(member);
-        return new VoterMetadata(self, prepared, member, links, threads.timer(), threads.requests());
+        return new VoterMetadata(self, prepared, member, links, timer, requests);
     }
 
     /**
@@ -192,7 +197,7 @@ final class VoterSeat implements AutoCloseable {
     }
 
     /** Has the host's close leave the voter's files as a killed process would. */
-    void abandon() {
+    public void abandon() {
         MetadataReplica last = replica;
         if (last != null) {
             last.abandon();

@@ -1,4 +1,4 @@
-package io.flotilla.broker;
+package io.flotilla.broker.voter;
 
 import io.flotilla.metadata.MetadataReplica;
 import io.flotilla.protocol.error.ErrorCode;

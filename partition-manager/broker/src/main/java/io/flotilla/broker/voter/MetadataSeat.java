@@ -1,5 +1,6 @@
-package io.flotilla.broker;
+package io.flotilla.broker.voter;
 
+import io.flotilla.broker.group.GroupStore;
 import io.flotilla.broker.identity.Membership;
 import io.flotilla.broker.metadata.BrokerMetadata;
 import io.flotilla.broker.metadata.FollowedMetadata;
@@ -25,6 +26,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,7 +41,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Threading: a thread of its own takes the steps; every other method may be called by any thread.
  */
-final class MetadataSeat implements MetadataGroup, AutoCloseable {
+public final class MetadataSeat implements MetadataGroup, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataSeat.class);
 
     private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -59,7 +62,8 @@ final class MetadataSeat implements MetadataGroup, AutoCloseable {
     private final InternalEndpoint internal;
     private final BrokerLinks links;
     private final VoterContacts contacts;
-    private final BrokerThreads threads;
+    private final ScheduledExecutorService timer;
+    private final Executor requests;
     private final RemoteVoters remote;
     private final SwitchingMetadata metadata;
     private final CountDownLatch stop = new CountDownLatch(1);
@@ -79,7 +83,8 @@ final class MetadataSeat implements MetadataGroup, AutoCloseable {
             InternalEndpoint internal,
             BrokerLinks links,
             VoterContacts contacts,
-            BrokerThreads threads,
+            ScheduledExecutorService timer,
+            Executor requests,
             boolean votes)
             throws IOException {
         this.self = host.self();
@@ -89,7 +94,8 @@ final class MetadataSeat implements MetadataGroup, AutoCloseable {
         this.internal = internal;
         this.links = links;
         this.contacts = contacts;
-        this.threads = threads;
+        this.timer = timer;
+        this.requests = requests;
         this.remote = new RemoteVoters(self.nodeId(), contacts, links);
         this.voter = votes ? openVoter() : null;
         VoterMetadata opened = voter;
@@ -110,17 +116,19 @@ final class MetadataSeat implements MetadataGroup, AutoCloseable {
      * @param seat  of a host that has started
      * @param votes what {@link VoterSeat#prepare} said
      */
-    static MetadataSeat take(
+    public static MetadataSeat take(
             Membership membership,
             VoterSeat seat,
             RaftHost host,
             InternalEndpoint internal,
             BrokerLinks links,
             VoterContacts contacts,
-            BrokerThreads threads,
+            ScheduledExecutorService timer,
+            Executor requests,
             boolean votes)
             throws IOException {
-        MetadataSeat taken = new MetadataSeat(membership, seat, host, internal, links, contacts, threads, votes);
+        MetadataSeat taken =
+                new MetadataSeat(membership, seat, host, internal, links, contacts, timer, requests, votes);
         taken.thread.start();
         return taken;
     }
@@ -141,23 +149,27 @@ final class MetadataSeat implements MetadataGroup, AutoCloseable {
                         .map(voting -> voting.id().nodeId())
                         .toList()
                 : contacts.brokerIds();
-        FollowedMetadata followed =
-                new FollowedMetadata(self.nodeId(), from, known, contacts, links, threads.timer(), threads.requests());
+        FollowedMetadata followed = new FollowedMetadata(self.nodeId(), from, known, contacts, links, timer, requests);
         var unused = followed.start(); // registration waits for the voters anyway
         return followed;
     }
 
-    BrokerMetadata metadata() {
+    public BrokerMetadata metadata() {
         return metadata;
     }
 
     /** The metadata's replica on this broker, while it is a voter. */
-    Optional<VoterMetadata> voter() {
+    public Optional<VoterMetadata> voter() {
         return Optional.ofNullable(voter);
     }
 
+    /** Gives the consumer groups as this broker's voter has them, whenever it has one. */
+    public GroupStore groups() {
+        return new SeatGroups(this::voter, metadata);
+    }
+
     /** Why this broker's voter has stopped by itself, if so and not because it was taken out of the group. */
-    Optional<Throwable> failure() {
+    public Optional<Throwable> failure() {
         return Optional.ofNullable(failure);
     }
 

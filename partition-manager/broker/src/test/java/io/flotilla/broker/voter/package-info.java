@@ -1,0 +1,4 @@
+@NullMarked
+package io.flotilla.broker.voter;
+
+import org.jspecify.annotations.NullMarked;
