@@ -30,6 +30,7 @@
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-grpc</artifactId>
+      <version>${ratis.version}</version>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
@@ -54,6 +55,7 @@
     <dependency>
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
+      <version>${rocksdb.version}</version>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

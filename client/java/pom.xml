@@ -46,6 +46,7 @@
       <!-- Known to the package tracing alone. -->
       <groupId>io.opentelemetry</groupId>
       <artifactId>opentelemetry-api</artifactId>
+      <version>${opentelemetry.version}</version>
       <optional>true</optional>
     </dependency>
     <dependency>

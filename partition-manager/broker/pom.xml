@@ -42,11 +42,13 @@
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
+      <version>${micrometer.version}</version>
     </dependency>
     <dependency>
       <!-- Topic patterns of consumer groups: matching takes linear time, whatever clients write. -->
       <groupId>com.google.re2j</groupId>
       <artifactId>re2j</artifactId>
+      <version>${re2j.version}</version>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

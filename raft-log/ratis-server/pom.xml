@@ -36,6 +36,7 @@
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-server</artifactId>
+      <version>${ratis.version}</version>
       <!-- Whoever depends on this module needs the copied classes only. -->
       <optional>true</optional>
       <exclusions>

@@ -21,6 +21,7 @@
     <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
+      <version>${postgresql.version}</version>
       <exclusions>
         <exclusion>
           <!-- Annotations for a checker that is not run here. -->

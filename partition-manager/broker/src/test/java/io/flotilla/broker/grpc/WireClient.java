@@ -1,5 +1,7 @@
 package io.flotilla.broker.grpc;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.Any;
@@ -27,6 +29,7 @@ import io.flotilla.protocol.v1.TopicPartition;
 import io.flotilla.protocol.v1.TopicServiceGrpc;
 import io.flotilla.protocol.v1.TrimPartitionRequest;
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.protobuf.StatusProto;
@@ -38,6 +41,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 
 /** A bare client of one broker: generated stubs, and the few calls that most tests make. */
@@ -171,6 +175,20 @@ public final class WireClient implements AutoCloseable {
         return read(partition, offset).getRecordsList().stream()
                 .map(record -> record.getValue().toStringUtf8())
                 .toList();
+    }
+
+    /** Copies a batch with its last bit changed. */
+    static ByteBuffer flipped(ByteBuffer batch) {
+        ByteBuffer copy = ByteBuffer.allocate(batch.remaining()).put(batch.duplicate());
+        copy.put(copy.capacity() - 1, (byte) (copy.get(copy.capacity() - 1) ^ 1));
+        return copy.flip();
+    }
+
+    static void assertRefused(ThrowingCallable call, Status.Code code, String reason) {
+        assertThatThrownBy(call).isInstanceOfSatisfying(StatusRuntimeException.class, failure -> {
+            assertThat(failure.getStatus().getCode()).as("%s", failure).isEqualTo(code);
+            assertThat(reasonOf(failure)).as("%s", failure).isEqualTo(reason);
+        });
     }
 
     /** The reason of a failure's ErrorInfo; empty if it has none. */

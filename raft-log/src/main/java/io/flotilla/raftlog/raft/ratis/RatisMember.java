@@ -20,7 +20,6 @@ import io.flotilla.raftlog.segment.SpaceErrors;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,13 +31,9 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
-import org.apache.ratis.protocol.RaftClientReply;
-import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.protocol.exceptions.RaftException;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
@@ -66,7 +61,7 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
     private final ReplicatedState state;
     private final RaftSettings settings;
     private final InProcessRequests requests;
-    private final ReadBarrier barrier;
+    private final LeaderRequests asLeader;
     private final ByteString client;
     private final OpenProposals proposals;
     private final HostThreads threads;
@@ -120,7 +115,8 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
         this.state = state;
         this.settings = settings;
         this.requests = requests;
-        this.barrier = barrier;
+        this.asLeader = new LeaderRequests(
+                id, requests, barrier, settings.elections().timeoutMax(), this::leadership, this::working);
         this.client = requests.clientOf(id).toByteString();
         this.proposals = new OpenProposals(id, settings.proposals());
         this.threads = threads;
@@ -262,82 +258,27 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
 
     @Override
     public CompletableFuture<@Nullable Void> readBarrier() {
-        long term = leadership().term();
-        // Ratis's own read comes second: it waits until all is applied, but does not ask each time whether others
-        // follow.
-        return asLeader(
-                open -> requests.bounded(
-                        id,
-                        barrier.confirm(open)
-                                .thenCompose(confirmed -> requests.read(open))
-                                .thenApply(reply -> ifStillLeading(term, reply))),
-                reply -> null);
+        return asLeader.readBarrier();
     }
 
-    /** Who leads no more has confirmed nothing, and Ratis then reads by the word of whom it takes for the new leader. */
-    private RaftClientReply ifStillLeading(long term, RaftClientReply reply) {
-        Leadership now = leadership();
-        if (!now.isLeader() || now.term() != term) {
-            throw RatisErrors.notLeaderOf(id, now.term(), now.leader());
-        }
-        return reply;
+    @Override
+    public CompletableFuture<@Nullable Void> transferLeadership(PeerId target) {
+        return asLeader.transferLeadership(target);
+    }
+
+    @Override
+    public CompletableFuture<@Nullable Void> changePeers(List<Peer> expected, List<Peer> wanted) {
+        return asLeader.changePeers(expected, wanted);
+    }
+
+    /** Gives Ratis's part of this member once it is open, and nothing after the member has failed. */
+    private Optional<RaftServer.Division> working() {
+        return cause.get() == null ? Optional.ofNullable(division) : Optional.empty();
     }
 
     @Override
     public void stop(Throwable failure) {
         broken(failure);
-    }
-
-    @Override
-    public CompletableFuture<@Nullable Void> transferLeadership(PeerId target) {
-        return asLeader(open -> transfer(open, target), reply -> null);
-    }
-
-    @Override
-    public CompletableFuture<@Nullable Void> changePeers(List<Peer> expected, List<Peer> wanted) {
-        Duration silentAfter = settings.elections().timeoutMax();
-        return asLeader(open -> PeerChange.submit(requests, open, expected, wanted, silentAfter), reply -> null);
-    }
-
-    private CompletableFuture<RaftClientReply> transfer(RaftServer.Division open, PeerId target) {
-        TransferLeadershipRequest request = new TransferLeadershipRequest(
-                requests.client(),
-                requests.self(),
-                open.getMemberId().getGroupId(),
-                requests.nextCallId(),
-                RaftPeerId.valueOf(target.value()),
-                settings.elections().timeoutMax().toMillis());
-        try {
-            return requests.bounded(id, open.getRaftServer().transferLeadershipAsync(request));
-        } catch (IOException failure) {
-            return CompletableFuture.failedFuture(failure);
-        }
-    }
-
-    /** Runs a request that only a leader can serve, and gives its failure the form our port promises. */
-    @SuppressWarnings("FutureReturnValueIgnored") // what it would hold goes into the result
-    private <T extends @Nullable Object> CompletableFuture<T> asLeader(
-            Function<RaftServer.Division, CompletableFuture<RaftClientReply>> request,
-            Function<RaftClientReply, T> answer) {
-        RaftServer.Division open = division;
-        Leadership now = leadership();
-        if (open == null || !now.isLeader() || cause.get() != null) {
-            return CompletableFuture.failedFuture(RatisErrors.notLeaderOf(id, now.term(), now.leader()));
-        }
-        CompletableFuture<T> result = new CompletableFuture<>();
-        try {
-            request.apply(open).whenComplete((reply, failure) -> {
-                Throwable failed = failure != null ? failure : reply.getException();
-                if (failed != null) {
-                    result.completeExceptionally(RatisErrors.of(id, leadership().term(), failed));
-                } else {
-                    result.complete(answer.apply(reply));
-                }
-            });
-        } catch (RuntimeException failure) {
-            result.completeExceptionally(RatisErrors.of(id, now.term(), failure));
-        }
-        return result;
     }
 
     private Refused tooLarge(int bytes) {

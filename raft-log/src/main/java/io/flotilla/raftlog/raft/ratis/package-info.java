@@ -4,9 +4,9 @@
  *
  * <p>A {@link io.flotilla.raftlog.raft.ratis.RatisHost} owns one Ratis server and opens its groups one by one, so that
  * a group that cannot be trusted stays out without keeping the others down. Each group is a {@code RatisMember}, what
- * our callers hold, and a {@code GroupStateMachine}, what Ratis drives. {@code RatisProfile} is the whole of the
- * configuration with a reason for each value. The {@code transport} package carries the members' messages;
- * {@code GrpcTransport} configures Ratis's own transport, which can take its place.
+ * our callers hold, and a {@code GroupStateMachine}, what Ratis drives; {@code LeaderRequests} serves what only a leader
+ * can. {@code RatisProfile} is the whole of the configuration with a reason for each value. The {@code transport} package
+ * carries the members' messages; {@code GrpcTransport} configures Ratis's own transport, which can take its place.
  *
  * <p>Threads: a group's entries are applied in its turns on threads that all groups share, and results of proposals complete there:
  * whoever waits for one must not block it. Ratis calls back under its own locks, so nothing here calls a
