@@ -5,7 +5,6 @@ import io.flotilla.raftlog.background.BackgroundTask;
 import io.flotilla.raftlog.clock.SteadyClock;
 import io.flotilla.raftlog.partition.rules.CleanupSettings;
 import io.flotilla.raftlog.segment.LogEnd;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -80,13 +79,13 @@ final class CleanupLoop implements AutoCloseable {
         PartitionId id = replica.id();
         long nowMillis = clock.millis();
         LogEnd end = replica.applied().end();
-        List<CompletableFuture<ByteBuffer>> answers = new ArrayList<>();
+        List<CompletableFuture<?>> answers = new ArrayList<>();
+        Proposals proposals = replica.proposals();
         replica.applied()
                 .compactionDue(wanted, nowMillis)
-                .ifPresent(due -> answers.add(
-                        replica.propose(id.entries().compact(nowMillis, due.upTo(), due.tombstonesUpTo()))));
+                .ifPresent(due -> answers.add(proposals.compact(nowMillis, due)));
         if (end.activeBytes() > 0 && ageOf(replica, end.activeBase(), nowMillis) >= wanted.rollMillis()) {
-            answers.add(replica.propose(id.entries().rollSegment(nowMillis, end.activeBase())));
+            answers.add(proposals.rollSegment(nowMillis, end.activeBase()));
         }
         proposing.add(id);
         var unused = CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))

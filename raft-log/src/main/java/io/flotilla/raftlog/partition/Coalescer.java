@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +27,7 @@ final class Coalescer {
     static final int ENTRY_BATCHES_MAX = 1_024;
 
     private final PartitionId partition;
+    private final StorageSettings settings;
     private final int entryBytesMax;
     private final Function<List<ByteBuffer>, CompletableFuture<ByteBuffer>> proposer;
     private final Object lock = new Object();
@@ -43,13 +43,14 @@ final class Coalescer {
     private boolean dividing;
 
     /**
-     * @param proposer encodes and proposes one entry; fails through the future only
+     * @param proposer as {@link Proposals#append}
      */
     Coalescer(
             PartitionId partition,
             StorageSettings settings,
             Function<List<ByteBuffer>, CompletableFuture<ByteBuffer>> proposer) {
         this.partition = partition;
+        this.settings = settings;
         this.entryBytesMax = settings.entryBytesMax() - EntryFormat.HEADER_BYTES;
         this.proposer = proposer;
         this.queue = new EntryQueue<>(
@@ -72,9 +73,8 @@ final class Coalescer {
         return pending.result();
     }
 
-    /** Tells whether a batch is too large for one entry; the proposer gets it alone then. */
-    boolean needsParts(ByteBuffer batch) {
-        return batch.remaining() + EntryFormat.BATCH_OVERHEAD_BYTES > entryBytesMax;
+    private boolean goesInParts(EntryQueue.Gathered<Pending> entry) {
+        return Proposals.needsParts(entry.batches().get(0).batch(), settings);
     }
 
     private Refused overloaded(long pendingBytes) {
@@ -101,7 +101,7 @@ final class Coalescer {
         synchronized (lock) {
             Optional<EntryQueue.Gathered<Pending>> next = dividing ? Optional.empty() : queue.next();
             proposing = next.isPresent();
-            dividing |= proposing && needsParts(next.get().batches().get(0).batch());
+            dividing |= proposing && goesInParts(next.get());
             return next;
         }
     }
@@ -118,12 +118,12 @@ final class Coalescer {
             EntryQueue.Gathered<Pending> entry, @Nullable ByteBuffer answer, @Nullable Throwable failure) {
         synchronized (lock) {
             queue.answered(entry);
-            dividing &= !needsParts(entry.batches().get(0).batch());
+            dividing &= !goesInParts(entry);
         }
         if (answer != null) {
             complete(entry.batches(), answer);
         } else {
-            LogException cause = asLogException(failure);
+            LogException cause = Proposals.asLogException(failure);
             if (cause instanceof NotLeader) {
                 failWaiting(cause);
             }
@@ -138,7 +138,7 @@ final class Coalescer {
         try {
             replies = BatchReply.decode(answer, batches.size());
         } catch (IllegalArgumentException bug) {
-            fail(batches, asLogException(bug));
+            fail(batches, Proposals.asLogException(bug));
             return;
         }
         for (int i = 0; i < replies.size(); i++) {
@@ -169,15 +169,5 @@ final class Coalescer {
 
     private static void fail(List<Pending> batches, LogException cause) {
         batches.forEach(batch -> batch.result().completeExceptionally(cause));
-    }
-
-    /** What a proposal's failure means to whoever proposed. */
-    static LogException asLogException(@Nullable Throwable failure) {
-        @Nullable
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        return cause instanceof LogException known
-                ? known
-                : new Refused(ErrorCode.INTERNAL, "the entry failed: " + cause, Map.of(), cause);
     }
 }

@@ -5,7 +5,6 @@ import io.flotilla.raftlog.partition.rules.LeaderEpochs;
 import io.flotilla.raftlog.raft.Leadership;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerId;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -62,15 +61,12 @@ public interface Partition {
     long appliedIndex();
 
     /**
-     * Appends one validated record batch. Batches given by one thread keep their order while this replica leads.
+     * Appends one record batch. Batches given by one thread keep their order while this replica leads.
      *
      * <p>The future fails with {@code NotLeader} or with a {@code Refused} of code LEADER_NOT_READY, OVERLOADED,
-     * OUT_OF_ORDER_SEQUENCE, PRODUCER_FENCED, UNKNOWN_PRODUCER, RECORD_TOO_LARGE, TIMEOUT (outcome unknown) or
-     * STORAGE_FAILURE.
-     *
-     * @param batch one RecordBatch v2, checked by {@code BatchValidator}; must not change until the future completes
+     * OUT_OF_ORDER_SEQUENCE, PRODUCER_FENCED, UNKNOWN_PRODUCER, TIMEOUT (outcome unknown) or STORAGE_FAILURE.
      */
-    CompletableFuture<AppendResult> append(ByteBuffer batch);
+    CompletableFuture<AppendResult> append(ValidBatch batch);
 
     /**
      * Drops all records before an offset, on every replica; their files follow in the background.

@@ -1,8 +1,6 @@
 package io.flotilla.raftlog.partition;
 
-import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
-import io.flotilla.protocol.error.NotLeader;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.record.LogRecord;
 import io.flotilla.raftlog.clock.SteadyClock;
@@ -17,22 +15,20 @@ import io.flotilla.raftlog.raft.PeerId;
 import io.flotilla.raftlog.raft.ReplicatedGroup;
 import io.flotilla.raftlog.segment.SegmentDescription;
 import io.flotilla.raftlog.segment.SegmentedLog;
-import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * A replica as its callers see it, for as long as its folder exists: its member of the group and its open log come and go
- * below. {@link AppliedLog} answers its readers, {@link Proposals} brings into the log what its callers want there.
+ * below. {@link AppliedLog} answers its readers, its callers' batches go through {@link Coalescer} and {@link Proposals}
+ * to the {@link GroupHandle}.
  *
  * <p>Threading: safe for all threads; what is known is in volatile fields, each replaced as a whole.
  */
@@ -44,13 +40,12 @@ final class PartitionReplica implements Partition, PartitionState.Owner, Applied
     private final GroupId groupId;
     private final Listeners listeners;
     private final AppliedLog applied;
+    private final GroupHandle group;
     private final Proposals proposals;
+    private final Coalescer coalescer;
     private volatile PartitionSettings settings;
-    private volatile @Nullable ReplicatedGroup group;
-    private volatile @Nullable Throwable failure;
     private volatile boolean listed;
     private volatile boolean abandoned;
-    private volatile Leadership lastLeadership = Leadership.UNKNOWN;
 
     PartitionReplica(
             PartitionId id,
@@ -65,37 +60,33 @@ final class PartitionReplica implements Partition, PartitionState.Owner, Applied
         this.settings = settings;
         this.listeners = new Listeners(id);
         this.applied = new AppliedLog(this);
-        this.proposals = new Proposals(id, storage, clock, featureLevel, this::refusal, this::propose);
+        this.group = new GroupHandle(id);
+        this.proposals = new Proposals(id, storage, clock, featureLevel, group);
+        this.coalescer = new Coalescer(id, storage, proposals::append);
     }
 
     /** Gives the replica its member of the group. */
     void attach(ReplicatedGroup member) {
-        group = member;
+        group.attach(member);
         listed = true;
         notifyListeners();
     }
 
     /** Takes the replica's member away; it serves nothing until {@link #resuming} and {@link #attach}. */
     void pause(Throwable reason) {
-        synchronized (this) {
-            if (failure == null) {
-                failure = reason;
-            }
-        }
-        group = null;
-        proposals.failWaiting(storageFailure());
+        group.fail(reason);
+        group.detach();
+        coalescer.failWaiting(storageFailure());
         notifyListeners();
     }
 
     /** From now on the replica is as good as one that was just found in its folder. */
     void resuming() {
-        synchronized (this) {
-            failure = null;
-        }
+        group.forgetFailure();
     }
 
     boolean isAttached() {
-        return group != null;
+        return group.member().isPresent();
     }
 
     /** Whether it has ever had its group or failed. Until then whoever wants it has to create it again. */
@@ -116,12 +107,8 @@ final class PartitionReplica implements Partition, PartitionState.Owner, Applied
     }
 
     /** Has a checkpoint of what is applied now taken soon. */
-    @SuppressWarnings("FutureReturnValueIgnored") // the member tells of a failure itself
     void renewCheckpoint() {
-        ReplicatedGroup member = group;
-        if (member != null) {
-            member.checkpoint();
-        }
+        var unused = group.ask(ReplicatedGroup::checkpoint); // the member tells of a failure itself
     }
 
     @Override
@@ -146,16 +133,12 @@ final class PartitionReplica implements Partition, PartitionState.Owner, Applied
 
     @Override
     public Leadership leadership() {
-        ReplicatedGroup member = group;
-        Leadership newest = member == null ? lastLeadership : member.leadership();
-        return failure == null
-                ? newest
-                : new Leadership(Leadership.Role.STOPPED, newest.term(), Optional.empty(), false);
+        return group.leadership();
     }
 
     @Override
     public Optional<Throwable> failure() {
-        return Optional.ofNullable(failure);
+        return group.failure();
     }
 
     @Override
@@ -184,29 +167,11 @@ final class PartitionReplica implements Partition, PartitionState.Owner, Applied
     }
 
     @Override
-    public CompletableFuture<AppendResult> append(ByteBuffer batch) {
-        return proposals.append(batch, settings.batchBytesMax());
-    }
-
-    /** Why this replica takes no proposals now. */
-    private Optional<LogException> refusal() {
-        if (failure != null) {
-            return Optional.of(storageFailure());
-        }
-        Leadership now = leadership();
-        if (!now.isLeader()) {
-            return Optional.of(notLeader(now));
-        }
-        return now.ready()
-                ? Optional.empty()
-                : Optional.of(new Refused(
-                        ErrorCode.LEADER_NOT_READY,
-                        "leader of partition " + id + " is still applying its log; try again"));
-    }
-
-    CompletableFuture<ByteBuffer> propose(ByteBuffer entry) {
-        ReplicatedGroup member = group;
-        return member == null ? CompletableFuture.failedFuture(notLeader(lastLeadership)) : member.propose(entry);
+    public CompletableFuture<AppendResult> append(ValidBatch valid) {
+        Optional<LogException> refused = group.refusal();
+        return refused.isPresent()
+                ? CompletableFuture.failedFuture(refused.get())
+                : coalescer.append(valid.batch().buffer());
     }
 
     @Override
@@ -214,24 +179,14 @@ final class PartitionReplica implements Partition, PartitionState.Owner, Applied
         return proposals.advanceLogStart(offset, applied);
     }
 
-    private NotLeader notLeader(Leadership now) {
-        Optional<Integer> leader = now.leader().map(PeerId::nodeId);
-        return new NotLeader(
-                "this broker does not lead partition " + id + "; leader of term " + now.term() + " is "
-                        + leader.map(broker -> "broker " + broker).orElse("not known"),
-                (int) now.term(),
-                leader);
+    /** Returns what brings entries into its log, for those who look after its files. */
+    Proposals proposals() {
+        return proposals;
     }
 
     @Override
     public Refused storageFailure() {
-        Throwable cause = failure;
-        return new Refused(
-                ErrorCode.STORAGE_FAILURE,
-                "replica of partition " + id + " on this broker "
-                        + (cause == null ? "is not open" : "has failed: " + cause.getMessage()),
-                Map.of(),
-                cause);
+        return group.storageFailure();
     }
 
     @Override
@@ -279,50 +234,38 @@ final class PartitionReplica implements Partition, PartitionState.Owner, Applied
         return new ReplicaStatistics(
                 id,
                 leadership(),
-                Optional.ofNullable(failure),
+                group.failure(),
                 applied.startOffset(),
                 applied.highWatermark(),
                 files.stream().mapToLong(SegmentDescription::bytes).sum(),
                 files.size(),
-                proposals.pendingBytes(),
-                Optional.ofNullable(group).flatMap(ReplicatedGroup::progress));
+                coalescer.pendingBytes(),
+                group.member().flatMap(ReplicatedGroup::progress));
     }
 
     @Override
     public CompletableFuture<Void> readBarrier() {
-        ReplicatedGroup member = group;
-        if (failure != null) {
-            return CompletableFuture.failedFuture(storageFailure());
-        }
-        return member == null ? CompletableFuture.failedFuture(notLeader(lastLeadership)) : member.readBarrier();
+        return hasFailed() ? CompletableFuture.failedFuture(storageFailure()) : group.ask(ReplicatedGroup::readBarrier);
     }
 
     @Override
     public CompletableFuture<Void> transferLeadership(PeerId target) {
-        ReplicatedGroup member = group;
-        return member == null
-                ? CompletableFuture.failedFuture(notLeader(lastLeadership))
-                : member.transferLeadership(target);
+        return group.ask(member -> member.transferLeadership(target));
     }
 
     @Override
     public Optional<List<Peer>> voters() {
-        ReplicatedGroup member = group;
-        return member == null ? Optional.empty() : member.committedPeers();
+        return group.member().flatMap(ReplicatedGroup::committedPeers);
     }
 
     @Override
     public Set<PeerId> followersInStep() {
-        ReplicatedGroup member = group;
-        return member == null ? Set.of() : member.followersInStep();
+        return group.member().map(ReplicatedGroup::followersInStep).orElse(Set.of());
     }
 
     @Override
     public CompletableFuture<Void> changeVoters(List<Peer> expected, List<Peer> wanted) {
-        ReplicatedGroup member = group;
-        return member == null
-                ? CompletableFuture.failedFuture(notLeader(lastLeadership))
-                : member.changePeers(expected, wanted);
+        return group.ask(member -> member.changePeers(expected, wanted));
     }
 
     @Override
@@ -363,8 +306,7 @@ final class PartitionReplica implements Partition, PartitionState.Owner, Applied
 
     @Override
     public void leadershipChanged(Leadership leadership) {
-        Leadership before = lastLeadership;
-        lastLeadership = leadership;
+        Leadership before = group.leadershipChanged(leadership);
         if (leadership.isLeader() != before.isLeader()) {
             log.info(
                     "{} partition={} term={}",
@@ -373,32 +315,26 @@ final class PartitionReplica implements Partition, PartitionState.Owner, Applied
                     leadership.term());
         }
         if (!leadership.isLeader()) {
-            proposals.failWaiting(notLeader(leadership));
+            coalescer.failWaiting(group.notLeader(leadership));
         }
         notifyListeners();
     }
 
     @Override
     public void failed(Throwable cause) {
-        synchronized (this) {
-            if (failure != null) {
-                return;
-            }
-            failure = cause;
+        if (!group.fail(cause)) {
+            return;
         }
         listed = true;
         log.error("replica failed partition={}", id, cause);
-        ReplicatedGroup member = group;
-        if (member != null) {
-            member.stop(cause); // else it would go on voting until the next entry
-        }
-        proposals.failWaiting(storageFailure());
+        group.member().ifPresent(member -> member.stop(cause)); // else it would go on voting until the next entry
+        coalescer.failWaiting(storageFailure());
         notifyListeners();
     }
 
     @Override
     public boolean hasFailed() {
-        return failure != null;
+        return group.failure().isPresent();
     }
 
     /** From now on its state is closed as the end of the process would leave it. */
@@ -414,7 +350,7 @@ final class PartitionReplica implements Partition, PartitionState.Owner, Applied
     @Override
     public void closed() {
         applied.closed();
-        proposals.failWaiting(storageFailure());
+        coalescer.failWaiting(storageFailure());
         notifyListeners();
     }
 }

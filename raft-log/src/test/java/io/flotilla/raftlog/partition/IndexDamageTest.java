@@ -85,7 +85,7 @@ class IndexDamageTest {
             Partition partition = host.create(id, SETTINGS, List.of());
             for (int sequence = 0; sequence < RECORDS; sequence++) {
                 partition
-                        .append(TestBatches.numbered(77, (short) 0, sequence, 1_000 + sequence, "x".repeat(4_000)))
+                        .append(ValidBatches.numbered(77, (short) 0, sequence, 1_000 + sequence, "x".repeat(4_000)))
                         .join();
             }
         }
@@ -219,7 +219,7 @@ class IndexDamageTest {
             Partition partition = host.find(id).orElseThrow();
             for (int more = 0; more < RECORDS; more++) {
                 assertThat(partition
-                                .append(TestBatches.of(2_000 + more, "y".repeat(4_000)))
+                                .append(ValidBatches.of(2_000 + more, "y".repeat(4_000)))
                                 .join()
                                 .baseOffset())
                         .isEqualTo(RECORDS + more);

@@ -62,7 +62,7 @@ class MemberRepairTest {
         raft.start();
         host.attach(raft, changes);
         host.create(ID, SETTINGS, List.of());
-        host.find(ID).orElseThrow().append(TestBatches.of(1_000, "kept")).join();
+        host.find(ID).orElseThrow().append(ValidBatches.of(1_000, "kept")).join();
         stop();
         raft.loseMember(ID.groupId());
     }

@@ -92,7 +92,7 @@ class RecoveryTest {
     @Test
     void shouldGoOnWithAllThatTheSurvivorHasEvenWhatWasNeverCommitted() throws IOException {
         CompletableFuture<AppendResult> unanswered =
-                partition().append(TestBatches.numbered(77, (short) 0, RECORDS, 9_000, "appended by a leader alone"));
+                partition().append(ValidBatches.numbered(77, (short) 0, RECORDS, 9_000, "appended by a leader alone"));
         long indexBefore = partition().appliedIndex();
         assertThat(unanswered).isNotDone();
         assertThat(partition().highWatermark()).isEqualTo(RECORDS);

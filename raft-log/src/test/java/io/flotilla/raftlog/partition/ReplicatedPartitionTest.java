@@ -110,7 +110,7 @@ class ReplicatedPartitionTest {
                 .until(
                         () -> leader().getValue()
                                 .partition()
-                                .append(TestBatches.numbered(77, (short) 0, sequence, 1_000 + sequence, value))
+                                .append(ValidBatches.numbered(77, (short) 0, sequence, 1_000 + sequence, value))
                                 .join(),
                         result -> result != null);
     }

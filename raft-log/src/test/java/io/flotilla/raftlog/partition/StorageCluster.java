@@ -189,7 +189,7 @@ final class StorageCluster implements AutoCloseable {
                     .until(
                             () -> broker(leader())
                                     .partition()
-                                    .append(TestBatches.numbered(77, (short) 0, next, 1_000 + next, value))
+                                    .append(ValidBatches.numbered(77, (short) 0, next, 1_000 + next, value))
                                     .join(),
                             result -> result != null);
         }

@@ -7,6 +7,7 @@ import io.flotilla.protocol.record.BatchBuilder;
 import io.flotilla.protocol.record.Compression;
 import io.flotilla.raftlog.partition.AppendResult;
 import io.flotilla.raftlog.partition.Partition;
+import io.flotilla.raftlog.partition.ValidBatch;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -102,7 +103,7 @@ final class SimProducer {
         try {
             AppendResult result = partition
                     .get()
-                    .append(batch)
+                    .append(ValidBatch.check(batch, BATCH_BYTES_MAX, false))
                     .orTimeout(ANSWER_MAX.toMillis(), TimeUnit.MILLISECONDS)
                     .join();
             if (!result.duplicate()) {

@@ -5,9 +5,9 @@ import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.record.BatchBuilder;
 import io.flotilla.protocol.record.Compression;
 import io.flotilla.protocol.record.LogRecord;
-import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.partition.AppendResult;
 import io.flotilla.raftlog.partition.Partition;
+import io.flotilla.raftlog.partition.ValidBatch;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.raft.ReplicatedState;
 import java.lang.reflect.InvocationTargetException;
@@ -32,7 +32,7 @@ final class PlantedBug {
     /** A leader that has waited for a while acknowledges what is not committed. */
     static SimHooks acknowledgesEarly() {
         return ofAppends((real, batch) -> {
-            int last = RecordBatch.at(batch, batch.position()).lastOffsetDelta();
+            int last = batch.batch().lastOffsetDelta();
             CompletableFuture<AppendResult> result = real.append(batch);
             long end = real.highWatermark();
             int term = (int) real.leadership().term();
@@ -63,12 +63,12 @@ final class PlantedBug {
                 : answer;
     }
 
-    private static ByteBuffer withoutProducer(ByteBuffer batch) {
+    private static ValidBatch withoutProducer(ValidBatch batch) {
         BatchBuilder copy = new BatchBuilder(Compression.NONE, BATCH_BYTES_MAX);
-        for (LogRecord found : RecordBatch.at(batch, batch.position()).records()) {
+        for (LogRecord found : batch.batch().records()) {
             boolean unused = copy.tryAppend(found.timestampMillis(), found.key(), found.value(), found.headers());
         }
-        return copy.build(-1, (short) -1, -1);
+        return ValidBatch.check(copy.build(-1, (short) -1, -1), BATCH_BYTES_MAX, false);
     }
 
     /** One node's state now and then does nothing with an entry that others apply. */
@@ -91,7 +91,7 @@ final class PlantedBug {
     }
 
     private interface Append {
-        CompletableFuture<AppendResult> append(Partition real, ByteBuffer batch);
+        CompletableFuture<AppendResult> append(Partition real, ValidBatch batch);
     }
 
     private static SimHooks ofAppends(Append append) {
@@ -99,7 +99,7 @@ final class PlantedBug {
             @Override
             public Partition partition(int node, Partition real) {
                 return instead(Partition.class, real, "append", arguments ->
-                        (Object) append.append(real, (ByteBuffer) arguments[0]));
+                        (Object) append.append(real, (ValidBatch) arguments[0]));
             }
         };
     }

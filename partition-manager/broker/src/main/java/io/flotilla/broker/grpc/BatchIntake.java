@@ -44,8 +44,8 @@ final class BatchIntake {
      */
     CompletableFuture<AppendResult> append(PartitionName name, AppendRequest request) {
         long beganNanos = System.nanoTime();
-        ByteBuffer batch =
-                payloads.batchOf(request, service.leading(name).settings().batchBytesMax());
+        Partition leading = service.leading(name);
+        ByteBuffer batch = payloads.batchOf(request, leading.settings().batchBytesMax());
         int bytes = batch.remaining();
         if (bytes > budget.bytesMax()) {
             throw new Refused(
@@ -62,23 +62,23 @@ final class BatchIntake {
             throw overloaded;
         }
         // A copy: a client that goes away cancels its answer, not the append and what is counted after it.
-        return counted(service.append(name, batch), beganNanos, bytes).copy();
+        return counted(service.append(name, leading, batch), beganNanos, bytes).copy();
     }
 
     /**
      * Appends one batch of a stream. It has arrived and costs memory already, so the budget does not refuse it: whoever
      * reads the stream asks the budget before reading on. Every failure arrives through the future.
      *
-     * @param leading the partition's replica, for its limits
+     * @param opened  the replica that led when the lane was opened, for its limits
      * @param bytes   1 or more, by which the batch counts
      */
-    CompletableFuture<AppendResult> append(PartitionName name, Partition leading, AppendBatch request, int bytes) {
+    CompletableFuture<AppendResult> append(PartitionName name, Partition opened, AppendBatch request, int bytes) {
         long beganNanos = System.nanoTime();
         budget.take(bytes);
         CompletableFuture<AppendResult> result;
         try {
-            ByteBuffer batch = payloads.batchOf(request, leading.settings().batchBytesMax());
-            result = service.append(name, batch);
+            ByteBuffer batch = payloads.batchOf(request, opened.settings().batchBytesMax());
+            result = service.append(name, service.leading(name), batch);
         } catch (RuntimeException failure) { // a LogException or a bug: this batch fails, the stream goes on
             result = CompletableFuture.failedFuture(failure);
         }

@@ -4,10 +4,9 @@ import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.broker.replica.ReplicaLookup;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.Refused;
-import io.flotilla.protocol.record.BatchValidator;
-import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.partition.AppendResult;
 import io.flotilla.raftlog.partition.Partition;
+import io.flotilla.raftlog.partition.ValidBatch;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -43,18 +42,17 @@ public final class ProduceService {
      * Appends one batch of a client. Batches given by one thread for one partition keep their order. Every failure
      * arrives through the future.
      *
-     * @param batch must not change until the future completes
+     * @param leading what {@link #leading} has found for this batch
+     * @param batch   must not change until the future completes
      */
-    public CompletableFuture<AppendResult> append(PartitionName name, ByteBuffer batch) {
+    public CompletableFuture<AppendResult> append(PartitionName name, Partition leading, ByteBuffer batch) {
         try {
-            Partition partition = replicas.leading(name);
             Optional<Refused> refused = refusal.get();
             if (refused.isPresent()) {
                 return CompletableFuture.failedFuture(refused.get());
             }
-            RecordBatch valid =
-                    BatchValidator.validate(batch, partition.settings().batchBytesMax(), replicas.isCompacted(name));
-            return partition.append(valid.buffer()); // which may be a corrected copy
+            int bytesMax = leading.settings().batchBytesMax();
+            return leading.append(ValidBatch.check(batch, bytesMax, replicas.isCompacted(name)));
         } catch (RuntimeException failure) { // a LogException or a bug: the caller counts on the future either way
             return CompletableFuture.failedFuture(failure);
         }

@@ -14,6 +14,7 @@ import io.flotilla.raftlog.partition.Partition;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.PartitionSettings;
 import io.flotilla.raftlog.partition.TimestampedOffset;
+import io.flotilla.raftlog.partition.ValidBatch;
 import io.flotilla.raftlog.partition.rules.LeaderEpochs;
 import io.flotilla.raftlog.raft.Leadership;
 import io.flotilla.raftlog.raft.Peer;
@@ -149,12 +150,12 @@ public final class FakeReplicas implements ClusterMetadata {
         }
 
         @Override
-        public CompletableFuture<AppendResult> append(ByteBuffer batch) {
+        public CompletableFuture<AppendResult> append(ValidBatch valid) {
             if (appender.isPresent()) {
                 return CompletableFuture.supplyAsync(() -> new AppendResult(0, 0, 1, false, 0), appender.get());
             }
             CompletableFuture<AppendResult> result = new CompletableFuture<>();
-            batches.add(batch);
+            batches.add(valid.batch().buffer());
             appends.add(result);
             return result;
         }

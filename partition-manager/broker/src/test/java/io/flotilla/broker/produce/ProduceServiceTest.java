@@ -5,13 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.flotilla.broker.grpc.FakeReplicas;
 import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.broker.replica.ReplicaLookup;
+import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.record.BatchBuilder;
 import io.flotilla.protocol.record.Compression;
 import io.flotilla.protocol.record.RecordBatch;
+import io.flotilla.raftlog.partition.AppendResult;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -28,10 +34,38 @@ class ProduceServiceTest {
     @ParameterizedTest
     @ValueSource(longs = {-1, 0})
     void shouldStoreTheLargestTimestampThatAClientLeftUnset(long unset) {
-        var unused = service.append(new PartitionName("a", 0), batch(5_000, unset));
+        var unused = append(batch(5_000, unset));
 
         ByteBuffer stored = replicas.of("a").batches().get(0);
         assertThat(RecordBatch.at(stored, stored.position()).maxTimestamp()).isEqualTo(5_000);
+    }
+
+    @Test
+    void shouldKeepADamagedBatchFromThePartition() {
+        ByteBuffer damaged = batch(5_000, 5_000);
+        damaged.put(damaged.limit() - 1, (byte) 7);
+
+        assertThat(refusalOf(damaged)).isEqualTo(ErrorCode.CORRUPT_BATCH);
+        assertThat(replicas.of("a").batches()).isEmpty();
+    }
+
+    @Test
+    void shouldKeepABatchFromThePartitionThatIsLargerThanItsLimit() {
+        int bytesMax = replicas.of("a").settings().batchBytesMax();
+
+        assertThat(refusalOf(ByteBuffer.allocate(bytesMax + 1))).isEqualTo(ErrorCode.RECORD_TOO_LARGE);
+        assertThat(replicas.of("a").batches()).isEmpty();
+    }
+
+    private CompletableFuture<AppendResult> append(ByteBuffer batch) {
+        PartitionName name = new PartitionName("a", 0);
+        return service.append(name, service.leading(name), batch);
+    }
+
+    private @Nullable ErrorCode refusalOf(ByteBuffer batch) {
+        return append(batch)
+                .handle((result, failure) -> failure instanceof Refused refused ? refused.code() : null)
+                .getNow(null);
     }
 
     private static ByteBuffer batch(long timestampMillis, long maxTimestamp) {

@@ -1,10 +1,9 @@
 package io.flotilla.chaos.plant.inside;
 
-import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.partition.AppendResult;
 import io.flotilla.raftlog.partition.Partition;
 import io.flotilla.raftlog.partition.PartitionId;
-import java.nio.ByteBuffer;
+import io.flotilla.raftlog.partition.ValidBatch;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -48,13 +47,13 @@ public class EarlyAnswers extends Counting {
 
     /** The answer to give instead of the one that will come; an append that was refused at once stays refused. */
     public CompletableFuture<AppendResult> answer(
-            Object replica, ByteBuffer batch, CompletableFuture<AppendResult> real) {
+            Object replica, ValidBatch valid, CompletableFuture<AppendResult> real) {
         if (real.isDone()) {
             return real;
         }
         hit("P1-answer");
         Partition partition = (Partition) replica;
-        int records = RecordBatch.at(batch, batch.position()).lastOffsetDelta() + 1;
+        int records = valid.batch().lastOffsetDelta() + 1;
         long offset =
                 FORECASTS.computeIfAbsent(partition.id(), id -> new Forecast()).place(partition, records, real);
         return CompletableFuture.completedFuture(new AppendResult(

@@ -17,6 +17,7 @@ import io.flotilla.protocol.error.NotLeader;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.partition.AppendResult;
+import io.flotilla.raftlog.partition.Partition;
 import io.flotilla.thirdparty.kafka.common.message.ProduceRequestData;
 import io.flotilla.thirdparty.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import io.flotilla.thirdparty.kafka.common.message.ProduceRequestData.TopicProduceData;
@@ -120,8 +121,9 @@ public final class ProduceHandler implements Handler<ProduceRequestData> {
             rights.requireOnTopic(Operation.WRITE, name.topic(), topic.topicId());
             ByteBuffer batch = batchOf(partition);
             bytes = batch.remaining();
-            long logStartOffset = service.leading(name).logStartOffset();
-            appended = service.append(name, batch)
+            Partition leading = service.leading(name);
+            long logStartOffset = leading.logStartOffset();
+            appended = service.append(name, leading, batch)
                     .handle((result, failure) -> new Appended(result, failure, logStartOffset));
         } catch (LogException refused) {
             appended = CompletableFuture.completedFuture(new Appended(null, refused, UNKNOWN));
