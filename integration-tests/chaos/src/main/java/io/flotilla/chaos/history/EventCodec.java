@@ -29,6 +29,7 @@ import io.flotilla.chaos.history.Event.TopicUsed;
 import io.flotilla.chaos.history.Event.TrimCompleted;
 import io.flotilla.chaos.history.Event.TrimInvoked;
 import io.flotilla.chaos.history.Event.VoteSeen;
+import java.io.IOException;
 import java.util.Locale;
 
 /** How every kind of event is written as a line, and read; the table of keys is in the package's description. */
@@ -36,7 +37,7 @@ final class EventCodec {
     private final LineFields fields = new LineFields();
 
     /** Appends one line. */
-    static void write(Event event, LineBuilder out) {
+    static void write(Event event, LineBuilder out) throws IOException {
         // The frequent kinds come first.
         if (event instanceof SendInvoked e) {
             out.begin("send", e.nanos())
@@ -88,7 +89,7 @@ final class EventCodec {
         out.end();
     }
 
-    private static void writeRare(Event event, LineBuilder out) {
+    private static void writeRare(Event event, LineBuilder out) throws IOException {
         if (event instanceof RunStarted e) {
             out.begin("run", e.nanos())
                     .number('f', e.format())
@@ -169,7 +170,7 @@ final class EventCodec {
         }
     }
 
-    private static LineBuilder outcome(Outcome outcome, String error, LineBuilder out) {
+    private static LineBuilder outcome(Outcome outcome, String error, LineBuilder out) throws IOException {
         out.text('r', outcome.name().toLowerCase(Locale.ROOT));
         return error.isEmpty() ? out : out.text('x', error);
     }

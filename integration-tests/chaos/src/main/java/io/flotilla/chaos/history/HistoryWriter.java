@@ -29,7 +29,7 @@ public final class HistoryWriter implements AutoCloseable {
     private final OutputStream out;
 
     @GuardedBy("this")
-    private final LineBuilder lines = new LineBuilder();
+    private final AsciiBuffer lines = new AsciiBuffer();
 
     @GuardedBy("this")
     private boolean closed;
@@ -74,7 +74,11 @@ public final class HistoryWriter implements AutoCloseable {
         if (closed) {
             throw new IllegalStateException("the history " + file + " is closed; this came after its end: " + event);
         }
-        EventCodec.write(event, lines);
+        try {
+            EventCodec.write(event, new LineBuilder(lines));
+        } catch (IOException failure) {
+            throw new UncheckedIOException("cannot write the history " + file, failure);
+        }
         if (lines.size() >= BUFFER_BYTES) {
             flush();
         }

@@ -9,7 +9,8 @@ import java.util.TreeMap;
 
 /**
  * The fields of one line of JSON, found in one pass over its bytes without copies: most of a history is numbers, and a
- * judge reads gigabytes of it. Keys of more than one letter are passed over: later formats may have them.
+ * judge reads gigabytes of it. Gson's streaming reader takes twice as long, which makes a judgement half as long again.
+ * Keys of more than one letter are passed over: later formats may have them.
  *
  * <p>Threading: one thread; used again for each line.
  */
