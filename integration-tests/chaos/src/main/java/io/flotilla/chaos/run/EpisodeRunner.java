@@ -18,6 +18,7 @@ import java.util.PriorityQueue;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -101,6 +102,22 @@ final class EpisodeRunner {
         }
         lingering.forEach((armed, left) -> settle(episode, armed, left));
         lingering.clear();
+    }
+
+    /** Arms the one fault of an episode, and holds it while the struck brokers are handed to {@code meanwhile}. */
+    void hold(Episode episode, Consumer<List<Integer>> meanwhile) {
+        PlannedFault planned = episode.faults().get(0);
+        Armed armed = new Armed(planned, backend.fault(planned.spec(), planned.seed()));
+        if (!arm(episode, armed, new ArrayList<>())) {
+            throw new FaultException(planned.spec().id() + " struck nobody; the history's step 'skipped' says why");
+        }
+        try {
+            meanwhile.accept(armed.nodes);
+        } finally {
+            disarm(episode, armed);
+            lingering.forEach((fault, left) -> settle(episode, fault, left));
+            lingering.clear();
+        }
     }
 
     /** Whether it struck anybody. */

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
 /**
  * The stage lets a story strike the cluster of a run, so that the history tells of every fault.
@@ -70,6 +71,20 @@ public final class Stage {
     /** Lets faults happen now, as one episode, and returns once they are over. */
     public void strike(PlannedFault... faults) {
         run(new Episode(episodes + 1, 0, 0, List.of(faults), 0));
+    }
+
+    /**
+     * Holds a fault for as long as {@code meanwhile} takes, which gets the struck brokers; the planned length does not
+     * count. Returns once the fault is over.
+     *
+     * @throws io.flotilla.chaos.fault.FaultException if it is not possible, or strikes nobody
+     */
+    public void hold(PlannedFault fault, Consumer<List<Integer>> meanwhile) {
+        Episode episode = new Episode(++episodes, 0, 0, List.of(fault), 0);
+        resources.quiet(false);
+        runner.hold(episode, meanwhile);
+        recovery.note(episode);
+        resources.quiet(true);
     }
 
     private void run(Episode episode) {

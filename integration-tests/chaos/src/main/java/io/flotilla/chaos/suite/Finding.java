@@ -18,6 +18,11 @@ public record Finding(Set<CheckId> violated, List<String> complaints, SendFigure
         return complaints.isEmpty();
     }
 
+    /** Returns the end of a verdict's line: nothing if all is well, else the violated checks or the first complaint. */
+    public String cause() {
+        return passed() ? "" : " cause=" + (violated.isEmpty() ? complaints.get(0) : violated);
+    }
+
     /** Counts the records that readers have polled. */
     public long read() {
         return counters.getOrDefault("records polled", 0L);

@@ -9,6 +9,7 @@ import io.flotilla.chaos.plan.Plan;
 import io.flotilla.chaos.plant.Plant;
 import io.flotilla.chaos.run.ChaosRun;
 import io.flotilla.chaos.run.RunSettings;
+import io.flotilla.chaos.run.RunSummary;
 import io.flotilla.cluster.DirectoryTree;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -79,8 +80,13 @@ public final class Ordeals {
                     HEALED,
                     ordeal.restartsAtEnd(),
                     FINAL_TIMEOUT);
-            List<String> complaints =
-                    new ArrayList<>(ChaosRun.run(settings, backend, directory, new StoryToItsEnd(ordeal)).remarks());
+            RunSummary summary = ChaosRun.run(settings, backend, directory, new StoryToItsEnd(ordeal));
+            List<String> complaints = new ArrayList<>(summary.remarks());
+            // The judge knows nothing of a fault that was not possible, or found nobody to strike.
+            complaints.addAll(summary.unverified());
+            if (summary.counts().containsKey("fault skipped")) {
+                complaints.add("a fault struck nobody; the history's step 'skipped' says why");
+            }
             complaints.addAll(ordeal.inspect(backend));
             return complaints;
         }
