@@ -23,7 +23,8 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -125,17 +126,21 @@ public final class ChaosRun {
     }
 
     private SortedMap<String, Long> use(Scene scene, ClusterView view) throws IOException {
-        List<Topic> used = story.topics();
-        used.forEach(topic -> Topics.create(scene, topic));
+        List<Topic> used = new CopyOnWriteArrayList<>();
         Groups groups = new Groups();
+        Consumer<Topic> using = topic -> {
+            Topics.create(scene, topic);
+            view.topic(topic.name()).ifPresent(groups::add);
+            used.add(topic);
+        };
+        story.topics().forEach(using);
         view.cluster().ifPresent(cluster -> groups.addMetadata(cluster.clusterId()));
-        used.forEach(topic -> view.topic(topic.name()).ifPresent(groups::add));
 
         SortedMap<String, Long> steps;
         try (Observers observers = new Observers()) {
             Recorder recorder = scene.recorder();
             LeaderObserver leaders = new LeaderObserver(
-                    recorder, backend, view, used.stream().map(Topic::name).collect(Collectors.toSet()));
+                    recorder, backend, view, name -> used.stream().map(Topic::name).anyMatch(name::equals));
             LogObserver logs = new LogObserver(recorder, backend, groups::of, story);
             ResourceObserver resources = new ResourceObserver(recorder, backend);
             observers.start("observe-leaders", LEADERS_MILLIS, leaders);
@@ -144,7 +149,8 @@ public final class ChaosRun {
             observers.start("observe-resources", RESOURCES_MILLIS, resources);
             Triggers triggers = new Triggers(() -> recorder.count("send ok"), logs::votes, leaders::changes);
             EpisodeRunner runner = new EpisodeRunner(recorder, backend, triggers, unverified);
-            Stage stage = new Stage(scene, backend, runner, new Recovery(backend, view, used), resources, remarks);
+            Recovery recovery = new Recovery(backend, view, used);
+            Stage stage = new Stage(scene, backend, runner, recovery, resources, using, remarks);
             List<Workload> workloads = story.start(scene);
             try {
                 begin(recorder, "faults");

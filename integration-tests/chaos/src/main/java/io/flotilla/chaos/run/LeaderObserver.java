@@ -9,15 +9,15 @@ import io.flotilla.client.ReplicaRole;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /** Asks every broker that responds what it leads, and writes each leadership once. */
 final class LeaderObserver implements Observer {
     private final Recorder recorder;
     private final Backend backend;
     private final ClusterView view;
-    private final Set<String> topics;
+    private final Predicate<String> topics;
     private final Map<Integer, Map<Place, Integer>> told = new HashMap<>();
     private final Map<Place, Leadership> newest = new ConcurrentHashMap<>();
 
@@ -25,11 +25,11 @@ final class LeaderObserver implements Observer {
     record Leadership(int term, int node) {}
 
     /** @param topics under test; of others, which are made again under the same name, terms say nothing */
-    LeaderObserver(Recorder recorder, Backend backend, ClusterView view, Set<String> topics) {
+    LeaderObserver(Recorder recorder, Backend backend, ClusterView view, Predicate<String> topics) {
         this.recorder = recorder;
         this.backend = backend;
         this.view = view;
-        this.topics = Set.copyOf(topics);
+        this.topics = topics;
     }
 
     @Override
@@ -37,7 +37,7 @@ final class LeaderObserver implements Observer {
         for (int node : backend.respondingNodes()) {
             view.replicasOn(node).ifPresent(replicas -> replicas.stream()
                     .filter(replica -> replica.role() == ReplicaRole.LEADER)
-                    .filter(replica -> topics.contains(replica.partition().topic()))
+                    .filter(replica -> topics.test(replica.partition().topic()))
                     .forEach(replica -> saw(node, replica)));
         }
     }

@@ -7,6 +7,7 @@ import io.flotilla.chaos.plan.Episode;
 import io.flotilla.chaos.plan.Plan;
 import io.flotilla.chaos.plan.PlannedFault;
 import io.flotilla.chaos.workload.Scene;
+import io.flotilla.chaos.workload.Topic;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +28,7 @@ public final class Stage {
     private final EpisodeRunner runner;
     private final Recovery recovery;
     private final ResourceObserver resources;
+    private final Consumer<Topic> using;
     private final List<String> remarks;
     private int episodes;
 
@@ -36,12 +38,14 @@ public final class Stage {
             EpisodeRunner runner,
             Recovery recovery,
             ResourceObserver resources,
+            Consumer<Topic> using,
             List<String> remarks) {
         this.scene = scene;
         this.backend = backend;
         this.runner = runner;
         this.recovery = recovery;
         this.resources = resources;
+        this.using = using;
         this.remarks = remarks;
     }
 
@@ -52,6 +56,11 @@ public final class Stage {
 
     public Backend backend() {
         return backend;
+    }
+
+    /** Creates one more topic under test, which is read to its end like the others. The story starts its clients. */
+    public void use(Topic topic) {
+        using.accept(topic);
     }
 
     /** Lets the episodes of a plan happen, each at its time. */

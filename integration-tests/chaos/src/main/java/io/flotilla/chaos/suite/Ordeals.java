@@ -40,6 +40,11 @@ public final class Ordeals {
             description = "Starts brokers with a bug of chaos selftest, to see the suite fail: ${COMPLETION-CANDIDATES}.")
     private @Nullable Plant plant;
 
+    /** Returns the folder in which runs make theirs. */
+    public Path parent() {
+        return parent;
+    }
+
     /**
      * Runs an ordeal and prints what is wrong. Its folder is deleted if it passes.
      *
