@@ -1,6 +1,7 @@
 package io.flotilla.chaos.command;
 
 import io.flotilla.chaos.backend.Backend;
+import io.flotilla.chaos.backend.disk.LoopDisk;
 import io.flotilla.chaos.backend.local.LocalBackend;
 import io.flotilla.chaos.backend.local.LocalSettings;
 import io.flotilla.chaos.backend.netns.NetnsBackend;
@@ -8,7 +9,6 @@ import io.flotilla.chaos.backend.netns.NetnsSettings;
 import io.flotilla.chaos.backend.remote.RemoteBackend;
 import io.flotilla.chaos.backend.remote.RemoteSettings;
 import io.flotilla.chaos.fault.FaultId;
-import io.flotilla.cluster.suite.LoopDisk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

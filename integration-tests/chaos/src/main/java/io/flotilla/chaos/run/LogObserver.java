@@ -4,7 +4,6 @@ import io.flotilla.chaos.backend.Backend;
 import io.flotilla.chaos.history.Event;
 import io.flotilla.chaos.history.Place;
 import io.flotilla.chaos.workload.Recorder;
-import io.flotilla.cluster.suite.ElectionLines;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

@@ -1,5 +1,6 @@
 package io.flotilla.chaos.selftest;
 
+import io.flotilla.chaos.backend.disk.LoopDisk;
 import io.flotilla.chaos.backend.local.LocalBackend;
 import io.flotilla.chaos.backend.local.LocalSettings;
 import io.flotilla.chaos.backend.netns.NetnsBackend;
@@ -13,7 +14,6 @@ import io.flotilla.chaos.plant.Plant;
 import io.flotilla.chaos.port.ClientKind;
 import io.flotilla.chaos.run.ChaosRun;
 import io.flotilla.cluster.DirectoryTree;
-import io.flotilla.cluster.suite.LoopDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -19,7 +19,9 @@ public interface Ground extends AutoCloseable {
     String name();
 
     /** The brokers' addresses, and how a process gets there. */
-    Placement placement();
+    default Placement placement() {
+        return Placement.LOOPBACK;
+    }
 
     /** Called once, when the brokers have folders and files and none has been started. */
     void prepared(ProcessCluster cluster) throws IOException;
@@ -28,10 +30,14 @@ public interface Ground extends AutoCloseable {
     void register(FaultRegistry registry, Site site);
 
     /** {@code host:port} of every broker, separated by commas, as clients reach them. */
-    String bootstrap(ProcessCluster cluster);
+    default String bootstrap(ProcessCluster cluster) {
+        return cluster.bootstrap();
+    }
 
     /** The same for Kafka's clients. */
-    String bootstrapServers(ProcessCluster cluster);
+    default String bootstrapServers(ProcessCluster cluster) {
+        return cluster.bootstrapServers();
+    }
 
     /** Called once the brokers are gone; may be called twice. */
     @Override

@@ -6,7 +6,6 @@ import io.flotilla.chaos.fault.Site;
 import io.flotilla.chaos.net.LinkProxies;
 import io.flotilla.chaos.net.NetworkFaults;
 import io.flotilla.chaos.net.ProxiedCluster;
-import io.flotilla.cluster.Placement;
 import io.flotilla.cluster.ProcessCluster;
 import java.io.IOException;
 import java.util.Optional;
@@ -24,11 +23,6 @@ final class LoopbackGround implements Ground {
     @Override
     public String name() {
         return "local";
-    }
-
-    @Override
-    public Placement placement() {
-        return Placement.LOOPBACK;
     }
 
     @Override

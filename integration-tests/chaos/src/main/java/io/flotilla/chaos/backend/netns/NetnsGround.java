@@ -2,9 +2,9 @@ package io.flotilla.chaos.backend.netns;
 
 import static java.util.Objects.requireNonNull;
 
+import io.flotilla.chaos.backend.disk.Disks;
 import io.flotilla.chaos.backend.local.Ground;
 import io.flotilla.chaos.fault.FaultException;
-import io.flotilla.chaos.fault.FaultId;
 import io.flotilla.chaos.fault.FaultRegistry;
 import io.flotilla.chaos.fault.Site;
 import io.flotilla.chaos.fault.journal.Journal;
@@ -13,7 +13,6 @@ import io.flotilla.cluster.BrokerNetworks;
 import io.flotilla.cluster.Ledger;
 import io.flotilla.cluster.Placement;
 import io.flotilla.cluster.ProcessCluster;
-import io.flotilla.cluster.suite.LoopDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,24 +82,7 @@ final class NetnsGround implements Ground, Ledger {
     @Override
     public void register(FaultRegistry registry, Site site) {
         NetworkFaults.register(registry, requireNonNull(links), site.roles()::resolve, true);
-        registry.put(FaultId.FULL_DISK, (spec, seed) -> new FullDisk(site, disks, spec, seed));
-        registry.put(FaultId.POWER_LOSS, (spec, seed) -> new PowerLoss(site, disks, spec, seed));
-        if (disks.kind() == LoopDisk.Kind.EXT4) {
-            registry.put(FaultId.READ_ONLY_DISK, (spec, seed) -> new ReadOnlyDisk(site, disks, spec, seed));
-        } else {
-            registry.exclude(
-                    FaultId.READ_ONLY_DISK, disks.kind() + " cannot be made read-only while files are open; use ext4");
-        }
-    }
-
-    @Override
-    public String bootstrap(ProcessCluster cluster) {
-        return cluster.bootstrap();
-    }
-
-    @Override
-    public String bootstrapServers(ProcessCluster cluster) {
-        return cluster.bootstrapServers();
+        disks.register(registry, site);
     }
 
     @Override

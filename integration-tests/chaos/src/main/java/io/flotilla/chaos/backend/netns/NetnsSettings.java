@@ -1,7 +1,7 @@
 package io.flotilla.chaos.backend.netns;
 
+import io.flotilla.chaos.backend.disk.LoopDisk;
 import io.flotilla.chaos.backend.local.LocalSettings;
-import io.flotilla.cluster.suite.LoopDisk;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,19 +1,19 @@
-package io.flotilla.cluster.suite;
+package io.flotilla.chaos.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.flotilla.cluster.suite.ElectionLines.Reign;
-import io.flotilla.cluster.suite.ElectionLines.Vote;
+import io.flotilla.chaos.run.ElectionLines.Reign;
+import io.flotilla.chaos.run.ElectionLines.Vote;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class ElectionLinesTest {
-    static final String CHANGE = "2026-11-28T00:43:16.700Z INFO  [x] o.a.r.s.RaftServer$Division"
+    private static final String CHANGE = "2026-11-28T00:43:16.700Z INFO  [x] o.a.r.s.RaftServer$Division"
             + " 1-ac60cc29977c18df@group-80F53BAB8FAA: change Leader from null to 1-ac60cc29977c18df at term 5 for"
             + " becomeLeader, leader elected after 1204ms";
-    static final String READY =
+    private static final String READY =
             "2026-11-28T00:43:16.806Z INFO  [1-ac60cc29977c18df-raft-notices-1] i.f.r.r.r.RatisMember"
                     + " leadership group=7d132caa-73e1-3e77-94bd-80f53bab8faa role=LEADER term=5 leader=1-ac60cc29977c18df"
                     + " ready=true";

@@ -1,11 +1,10 @@
-package io.flotilla.chaos.backend.netns;
+package io.flotilla.chaos.backend.disk;
 
 import io.flotilla.chaos.fault.FaultException;
 import io.flotilla.chaos.fault.FaultSpec;
 import io.flotilla.chaos.fault.LingeringFault;
 import io.flotilla.chaos.fault.Parameters;
 import io.flotilla.chaos.fault.Site;
-import io.flotilla.cluster.suite.LoopDisk;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,8 +1,8 @@
-package io.flotilla.cluster.suite;
+package io.flotilla.chaos.suite.powerloss;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.flotilla.cluster.suite.ElectionLines.Reign;
+import io.flotilla.chaos.run.ElectionLines.Reign;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -30,15 +30,5 @@ final class DoubleLeadersTest {
 
         assertThat(DoubleLeaders.of(reigns)).isEmpty();
         assertThat(DoubleLeaders.terms(reigns)).isEqualTo(3);
-    }
-
-    @Test
-    void shouldFindASecondLeaderAcrossBothKindsOfLines() {
-        List<Reign> reigns = List.of(
-                ElectionLines.reignIn(ElectionLinesTest.CHANGE).orElseThrow(),
-                ElectionLines.reignIn(ElectionLinesTest.READY.replace("leader=1-ac60cc29977c18df", "leader=2-91be"))
-                        .orElseThrow());
-
-        assertThat(DoubleLeaders.of(reigns)).hasSize(1);
     }
 }

@@ -1,8 +1,10 @@
-package io.flotilla.chaos.backend.netns;
+package io.flotilla.chaos.backend.disk;
 
 import io.flotilla.chaos.fault.FaultException;
+import io.flotilla.chaos.fault.FaultId;
+import io.flotilla.chaos.fault.FaultRegistry;
+import io.flotilla.chaos.fault.Site;
 import io.flotilla.cluster.Ledger;
-import io.flotilla.cluster.suite.LoopDisk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -11,27 +13,34 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The brokers' disks, each with a file system of its own in a file of the run's folder. */
-final class Disks implements AutoCloseable {
+public final class Disks implements AutoCloseable {
     private static final int MEBIBYTES = 4096;
 
     private final LoopDisk.Kind kind;
     private final SortedMap<Integer, LoopDisk> disks = new TreeMap<>();
 
-    Disks(LoopDisk.Kind kind) {
+    public Disks(LoopDisk.Kind kind) {
         this.kind = kind;
     }
 
-    LoopDisk.Kind kind() {
-        return kind;
+    /** Adds the faults of these disks. */
+    public void register(FaultRegistry registry, Site site) {
+        registry.put(FaultId.FULL_DISK, (spec, seed) -> new FullDisk(site, this, spec, seed));
+        registry.put(FaultId.POWER_LOSS, (spec, seed) -> new PowerLoss(site, this, spec, seed));
+        if (kind == LoopDisk.Kind.EXT4) {
+            registry.put(FaultId.READ_ONLY_DISK, (spec, seed) -> new ReadOnlyDisk(site, this, spec, seed));
+        } else {
+            registry.exclude(FaultId.READ_ONLY_DISK, kind + " cannot be made read-only while files are open; use ext4");
+        }
     }
 
     /** Makes a broker's disk and mounts it where its data is to be. */
-    void make(int node, Path directory, Path mountPoint, Ledger ledger) throws IOException {
+    public void make(int node, Path directory, Path mountPoint, Ledger ledger) throws IOException {
         Path image = directory.resolve("disk-" + node + ".image");
         disks.put(node, LoopDisk.make(kind, image, mountPoint, MEBIBYTES, ledger));
     }
 
-    LoopDisk of(int node) {
+    public LoopDisk of(int node) {
         LoopDisk disk = disks.get(node);
         if (disk == null) {
             throw new FaultException("broker " + node + " has no disk of its own, there are " + disks.keySet());

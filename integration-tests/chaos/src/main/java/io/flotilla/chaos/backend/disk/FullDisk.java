@@ -1,4 +1,4 @@
-package io.flotilla.chaos.backend.netns;
+package io.flotilla.chaos.backend.disk;
 
 import io.flotilla.chaos.fault.FaultException;
 import io.flotilla.chaos.fault.FaultSpec;
@@ -7,7 +7,6 @@ import io.flotilla.chaos.fault.Parameters;
 import io.flotilla.chaos.fault.Site;
 import io.flotilla.client.ReplicaDescription;
 import io.flotilla.client.ReplicaRole;
-import io.flotilla.cluster.suite.LoopDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

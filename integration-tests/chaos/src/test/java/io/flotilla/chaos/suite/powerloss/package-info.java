@@ -1,4 +1,4 @@
 @NullMarked
-package io.flotilla.cluster.suite;
+package io.flotilla.chaos.suite.powerloss;
 
 import org.jspecify.annotations.NullMarked;

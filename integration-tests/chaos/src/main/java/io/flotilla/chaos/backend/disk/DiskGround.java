@@ -1,0 +1,55 @@
+package io.flotilla.chaos.backend.disk;
+
+import io.flotilla.chaos.backend.local.Ground;
+import io.flotilla.chaos.fault.FaultRegistry;
+import io.flotilla.chaos.fault.Site;
+import io.flotilla.chaos.fault.journal.Journal;
+import io.flotilla.cluster.Ledger;
+import io.flotilla.cluster.ProcessCluster;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** On this ground brokers share the loopback address and have disks of their own, which stand in the journal. */
+public final class DiskGround implements Ground {
+    private final Disks disks;
+    private final Path directory;
+    private final Journal journal;
+    private final List<Long> entries = new ArrayList<>();
+
+    /**
+     * @param disks     none of which is made yet; the ground closes them
+     * @param directory of the run
+     */
+    public DiskGround(Disks disks, Path directory, Journal journal) {
+        this.disks = disks;
+        this.directory = directory;
+        this.journal = journal;
+    }
+
+    @Override
+    public String name() {
+        return "local";
+    }
+
+    @Override
+    public void prepared(ProcessCluster cluster) throws IOException {
+        Ledger ledger = (kind, what, undo) -> entries.add(journal.add(kind, List.of(what), undo));
+        for (int node : cluster.brokerIds()) {
+            disks.make(node, directory, cluster.dataDirectory(node), ledger);
+        }
+    }
+
+    @Override
+    public void register(FaultRegistry registry, Site site) {
+        disks.register(registry, site);
+    }
+
+    @Override
+    public void close() {
+        disks.close();
+        entries.forEach(journal::done);
+        entries.clear();
+    }
+}
