@@ -51,6 +51,7 @@
     <junit.version>6.1.3</junit.version>
     <kafka.version>4.3.1</kafka.version>
     <logback.version>1.6.6</logback.version>
+    <lombok.version>1.18.48</lombok.version>
     <lz4.version>1.11.2</lz4.version>
     <micrometer.version>1.17.2</micrometer.version>
     <netty.version>4.2.15.Final</netty.version>
@@ -496,6 +497,44 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Lombok writes the methods of @With in a module that has a lombok.config; the others compile faster without. -->
+      <id>with-methods</id>
+      <activation>
+        <file>
+          <exists>${basedir}/lombok.config</exists>
+        </file>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.projectlombok</groupId>
+          <artifactId>lombok</artifactId>
+          <version>${lombok.version}</version>
+          <scope>provided</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <annotationProcessorPaths combine.children="append">
+                    <path>
+                      <groupId>org.projectlombok</groupId>
+                      <artifactId>lombok</artifactId>
+                      <version>${lombok.version}</version>
+                    </path>
+                  </annotationProcessorPaths>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- With -Prelease the modules that programs use come with their sources and Javadoc. -->
       <id>release</id>

@@ -1,5 +1,7 @@
 package io.flotilla.metadata;
 
+import lombok.With;
+
 /**
  * What a broker is good for at present. A start of the broker does not change it, but for a fence, which it ends.
  *
@@ -9,7 +11,8 @@ package io.flotilla.metadata;
  * @param fencedAtMillis since when it has not been heard of, or has been stopped in order, milliseconds since the epoch; 0
  *     while it runs
  */
-public record BrokerStatus(boolean draining, boolean leaving, boolean diskFull, long fencedAtMillis) {
+public record BrokerStatus(
+        @With boolean draining, @With boolean leaving, @With boolean diskFull, long fencedAtMillis) {
     public static final BrokerStatus IN_SERVICE = new BrokerStatus(false, false, false, 0);
 
     public boolean isFenced() {
@@ -19,18 +22,6 @@ public record BrokerStatus(boolean draining, boolean leaving, boolean diskFull, 
     /** Whether new replicas may be placed there, and leaderships moved there. */
     public boolean isInService() {
         return !draining && !leaving && !diskFull && !isFenced();
-    }
-
-    public BrokerStatus withDraining(boolean changed) {
-        return new BrokerStatus(changed, leaving, diskFull, fencedAtMillis);
-    }
-
-    public BrokerStatus withLeaving(boolean changed) {
-        return new BrokerStatus(draining, changed, diskFull, fencedAtMillis);
-    }
-
-    public BrokerStatus withDiskFull(boolean changed) {
-        return new BrokerStatus(draining, leaving, changed, fencedAtMillis);
     }
 
     /** @param sinceMillis 0 to end the fence */

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import lombok.With;
 
 /**
  * A topic.
@@ -26,7 +27,11 @@ import java.util.regex.Pattern;
  */
 @CheckReturnValue
 public record Topic(
-        UUID id, String name, int replicationFactor, Map<String, String> config, List<PartitionAssignment> partitions) {
+        UUID id,
+        String name,
+        @With int replicationFactor,
+        @With Map<String, String> config,
+        @With List<PartitionAssignment> partitions) {
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9._-]{1," + Limits.TOPIC_NAME_LENGTH_MAX + "}");
 
     public Topic {
@@ -88,17 +93,5 @@ public record Topic(
         return partition >= 0 && partition < partitions.size()
                 ? Optional.of(partitions.get(partition))
                 : Optional.empty();
-    }
-
-    public Topic withPartitions(List<PartitionAssignment> changed) {
-        return new Topic(id, name, replicationFactor, config, changed);
-    }
-
-    public Topic withReplicationFactor(int changed) {
-        return new Topic(id, name, changed, config, partitions);
-    }
-
-    public Topic withConfig(Map<String, String> changed) {
-        return new Topic(id, name, replicationFactor, changed, partitions);
     }
 }

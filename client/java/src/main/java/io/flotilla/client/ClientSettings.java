@@ -4,6 +4,7 @@ import io.flotilla.client.metrics.ClientMetrics;
 import io.flotilla.client.profile.Profile;
 import java.time.Duration;
 import java.util.List;
+import lombok.With;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,19 +34,19 @@ import org.slf4j.LoggerFactory;
  */
 public record ClientSettings(
         List<BrokerAddress> bootstrap,
-        Duration requestTimeout,
-        Duration attemptTimeout,
+        @With Duration requestTimeout,
+        @With Duration attemptTimeout,
         Duration connectTimeout,
         Duration keepAliveInterval,
         Duration keepAliveTimeout,
-        Duration leaderCheckInterval,
+        @With Duration leaderCheckInterval,
         Duration retryBackoffMin,
         Duration retryBackoffMax,
-        Duration topicGrace,
-        Duration metadataMaxAge,
+        @With Duration topicGrace,
+        @With Duration metadataMaxAge,
         int messageBytesMax,
-        ClientMetrics metrics,
-        ClientSecurity security) {
+        @With ClientMetrics metrics,
+        @With ClientSecurity security) {
     private static final Logger LOG = LoggerFactory.getLogger(ClientSettings.class);
 
     public ClientSettings {
@@ -136,60 +137,6 @@ public record ClientSettings(
         return of(bootstrap).withSecurity(profile.security(LOG::warn));
     }
 
-    public ClientSettings withRequestTimeout(Duration timeout) {
-        return new ClientSettings(
-                bootstrap,
-                timeout,
-                attemptTimeout,
-                connectTimeout,
-                keepAliveInterval,
-                keepAliveTimeout,
-                leaderCheckInterval,
-                retryBackoffMin,
-                retryBackoffMax,
-                topicGrace,
-                metadataMaxAge,
-                messageBytesMax,
-                metrics,
-                security);
-    }
-
-    public ClientSettings withAttemptTimeout(Duration timeout) {
-        return new ClientSettings(
-                bootstrap,
-                requestTimeout,
-                timeout,
-                connectTimeout,
-                keepAliveInterval,
-                keepAliveTimeout,
-                leaderCheckInterval,
-                retryBackoffMin,
-                retryBackoffMax,
-                topicGrace,
-                metadataMaxAge,
-                messageBytesMax,
-                metrics,
-                security);
-    }
-
-    public ClientSettings withLeaderCheckInterval(Duration interval) {
-        return new ClientSettings(
-                bootstrap,
-                requestTimeout,
-                attemptTimeout,
-                connectTimeout,
-                keepAliveInterval,
-                keepAliveTimeout,
-                interval,
-                retryBackoffMin,
-                retryBackoffMax,
-                topicGrace,
-                metadataMaxAge,
-                messageBytesMax,
-                metrics,
-                security);
-    }
-
     public ClientSettings withRetryBackoff(Duration min, Duration max) {
         return new ClientSettings(
                 bootstrap,
@@ -206,77 +153,5 @@ public record ClientSettings(
                 messageBytesMax,
                 metrics,
                 security);
-    }
-
-    public ClientSettings withTopicGrace(Duration grace) {
-        return new ClientSettings(
-                bootstrap,
-                requestTimeout,
-                attemptTimeout,
-                connectTimeout,
-                keepAliveInterval,
-                keepAliveTimeout,
-                leaderCheckInterval,
-                retryBackoffMin,
-                retryBackoffMax,
-                grace,
-                metadataMaxAge,
-                messageBytesMax,
-                metrics,
-                security);
-    }
-
-    public ClientSettings withMetadataMaxAge(Duration age) {
-        return new ClientSettings(
-                bootstrap,
-                requestTimeout,
-                attemptTimeout,
-                connectTimeout,
-                keepAliveInterval,
-                keepAliveTimeout,
-                leaderCheckInterval,
-                retryBackoffMin,
-                retryBackoffMax,
-                topicGrace,
-                age,
-                messageBytesMax,
-                metrics,
-                security);
-    }
-
-    public ClientSettings withMetrics(ClientMetrics hearing) {
-        return new ClientSettings(
-                bootstrap,
-                requestTimeout,
-                attemptTimeout,
-                connectTimeout,
-                keepAliveInterval,
-                keepAliveTimeout,
-                leaderCheckInterval,
-                retryBackoffMin,
-                retryBackoffMax,
-                topicGrace,
-                metadataMaxAge,
-                messageBytesMax,
-                hearing,
-                security);
-    }
-
-    public ClientSettings withSecurity(ClientSecurity secured) {
-        return new ClientSettings(
-                bootstrap,
-                requestTimeout,
-                attemptTimeout,
-                connectTimeout,
-                keepAliveInterval,
-                keepAliveTimeout,
-                leaderCheckInterval,
-                retryBackoffMin,
-                retryBackoffMax,
-                topicGrace,
-                metadataMaxAge,
-                messageBytesMax,
-                metrics,
-                secured);
     }
 }

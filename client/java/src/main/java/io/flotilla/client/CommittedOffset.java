@@ -1,6 +1,7 @@
 package io.flotilla.client;
 
 import java.util.OptionalInt;
+import lombok.With;
 
 /**
  * How far a group has processed a partition.
@@ -10,7 +11,8 @@ import java.util.OptionalInt;
  * @param metadata    whatever the application wants to find there again; the broker says how long it may be, 4,096 bytes of
  *     UTF-8 unless set otherwise
  */
-public record CommittedOffset(long offset, OptionalInt leaderEpoch, String metadata) {
+public record CommittedOffset(
+        long offset, OptionalInt leaderEpoch, @With String metadata) {
     public CommittedOffset {
         if (offset < 0) {
             throw new IllegalArgumentException("offset " + offset + " is negative");
@@ -20,9 +22,5 @@ public record CommittedOffset(long offset, OptionalInt leaderEpoch, String metad
     /** Without leader epoch and metadata. */
     public static CommittedOffset of(long offset) {
         return new CommittedOffset(offset, OptionalInt.empty(), "");
-    }
-
-    public CommittedOffset withMetadata(String newMetadata) {
-        return new CommittedOffset(offset, leaderEpoch, newMetadata);
     }
 }

@@ -2,6 +2,7 @@ package io.flotilla.client;
 
 import java.time.Duration;
 import java.util.List;
+import lombok.With;
 
 /**
  * How a consumer reads ahead and reports.
@@ -23,14 +24,14 @@ import java.util.List;
  * @param interceptors      see the records of each poll before it returns, and what the group commits, in this order
  */
 public record ConsumerSettings(
-        int prefetchBytes,
-        int chunkBytes,
-        int pollRecordsMax,
-        OutOfRangePolicy outOfRange,
-        Duration heartbeatInterval,
-        boolean checkCrc,
-        int largeValueBytesMax,
-        Duration largeValueTimeout,
+        @With int prefetchBytes,
+        @With int chunkBytes,
+        @With int pollRecordsMax,
+        @With OutOfRangePolicy outOfRange,
+        @With Duration heartbeatInterval,
+        @With boolean checkCrc,
+        @With int largeValueBytesMax,
+        @With Duration largeValueTimeout,
         List<ConsumerInterceptor> interceptors) {
     /**
      * 8 MiB ahead, chunks of 1 MiB, 500 records a poll, FAIL when out of range, heartbeats each second, CRC checked, 64 MiB of
@@ -57,84 +58,6 @@ public record ConsumerSettings(
         interceptors = List.copyOf(interceptors);
     }
 
-    public ConsumerSettings withPrefetchBytes(int bytes) {
-        return new ConsumerSettings(
-                bytes,
-                chunkBytes,
-                pollRecordsMax,
-                outOfRange,
-                heartbeatInterval,
-                checkCrc,
-                largeValueBytesMax,
-                largeValueTimeout,
-                interceptors);
-    }
-
-    public ConsumerSettings withChunkBytes(int bytes) {
-        return new ConsumerSettings(
-                prefetchBytes,
-                bytes,
-                pollRecordsMax,
-                outOfRange,
-                heartbeatInterval,
-                checkCrc,
-                largeValueBytesMax,
-                largeValueTimeout,
-                interceptors);
-    }
-
-    public ConsumerSettings withPollRecordsMax(int records) {
-        return new ConsumerSettings(
-                prefetchBytes,
-                chunkBytes,
-                records,
-                outOfRange,
-                heartbeatInterval,
-                checkCrc,
-                largeValueBytesMax,
-                largeValueTimeout,
-                interceptors);
-    }
-
-    public ConsumerSettings withOutOfRange(OutOfRangePolicy policy) {
-        return new ConsumerSettings(
-                prefetchBytes,
-                chunkBytes,
-                pollRecordsMax,
-                policy,
-                heartbeatInterval,
-                checkCrc,
-                largeValueBytesMax,
-                largeValueTimeout,
-                interceptors);
-    }
-
-    public ConsumerSettings withHeartbeatInterval(Duration interval) {
-        return new ConsumerSettings(
-                prefetchBytes,
-                chunkBytes,
-                pollRecordsMax,
-                outOfRange,
-                interval,
-                checkCrc,
-                largeValueBytesMax,
-                largeValueTimeout,
-                interceptors);
-    }
-
-    public ConsumerSettings withCheckCrc(boolean check) {
-        return new ConsumerSettings(
-                prefetchBytes,
-                chunkBytes,
-                pollRecordsMax,
-                outOfRange,
-                heartbeatInterval,
-                check,
-                largeValueBytesMax,
-                largeValueTimeout,
-                interceptors);
-    }
-
     public ConsumerSettings withInterceptors(ConsumerInterceptor... all) {
         return new ConsumerSettings(
                 prefetchBytes,
@@ -146,31 +69,5 @@ public record ConsumerSettings(
                 largeValueBytesMax,
                 largeValueTimeout,
                 List.of(all));
-    }
-
-    public ConsumerSettings withLargeValueBytesMax(int bytes) {
-        return new ConsumerSettings(
-                prefetchBytes,
-                chunkBytes,
-                pollRecordsMax,
-                outOfRange,
-                heartbeatInterval,
-                checkCrc,
-                bytes,
-                largeValueTimeout,
-                interceptors);
-    }
-
-    public ConsumerSettings withLargeValueTimeout(Duration timeout) {
-        return new ConsumerSettings(
-                prefetchBytes,
-                chunkBytes,
-                pollRecordsMax,
-                outOfRange,
-                heartbeatInterval,
-                checkCrc,
-                largeValueBytesMax,
-                timeout,
-                interceptors);
     }
 }

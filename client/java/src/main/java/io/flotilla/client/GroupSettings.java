@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import lombok.With;
 
 /**
  * How a consumer takes part in a group.
@@ -31,15 +32,15 @@ public record GroupSettings(
         Set<String> topics,
         Optional<String> topicPattern,
         Optional<String> instanceId,
-        String clientId,
-        GroupAssignor assignor,
-        Position start,
-        Duration autoCommitInterval,
-        Duration sessionTimeout,
-        Duration revocationTimeout,
-        Duration pollIntervalMax,
-        RebalanceListener listener,
-        ConsumerSettings reading) {
+        @With String clientId,
+        @With GroupAssignor assignor,
+        @With Position start,
+        @With Duration autoCommitInterval,
+        @With Duration sessionTimeout,
+        @With Duration revocationTimeout,
+        @With Duration pollIntervalMax,
+        @With RebalanceListener listener,
+        @With ConsumerSettings reading) {
     public GroupSettings {
         if (group.isBlank()) {
             throw new IllegalArgumentException("the group has no name");
@@ -118,161 +119,5 @@ public record GroupSettings(
                 pollIntervalMax,
                 listener,
                 reading);
-    }
-
-    public GroupSettings withClientId(String id) {
-        return new GroupSettings(
-                group,
-                topics,
-                topicPattern,
-                instanceId,
-                id,
-                assignor,
-                start,
-                autoCommitInterval,
-                sessionTimeout,
-                revocationTimeout,
-                pollIntervalMax,
-                listener,
-                reading);
-    }
-
-    public GroupSettings withAssignor(GroupAssignor wanted) {
-        return new GroupSettings(
-                group,
-                topics,
-                topicPattern,
-                instanceId,
-                clientId,
-                wanted,
-                start,
-                autoCommitInterval,
-                sessionTimeout,
-                revocationTimeout,
-                pollIntervalMax,
-                listener,
-                reading);
-    }
-
-    public GroupSettings withStart(Position position) {
-        return new GroupSettings(
-                group,
-                topics,
-                topicPattern,
-                instanceId,
-                clientId,
-                assignor,
-                position,
-                autoCommitInterval,
-                sessionTimeout,
-                revocationTimeout,
-                pollIntervalMax,
-                listener,
-                reading);
-    }
-
-    /**
-     * @param interval 0 to commit only by {@link GroupConsumer#commit()}
-     */
-    public GroupSettings withAutoCommitInterval(Duration interval) {
-        return new GroupSettings(
-                group,
-                topics,
-                topicPattern,
-                instanceId,
-                clientId,
-                assignor,
-                start,
-                interval,
-                sessionTimeout,
-                revocationTimeout,
-                pollIntervalMax,
-                listener,
-                reading);
-    }
-
-    public GroupSettings withSessionTimeout(Duration timeout) {
-        return new GroupSettings(
-                group,
-                topics,
-                topicPattern,
-                instanceId,
-                clientId,
-                assignor,
-                start,
-                autoCommitInterval,
-                timeout,
-                revocationTimeout,
-                pollIntervalMax,
-                listener,
-                reading);
-    }
-
-    public GroupSettings withRevocationTimeout(Duration timeout) {
-        return new GroupSettings(
-                group,
-                topics,
-                topicPattern,
-                instanceId,
-                clientId,
-                assignor,
-                start,
-                autoCommitInterval,
-                sessionTimeout,
-                timeout,
-                pollIntervalMax,
-                listener,
-                reading);
-    }
-
-    public GroupSettings withPollIntervalMax(Duration interval) {
-        return new GroupSettings(
-                group,
-                topics,
-                topicPattern,
-                instanceId,
-                clientId,
-                assignor,
-                start,
-                autoCommitInterval,
-                sessionTimeout,
-                revocationTimeout,
-                interval,
-                listener,
-                reading);
-    }
-
-    public GroupSettings withListener(RebalanceListener hearing) {
-        return new GroupSettings(
-                group,
-                topics,
-                topicPattern,
-                instanceId,
-                clientId,
-                assignor,
-                start,
-                autoCommitInterval,
-                sessionTimeout,
-                revocationTimeout,
-                pollIntervalMax,
-                hearing,
-                reading);
-    }
-
-    public GroupSettings withReading(ConsumerSettings settings) {
-        return new GroupSettings(
-                group,
-                topics,
-                topicPattern,
-                instanceId,
-                clientId,
-                assignor,
-                start,
-                autoCommitInterval,
-                sessionTimeout,
-                revocationTimeout,
-                pollIntervalMax,
-                listener,
-                settings);
     }
 }

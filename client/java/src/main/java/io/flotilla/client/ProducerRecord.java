@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import lombok.With;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +25,7 @@ public record ProducerRecord(
         OptionalInt partition,
         byte @Nullable [] key,
         byte @Nullable [] value,
-        List<RecordHeader> headers,
+        @With List<RecordHeader> headers,
         OptionalLong timestampMillis) {
     // Written out because NullAway loses the annotations of array components in a compact constructor.
     public ProducerRecord(
@@ -60,10 +61,6 @@ public record ProducerRecord(
     public static ProducerRecord of(TopicPartition partition, byte @Nullable [] key, byte @Nullable [] value) {
         return new ProducerRecord(
                 partition.topic(), OptionalInt.of(partition.partition()), key, value, List.of(), OptionalLong.empty());
-    }
-
-    public ProducerRecord withHeaders(List<RecordHeader> newHeaders) {
-        return new ProducerRecord(topic, partition, key, value, newHeaders, timestampMillis);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.flotilla.client;
 import io.flotilla.protocol.record.Compression;
 import java.time.Duration;
 import java.util.List;
+import lombok.With;
 
 /**
  * How a producer batches, sends and gives up.
@@ -25,14 +26,14 @@ import java.util.List;
  * @param interceptors    see each record before it is sent and when its outcome is known, in this order
  */
 public record ProducerSettings(
-        int batchBytes,
-        Duration linger,
-        int inFlightBatches,
-        long bufferBytes,
-        Duration blockTimeout,
-        Duration deliveryTimeout,
-        Compression compression,
-        int largeValueBytesMax,
+        @With int batchBytes,
+        @With Duration linger,
+        @With int inFlightBatches,
+        @With long bufferBytes,
+        @With Duration blockTimeout,
+        @With Duration deliveryTimeout,
+        @With Compression compression,
+        @With int largeValueBytesMax,
         List<ProducerInterceptor> interceptors) {
     private static final Duration LINGER_MAX = Duration.ofSeconds(10);
 
@@ -60,97 +61,6 @@ public record ProducerSettings(
         interceptors = List.copyOf(interceptors);
     }
 
-    public ProducerSettings withBatchBytes(int bytes) {
-        return new ProducerSettings(
-                bytes,
-                linger,
-                inFlightBatches,
-                bufferBytes,
-                blockTimeout,
-                deliveryTimeout,
-                compression,
-                largeValueBytesMax,
-                interceptors);
-    }
-
-    public ProducerSettings withLinger(Duration duration) {
-        return new ProducerSettings(
-                batchBytes,
-                duration,
-                inFlightBatches,
-                bufferBytes,
-                blockTimeout,
-                deliveryTimeout,
-                compression,
-                largeValueBytesMax,
-                interceptors);
-    }
-
-    public ProducerSettings withInFlightBatches(int batches) {
-        return new ProducerSettings(
-                batchBytes,
-                linger,
-                batches,
-                bufferBytes,
-                blockTimeout,
-                deliveryTimeout,
-                compression,
-                largeValueBytesMax,
-                interceptors);
-    }
-
-    public ProducerSettings withBufferBytes(long bytes) {
-        return new ProducerSettings(
-                batchBytes,
-                linger,
-                inFlightBatches,
-                bytes,
-                blockTimeout,
-                deliveryTimeout,
-                compression,
-                largeValueBytesMax,
-                interceptors);
-    }
-
-    public ProducerSettings withBlockTimeout(Duration timeout) {
-        return new ProducerSettings(
-                batchBytes,
-                linger,
-                inFlightBatches,
-                bufferBytes,
-                timeout,
-                deliveryTimeout,
-                compression,
-                largeValueBytesMax,
-                interceptors);
-    }
-
-    public ProducerSettings withDeliveryTimeout(Duration timeout) {
-        return new ProducerSettings(
-                batchBytes,
-                linger,
-                inFlightBatches,
-                bufferBytes,
-                blockTimeout,
-                timeout,
-                compression,
-                largeValueBytesMax,
-                interceptors);
-    }
-
-    public ProducerSettings withCompression(Compression codec) {
-        return new ProducerSettings(
-                batchBytes,
-                linger,
-                inFlightBatches,
-                bufferBytes,
-                blockTimeout,
-                deliveryTimeout,
-                codec,
-                largeValueBytesMax,
-                interceptors);
-    }
-
     public ProducerSettings withInterceptors(ProducerInterceptor... all) {
         return new ProducerSettings(
                 batchBytes,
@@ -162,18 +72,5 @@ public record ProducerSettings(
                 compression,
                 largeValueBytesMax,
                 List.of(all));
-    }
-
-    public ProducerSettings withLargeValueBytesMax(int bytes) {
-        return new ProducerSettings(
-                batchBytes,
-                linger,
-                inFlightBatches,
-                bufferBytes,
-                blockTimeout,
-                deliveryTimeout,
-                compression,
-                bytes,
-                interceptors);
     }
 }

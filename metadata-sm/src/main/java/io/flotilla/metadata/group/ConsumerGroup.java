@@ -10,6 +10,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import lombok.AccessLevel;
+import lombok.With;
 
 /**
  * Members that share the partitions of topics.
@@ -23,7 +25,7 @@ public record ConsumerGroup(
         String name,
         int epoch,
         AssignorKind assignor,
-        SortedMap<String, GroupMember> members,
+        @With(AccessLevel.PACKAGE) SortedMap<String, GroupMember> members,
         Map<String, Set<PartitionId>> target,
         List<Rebalance> rebalances) {
     public static final int REBALANCES_KEPT = 10;
@@ -100,10 +102,6 @@ public record ConsumerGroup(
         SortedMap<String, GroupMember> changed = new TreeMap<>(members);
         changed.remove(memberId);
         return withMembers(changed);
-    }
-
-    ConsumerGroup withMembers(SortedMap<String, GroupMember> changed) {
-        return new ConsumerGroup(name, epoch, assignor, changed, target, rebalances);
     }
 
     ConsumerGroup sharedBy(AssignorKind kind) {

@@ -1,6 +1,7 @@
 package io.flotilla.raftlog.catchup;
 
 import java.time.Duration;
+import lombok.With;
 
 /**
  * Bounds of what a broker spends on replicas that cannot follow by their log.
@@ -14,7 +15,12 @@ import java.time.Duration;
  * @param pauseMax       longest pause; pauseMin or more
  */
 public record CatchUpSettings(
-        int fetchesMax, long bytesPerSecond, int chunkBytes, int attemptsMax, Duration pauseMin, Duration pauseMax) {
+        @With int fetchesMax,
+        @With long bytesPerSecond,
+        @With int chunkBytes,
+        int attemptsMax,
+        Duration pauseMin,
+        Duration pauseMax) {
     public static final CatchUpSettings DEFAULT =
             new CatchUpSettings(2, 64L << 20, 1 << 20, 10, Duration.ofMillis(100), Duration.ofSeconds(5));
 
@@ -31,17 +37,5 @@ public record CatchUpSettings(
         if (value < min || value > max) {
             throw new IllegalArgumentException(name + " " + value + " is outside [" + min + ", " + max + "]");
         }
-    }
-
-    public CatchUpSettings withFetchesMax(int value) {
-        return new CatchUpSettings(value, bytesPerSecond, chunkBytes, attemptsMax, pauseMin, pauseMax);
-    }
-
-    public CatchUpSettings withBytesPerSecond(long value) {
-        return new CatchUpSettings(fetchesMax, value, chunkBytes, attemptsMax, pauseMin, pauseMax);
-    }
-
-    public CatchUpSettings withChunkBytes(int value) {
-        return new CatchUpSettings(fetchesMax, bytesPerSecond, value, attemptsMax, pauseMin, pauseMax);
     }
 }

@@ -1,5 +1,7 @@
 package io.flotilla.raftlog.partition;
 
+import lombok.With;
+
 /**
  * The sizes a partition is bound to.
  *
@@ -8,16 +10,11 @@ package io.flotilla.raftlog.partition;
  * @param batchBytesMax   largest record batch that a leader accepts, in bytes; 1 KiB to 16 MiB, at most
  *     segmentBytesMax. It binds no entry that is in the log, so it may change at any time
  */
-public record PartitionSettings(int segmentBytesMax, int batchBytesMax) {
+public record PartitionSettings(int segmentBytesMax, @With int batchBytesMax) {
     /** No partition takes a larger batch. */
     public static final int BATCH_BYTES_LIMIT = 16 << 20;
 
     public static final PartitionSettings DEFAULT = new PartitionSettings(128 << 20, 1_048_588);
-
-    /** The same with another largest batch. */
-    public PartitionSettings withBatchBytesMax(int changed) {
-        return new PartitionSettings(segmentBytesMax, changed);
-    }
 
     public PartitionSettings {
         if (segmentBytesMax < 64 << 10 || segmentBytesMax > 1 << 30) {

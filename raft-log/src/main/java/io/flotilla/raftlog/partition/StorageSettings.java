@@ -1,6 +1,7 @@
 package io.flotilla.raftlog.partition;
 
 import java.time.Duration;
+import lombok.With;
 
 /**
  * Bounds of a broker's partition storage. They may differ between brokers: nothing replicated depends on them.
@@ -22,8 +23,8 @@ import java.time.Duration;
  */
 public record StorageSettings(
         int entryBytesMax,
-        int entriesInFlightMax,
-        int pendingBytesMax,
+        @With int entriesInFlightMax,
+        @With int pendingBytesMax,
         long checkpointBytes,
         Duration checkpointInterval,
         Duration flushInterval,
@@ -31,7 +32,7 @@ public record StorageSettings(
         long indexCacheBytes,
         long indexWriteBufferBytes,
         int indexOpenFilesMax,
-        Duration retentionCheckInterval) {
+        @With Duration retentionCheckInterval) {
     public static final StorageSettings DEFAULT = new StorageSettings(
             (1 << 20) + (64 << 10),
             4,
@@ -65,36 +66,6 @@ public record StorageSettings(
         }
     }
 
-    public StorageSettings withEntriesInFlightMax(int value) {
-        return new StorageSettings(
-                entryBytesMax,
-                value,
-                pendingBytesMax,
-                checkpointBytes,
-                checkpointInterval,
-                flushInterval,
-                flushThreads,
-                indexCacheBytes,
-                indexWriteBufferBytes,
-                indexOpenFilesMax,
-                retentionCheckInterval);
-    }
-
-    public StorageSettings withPendingBytesMax(int value) {
-        return new StorageSettings(
-                entryBytesMax,
-                entriesInFlightMax,
-                value,
-                checkpointBytes,
-                checkpointInterval,
-                flushInterval,
-                flushThreads,
-                indexCacheBytes,
-                indexWriteBufferBytes,
-                indexOpenFilesMax,
-                retentionCheckInterval);
-    }
-
     public StorageSettings withCheckpointEvery(long bytes, Duration interval) {
         return new StorageSettings(
                 entryBytesMax,
@@ -123,20 +94,5 @@ public record StorageSettings(
                 writeBufferBytes,
                 indexOpenFilesMax,
                 retentionCheckInterval);
-    }
-
-    public StorageSettings withRetentionCheckInterval(Duration value) {
-        return new StorageSettings(
-                entryBytesMax,
-                entriesInFlightMax,
-                pendingBytesMax,
-                checkpointBytes,
-                checkpointInterval,
-                flushInterval,
-                flushThreads,
-                indexCacheBytes,
-                indexWriteBufferBytes,
-                indexOpenFilesMax,
-                value);
     }
 }

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import lombok.With;
 
 /**
  * How this process takes part in its Raft groups. {@link #in} gives the defaults, the {@code with} methods change one
@@ -19,13 +20,13 @@ import java.util.Optional;
 public record RaftSettings(
         Path directory,
         Address address,
-        Elections elections,
-        Log log,
-        Proposals proposals,
+        @With Elections elections,
+        @With Log log,
+        @With Proposals proposals,
         Checkpoints checkpoints,
         Work work,
-        Transport transport,
-        Map<String, String> libraryProperties) {
+        @With Transport transport,
+        @With Map<String, String> libraryProperties) {
     private static final int KIB = 1024;
     private static final int MIB = 1024 * KIB;
 
@@ -64,21 +65,6 @@ public record RaftSettings(
         return withElections(changed);
     }
 
-    public RaftSettings withElections(Elections changed) {
-        return new RaftSettings(
-                directory, address, changed, log, proposals, checkpoints, work, transport, libraryProperties);
-    }
-
-    public RaftSettings withLog(Log changed) {
-        return new RaftSettings(
-                directory, address, elections, changed, proposals, checkpoints, work, transport, libraryProperties);
-    }
-
-    public RaftSettings withProposals(Proposals changed) {
-        return new RaftSettings(
-                directory, address, elections, log, changed, checkpoints, work, transport, libraryProperties);
-    }
-
     public RaftSettings withCheckpoints(Duration interval, long bytes) {
         Checkpoints changed = new Checkpoints(interval, bytes);
         return new RaftSettings(
@@ -89,15 +75,6 @@ public record RaftSettings(
         Work changed = new Work(threads, closeTimeout);
         return new RaftSettings(
                 directory, address, elections, log, proposals, checkpoints, changed, transport, libraryProperties);
-    }
-
-    public RaftSettings withTransport(Transport changed) {
-        return new RaftSettings(
-                directory, address, elections, log, proposals, checkpoints, work, changed, libraryProperties);
-    }
-
-    public RaftSettings withLibraryProperties(Map<String, String> changed) {
-        return new RaftSettings(directory, address, elections, log, proposals, checkpoints, work, transport, changed);
     }
 
     /**
@@ -162,7 +139,11 @@ public record RaftSettings(
      *                      lacks more catches up by files. 0 keeps none
      * @param sharing       which members write one log together
      */
-    public record Log(int entryBytesMax, int segmentBytes, long keptForPeersBytesMax, LogSharing sharing) {
+    public record Log(
+            int entryBytesMax,
+            int segmentBytes,
+            @With long keptForPeersBytesMax,
+            @With LogSharing sharing) {
         public static final Log DEFAULT = new Log(MIB + 64 * KIB, 8 * MIB, 64L * MIB);
 
         public Log {
@@ -178,14 +159,6 @@ public record RaftSettings(
         /** Has each member write files of its own. */
         public Log(int entryBytesMax, int segmentBytes, long keptForPeersBytesMax) {
             this(entryBytesMax, segmentBytes, keptForPeersBytesMax, LogSharing.NONE);
-        }
-
-        public Log withKeptForPeersBytesMax(long value) {
-            return new Log(entryBytesMax, segmentBytes, value, sharing);
-        }
-
-        public Log withSharing(LogSharing value) {
-            return new Log(entryBytesMax, segmentBytes, keptForPeersBytesMax, value);
         }
     }
 
@@ -255,15 +228,15 @@ public record RaftSettings(
      *                              while hosts get it one by one
      */
     public record Transport(
-            Kind kind,
-            String realm,
+            @With Kind kind,
+            @With String realm,
             int appendsInFlightMax,
             int appendBytesInFlightMax,
             int peerBytesInFlightMax,
             Duration silenceMax,
             int threads,
             Optional<TlsFiles> tls,
-            LinkWatch links,
+            @With LinkWatch links,
             boolean plainTextTaken) {
         private static final int REALM_BYTES_MAX = 255;
 
@@ -317,34 +290,6 @@ public record RaftSettings(
                     false);
         }
 
-        public Transport withKind(Kind changed) {
-            return new Transport(
-                    changed,
-                    realm,
-                    appendsInFlightMax,
-                    appendBytesInFlightMax,
-                    peerBytesInFlightMax,
-                    silenceMax,
-                    threads,
-                    tls,
-                    links,
-                    plainTextTaken);
-        }
-
-        public Transport withRealm(String changed) {
-            return new Transport(
-                    kind,
-                    changed,
-                    appendsInFlightMax,
-                    appendBytesInFlightMax,
-                    peerBytesInFlightMax,
-                    silenceMax,
-                    threads,
-                    tls,
-                    links,
-                    plainTextTaken);
-        }
-
         public Transport withTls(TlsFiles changed) {
             return withTls(changed, false);
         }
@@ -361,20 +306,6 @@ public record RaftSettings(
                     Optional.of(changed),
                     links,
                     plainTextToo);
-        }
-
-        public Transport withLinks(LinkWatch changed) {
-            return new Transport(
-                    kind,
-                    realm,
-                    appendsInFlightMax,
-                    appendBytesInFlightMax,
-                    peerBytesInFlightMax,
-                    silenceMax,
-                    threads,
-                    tls,
-                    changed,
-                    plainTextTaken);
         }
     }
 

@@ -6,6 +6,7 @@ import io.flotilla.protocol.record.RecordHeader;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import lombok.With;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +18,7 @@ public record TypedProducerRecord<K, V>(
         OptionalInt partition,
         @Nullable K key,
         @Nullable V value,
-        List<RecordHeader> headers,
+        @With List<RecordHeader> headers,
         OptionalLong timestampMillis) {
     public TypedProducerRecord {
         headers = List.copyOf(headers);
@@ -32,10 +33,6 @@ public record TypedProducerRecord<K, V>(
     public static <K, V> TypedProducerRecord<K, V> of(TopicPartition partition, @Nullable K key, @Nullable V value) {
         return new TypedProducerRecord<>(
                 partition.topic(), OptionalInt.of(partition.partition()), key, value, List.of(), OptionalLong.empty());
-    }
-
-    public TypedProducerRecord<K, V> withHeaders(List<RecordHeader> newHeaders) {
-        return new TypedProducerRecord<>(topic, partition, key, value, newHeaders, timestampMillis);
     }
 
     /**

@@ -3,11 +3,12 @@ package io.flotilla.chaos.check;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import lombok.With;
 
 /**
  * How strict the judge is. Start from {@link #defaults}.
  *
- * @param okOperationsMin     a history with fewer successful operations proves nothing (C22)
+ * @param okOperationsMin     a history with fewer successful operations proves nothing (C22); a short one needs few
  * @param okShareMin          so does one in which, outside of faults, a smaller share of sends succeeds (C22), 0 to 1
  * @param silenceMax          how long a partition with sends may do nothing while no fault is active (C18)
  * @param grace               after a fault's end, before that counts (C18)
@@ -21,11 +22,11 @@ import java.util.Optional;
  * @param scratch             where temporary files are made; by default in the system's folder for them
  */
 public record JudgeSettings(
-        long okOperationsMin,
+        @With long okOperationsMin,
         double okShareMin,
         Duration silenceMax,
         Duration grace,
-        Duration recoveryMax,
+        @With Duration recoveryMax,
         Duration stuckMax,
         Duration armingLead,
         double leakPercent,
@@ -73,40 +74,6 @@ public record JudgeSettings(
                 usual.retentionSlack,
                 usual.metricLag,
                 usual.scratch);
-    }
-
-    /** For short histories, in which few operations are enough. */
-    public JudgeSettings withOkOperationsMin(long operations) {
-        return new JudgeSettings(
-                operations,
-                okShareMin,
-                silenceMax,
-                grace,
-                recoveryMax,
-                stuckMax,
-                armingLead,
-                leakPercent,
-                registerSearchMax,
-                retentionSlack,
-                metricLag,
-                scratch);
-    }
-
-    /** The same with a cluster that has to serve sooner, or may later, once all faults are over. */
-    public JudgeSettings withRecoveryMax(Duration longest) {
-        return new JudgeSettings(
-                okOperationsMin,
-                okShareMin,
-                silenceMax,
-                grace,
-                longest,
-                stuckMax,
-                armingLead,
-                leakPercent,
-                registerSearchMax,
-                retentionSlack,
-                metricLag,
-                scratch);
     }
 
     public JudgeSettings withScratch(Path directory) {

@@ -1,5 +1,7 @@
 package io.flotilla.chaos.net;
 
+import lombok.With;
+
 /**
  * How a directed link treats what goes through it.
  *
@@ -22,7 +24,7 @@ public record LinkRule(
         long bytesPerSecond,
         double lost,
         double doubled,
-        BitFlips flips) {
+        @With BitFlips flips) {
     /** Everything goes through at once. */
     public static final LinkRule NONE = new LinkRule(false, false, false, 0, 0, 0, 0, 0, BitFlips.NONE);
 
@@ -82,10 +84,5 @@ public record LinkRule(
     public LinkRule withLoss(double newLost, double newDoubled) {
         return new LinkRule(
                 cut, refuse, forgotten, delayNanos, jitterNanos, bytesPerSecond, newLost, newDoubled, flips);
-    }
-
-    /** The same with other flips. */
-    public LinkRule withFlips(BitFlips newFlips) {
-        return new LinkRule(cut, refuse, forgotten, delayNanos, jitterNanos, bytesPerSecond, lost, doubled, newFlips);
     }
 }

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import lombok.With;
 
 /**
  * What is run.
@@ -37,7 +38,7 @@ public record RunSettings(
         Plan plan,
         WorkloadSettings workload,
         ClientKind client,
-        Set<String> workloads,
+        @With Set<String> workloads,
         Duration healed,
         boolean restart,
         Duration finalTimeout) {
@@ -86,11 +87,6 @@ public record RunSettings(
     /** The same with other amounts of work. */
     public RunSettings with(WorkloadSettings other) {
         return new RunSettings(profile, plan, other, client, workloads, healed, restart, finalTimeout);
-    }
-
-    /** The same with only these workloads. */
-    public RunSettings withWorkloads(Set<String> names) {
-        return new RunSettings(profile, plan, workload, client, names, healed, restart, finalTimeout);
     }
 
     /** The same with clients of another kind, and without the workloads for which they are no use. */

@@ -1,6 +1,7 @@
 package io.flotilla.chaos.workload;
 
 import java.time.Duration;
+import lombok.With;
 
 /**
  * How much the workloads do. The defaults suit three to five brokers that share two cores with the clients.
@@ -20,7 +21,7 @@ import java.time.Duration;
 public record WorkloadSettings(
         long seed,
         int partitions,
-        double recordsPerSecond,
+        @With double recordsPerSecond,
         int producers,
         int runMax,
         int payloadBytesMax,
@@ -55,21 +56,6 @@ public record WorkloadSettings(
                 Duration.ofMillis(200),
                 Duration.ofSeconds(10),
                 Duration.ofSeconds(20));
-    }
-
-    public WorkloadSettings withRecordsPerSecond(double rate) {
-        return new WorkloadSettings(
-                seed,
-                partitions,
-                rate,
-                producers,
-                runMax,
-                payloadBytesMax,
-                members,
-                churnInterval,
-                boundInterval,
-                callTimeout,
-                deliveryTimeout);
     }
 
     /** Of each producer of W1 and W2. */
