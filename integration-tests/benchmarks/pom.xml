@@ -19,6 +19,10 @@
       <artifactId>flotilla-cluster-tests</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.flotilla</groupId>
+      <artifactId>flotilla-chaos</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
     </dependency>

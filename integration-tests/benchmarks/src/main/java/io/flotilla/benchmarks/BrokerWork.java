@@ -1,12 +1,14 @@
 package io.flotilla.benchmarks;
 
-import io.flotilla.cluster.ProcessCluster;
+import io.flotilla.cluster.Brokers;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What the brokers of a cluster have done since they started, as Linux tells in {@code /proc}.
@@ -14,8 +16,9 @@ import java.util.List;
  * @param cpuMillis       processor time in user and kernel mode
  * @param contextSwitches of the threads that are alive; those of threads that have ended are not known any more
  * @param threads         alive
+ * @param residentBytes   memory that they hold
  */
-public record BrokerWork(long cpuMillis, long contextSwitches, int threads) {
+public record BrokerWork(long cpuMillis, long contextSwitches, int threads, long residentBytes, long openFiles) {
     /** Linux reports processor time in hundredths of a second on every architecture Java runs on. */
     private static final long MILLIS_PER_TICK = 10;
 
@@ -24,20 +27,16 @@ public record BrokerWork(long cpuMillis, long contextSwitches, int threads) {
 
     private static final int KERNEL_TICKS = 12;
 
-    static BrokerWork of(ProcessCluster cluster) throws IOException {
-        return of(cluster.brokerIds().stream().map(cluster::pid).toList());
-    }
-
-    /** @param pids of the brokers' processes */
-    public static BrokerWork of(List<Long> pids) throws IOException {
-        BrokerWork sum = new BrokerWork(0, 0, 0);
-        for (long pid : pids) {
-            sum = sum.plus(of(pid));
+    /** Returns the sum over all brokers, which must be running. */
+    public static BrokerWork of(Brokers brokers) throws IOException {
+        BrokerWork sum = new BrokerWork(0, 0, 0, 0, 0);
+        for (int id : brokers.brokerIds()) {
+            sum = sum.plus(of(brokers.pid(id)));
         }
         return sum;
     }
 
-    private static BrokerWork of(long pid) throws IOException {
+    static BrokerWork of(long pid) throws IOException {
         Path process = Path.of("/proc", Long.toString(pid));
         String stat = Files.readString(process.resolve("stat"));
         List<String> fields = List.of(stat.substring(stat.lastIndexOf(')') + 2).split(" "));
@@ -46,32 +45,45 @@ public record BrokerWork(long cpuMillis, long contextSwitches, int threads) {
         int threads = 0;
         try (DirectoryStream<Path> tasks = Files.newDirectoryStream(process.resolve("task"))) {
             for (Path task : tasks) {
-                switches += switchesOf(task);
+                switches += statusOf(task, "ctxt_switches:");
                 threads++;
             }
         }
-        return new BrokerWork(ticks * MILLIS_PER_TICK, switches, threads);
+        try (Stream<Path> files = Files.list(process.resolve("fd"))) {
+            long residentBytes = statusOf(process, "VmRSS:") << 10;
+            return new BrokerWork(ticks * MILLIS_PER_TICK, switches, threads, residentBytes, files.count());
+        }
     }
 
-    private static long switchesOf(Path task) throws IOException {
+    /** Adds up the numbers of those lines of a status that have this name. */
+    private static long statusOf(Path task, String name) throws IOException {
         try {
             return Files.readAllLines(task.resolve("status")).stream()
-                    .filter(line -> line.contains("ctxt_switches:"))
-                    .mapToLong(line ->
-                            Long.parseLong(line.substring(line.indexOf(':') + 1).strip()))
+                    .filter(line -> line.contains(name))
+                    .mapToLong(line -> Long.parseLong(line.split("\\s+")[1]))
                     .sum();
         } catch (NoSuchFileException ended) {
             return 0;
         }
     }
 
-    BrokerWork plus(BrokerWork other) {
+    private BrokerWork plus(BrokerWork other) {
         return new BrokerWork(
-                cpuMillis + other.cpuMillis, contextSwitches + other.contextSwitches, threads + other.threads);
+                cpuMillis + other.cpuMillis,
+                contextSwitches + other.contextSwitches,
+                threads + other.threads,
+                residentBytes + other.residentBytes,
+                openFiles + other.openFiles);
     }
 
-    /** What was done since an earlier look; threads as they are now. */
+    /** Returns what was done since an earlier look, and what is held now. */
     public BrokerWork since(BrokerWork earlier) {
-        return new BrokerWork(cpuMillis - earlier.cpuMillis, contextSwitches - earlier.contextSwitches, threads);
+        long switches = contextSwitches - earlier.contextSwitches;
+        return new BrokerWork(cpuMillis - earlier.cpuMillis, switches, threads, residentBytes, openFiles);
+    }
+
+    /** Tells how many processors this work keeps busy if it is done in this time. */
+    public double cores(Duration time) {
+        return (double) cpuMillis / time.toMillis();
     }
 }

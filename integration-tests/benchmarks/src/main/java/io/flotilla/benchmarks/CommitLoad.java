@@ -12,13 +12,10 @@ import io.grpc.ManagedChannelBuilder;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Groups that commit one call after the other, all at once, as plainly as the protocol allows: what is measured is the
@@ -30,16 +27,13 @@ final class CommitLoad implements AutoCloseable {
     private static final Duration END_TIMEOUT = Duration.ofSeconds(10);
 
     private final List<ManagedChannel> channels;
-    private final ConcurrentLinkedQueue<Long> nanos = new ConcurrentLinkedQueue<>();
     private final Map<String, Boolean> failures = new ConcurrentHashMap<>();
+    private volatile Latencies latencies = new Latencies();
     private volatile boolean stopping;
 
     private CommitLoad(List<ManagedChannel> channels) {
         this.channels = channels;
     }
-
-    /** @param sortedNanos what each call took */
-    record Seen(long calls, double seconds, List<Long> sortedNanos) {}
 
     static CommitLoad start(BrokerAddress broker, int connections, int groups, String topic, int offsets) {
         List<ManagedChannel> channels = new ArrayList<>();
@@ -69,25 +63,20 @@ final class CommitLoad implements AutoCloseable {
         return request.build();
     }
 
-    /** Lets the load go on for a while and tells what it did meanwhile. */
-    Seen during(Duration duration) {
-        nanos.clear();
-        long startNanos = System.nanoTime();
-        long leftNanos = duration.toNanos();
-        while (leftNanos > 0) {
-            LockSupport.parkNanos(leftNanos);
-            leftNanos = duration.toNanos() - (System.nanoTime() - startNanos);
-        }
-        double seconds = (System.nanoTime() - startNanos) / 1e9;
-        long[] seen = nanos.stream().mapToLong(Long::longValue).toArray();
-        Arrays.sort(seen);
-        return new Seen(seen.length, seconds, Arrays.stream(seen).boxed().toList());
-    }
-
-    void requireNoFailure() {
+    /**
+     * Lets the load go on for a while, and returns how long the calls took that ended meanwhile.
+     *
+     * @throws IllegalStateException if a call has failed
+     */
+    Latencies during(Duration time) {
+        Latencies seen = new Latencies();
+        latencies = seen;
+        Pauses.of(time);
+        latencies = new Latencies();
         if (!failures.isEmpty()) {
             throw new IllegalStateException("commits failed: " + failures.keySet());
         }
+        return seen;
     }
 
     @Override
@@ -129,7 +118,7 @@ final class CommitLoad implements AutoCloseable {
             response.getResultsList().stream()
                     .filter(result -> result.hasError())
                     .forEach(result -> failures.put(result.getError().getMessage(), true));
-            nanos.add(System.nanoTime() - sentNanos);
+            latencies.add(System.nanoTime() - sentNanos);
         }
 
         @Override

@@ -1,19 +1,14 @@
 package io.flotilla.benchmarks;
 
-import io.flotilla.cli.output.Column;
-import io.flotilla.cli.output.Table;
 import io.flotilla.client.BrokerAddress;
 import io.flotilla.client.BrokerDescription;
 import io.flotilla.client.ClusterDescription;
 import java.io.IOException;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Entry point of {@code integration-tests/run commits}. */
@@ -28,7 +23,6 @@ public final class Commits implements Callable<Integer> {
     private static final List<Integer> OFFSETS_PER_CALL = List.of(1, 4, 100);
 
     private static final int PARTITIONS = 100;
-    private static final double MICROS_PER_MILLI = 1_000;
 
     @Option(
             names = "--in-flight",
@@ -39,99 +33,53 @@ public final class Commits implements Callable<Integer> {
     @Option(names = "--connections", paramLabel = "N", description = "That they share; default ${DEFAULT-VALUE}.")
     private int connections = 4;
 
-    @Option(names = "--warm-up", paramLabel = "SECONDS", description = "Before each row; default ${DEFAULT-VALUE}.")
-    private int warmUpSeconds = 15;
-
-    @Option(names = "--seconds", description = "Length of a repetition; default ${DEFAULT-VALUE}.")
-    private int seconds = 5;
-
-    @Option(names = "--repetitions", description = "Default ${DEFAULT-VALUE}.")
-    private int repetitions = 3;
-
     @Option(names = "--heap", paramLabel = "MIB", description = "Heap of each broker; default ${DEFAULT-VALUE}.")
     private int heapMib = 768;
+
+    @Mixin
+    private final Rounds rounds = new Rounds(15, 5, 3);
+
+    @Mixin
+    private Runner runner;
 
     private Commits() {}
 
     public static void main(String[] arguments) {
-        System.exit(new CommandLine(new Commits()).execute(arguments));
-    }
-
-    /** @param brokerMicros processor time of all brokers for one offset */
-    private record Row(int offsets, Spread callsPerSecond, double p50Millis, double p99Millis, double brokerMicros) {
-        Spread offsetsPerSecond() {
-            return new Spread(
-                    callsPerSecond.median() * offsets, callsPerSecond.min() * offsets, callsPerSecond.max() * offsets);
-        }
+        Runner.launch(new Commits(), arguments);
     }
 
     @Override
     public Integer call() throws IOException {
-        System.out.println(Environment.line());
-        List<Row> rows = new ArrayList<>();
-        try (BenchmarkCluster cluster = BenchmarkCluster.start(heapMib)) {
+        return runner.run(this::measure);
+    }
+
+    private String measure(Bench bench) throws IOException {
+        Figures figures = new Figures("OFFSETS A CALL");
+        try (MeasuredCluster cluster = bench.cluster(heapMib, Map.of())) {
             String topic = cluster.newTopic(PARTITIONS);
             for (int offsets : OFFSETS_PER_CALL) {
-                rows.add(measure(cluster, topic, offsets));
+                try (var load = CommitLoad.start(coordinator(cluster), connections, inFlight, topic, offsets)) {
+                    rounds.measure(figures.row(offsets), (time, row) -> {
+                        BrokerWork before = cluster.work();
+                        double began = bench.seconds();
+                        Latencies calls = load.during(time);
+                        double perSecond = calls.count() / (bench.seconds() - began);
+                        double cpuMicros = cluster.work().since(before).cpuMillis() * 1e3;
+                        row.addRanged("CALLS/S", 0, perSecond).addRanged("OFFSETS/S", 0, perSecond * offsets);
+                        calls.addTo(row, 1);
+                        row.add("BROKER US/OFFSET", 1, cpuMicros / Math.max(1, calls.count() * offsets));
+                    });
+                }
             }
         }
-        Table.lines(
-                        List.of(
-                                Column.number("OFFSETS A CALL", Row::offsets),
-                                new Column<>("CALLS/S", true, row -> row.callsPerSecond()
-                                        .format(0)),
-                                new Column<>("OFFSETS/S", true, row -> row.offsetsPerSecond()
-                                        .format(0)),
-                                new Column<>("P50 MS", true, row -> decimal(row.p50Millis())),
-                                new Column<>("P99 MS", true, row -> decimal(row.p99Millis())),
-                                new Column<>("BROKER US/OFFSET", true, row -> decimal(row.brokerMicros()))),
-                        rows)
-                .forEach(System.out::println);
+        figures.lines().forEach(System.out::println);
         System.out.println(inFlight + " groups with one call each under way over " + connections + " connections; "
-                + BenchmarkCluster.REPLICAS + " voters, fsync on a majority before each answer; median (min-max) of "
-                + repetitions + " repetitions of " + seconds + " s after " + warmUpSeconds + " s of warm-up");
-        System.out.println("VERDICT commits PASS");
-        return 0;
-    }
-
-    private Row measure(BenchmarkCluster cluster, String topic, int offsets) throws IOException {
-        try (CommitLoad load = CommitLoad.start(coordinator(cluster), connections, inFlight, topic, offsets)) {
-            load.during(Duration.ofSeconds(warmUpSeconds));
-            BrokerWork before = BrokerWork.of(cluster.processes());
-            double[] callsPerSecond = new double[repetitions];
-            long calls = 0;
-            List<Long> nanos = new ArrayList<>();
-            for (int i = 0; i < repetitions; i++) {
-                CommitLoad.Seen seen = load.during(Duration.ofSeconds(seconds));
-                callsPerSecond[i] = seen.calls() / seen.seconds();
-                calls += seen.calls();
-                nanos.addAll(seen.sortedNanos());
-            }
-            long cpuMillis = BrokerWork.of(cluster.processes()).since(before).cpuMillis();
-            load.requireNoFailure();
-            List<Long> sorted = nanos.stream().sorted().toList();
-            return new Row(
-                    offsets,
-                    Spread.of(callsPerSecond),
-                    millisAt(sorted, 50),
-                    millisAt(sorted, 99),
-                    cpuMillis * MICROS_PER_MILLI / Math.max(1, calls * offsets));
-        }
-    }
-
-    private static double millisAt(List<Long> sorted, int percent) {
-        return sorted.isEmpty()
-                ? Double.NaN
-                : (double) sorted.get(Math.min(sorted.size() - 1, sorted.size() * percent / 100))
-                        / TimeUnit.MILLISECONDS.toNanos(1);
-    }
-
-    private static String decimal(double value) {
-        return String.format(Locale.ROOT, "%.1f", value);
+                + MeasuredCluster.REPLICAS + " voters, fsync on a majority before each answer; " + rounds.withRanges());
+        return "";
     }
 
     /** The metadata's leader coordinates the groups. */
-    private static BrokerAddress coordinator(BenchmarkCluster cluster) {
+    private static BrokerAddress coordinator(MeasuredCluster cluster) {
         ClusterDescription description = cluster.client().admin().describeCluster();
         int leader = description
                 .metadataLeaderBrokerId()

@@ -1,7 +1,6 @@
 package io.flotilla.benchmarks;
 
-import io.flotilla.cli.output.Column;
-import io.flotilla.cli.output.Table;
+import io.flotilla.cluster.DirectoryTree;
 import io.flotilla.protocol.record.BatchBuilder;
 import io.flotilla.protocol.record.Compression;
 import io.flotilla.protocol.record.RecordBatch;
@@ -9,7 +8,6 @@ import io.flotilla.raftlog.index.IndexStore;
 import io.flotilla.raftlog.index.LogIndex;
 import io.flotilla.raftlog.index.RocksIndexStore;
 import io.flotilla.raftlog.raft.GroupId;
-import io.flotilla.raftlog.segment.DurableFiles;
 import io.flotilla.raftlog.segment.LogEnd;
 import io.flotilla.raftlog.segment.SegmentCheck;
 import io.flotilla.raftlog.segment.SegmentDescription;
@@ -18,13 +16,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -46,54 +42,43 @@ public final class IndexRebuild implements Callable<Integer> {
     @Option(names = "--mebibytes", description = "Size of the partition; default ${DEFAULT-VALUE}.")
     private int mebibytes = 1 << 10;
 
+    @Mixin
+    private Runner runner;
+
     private IndexRebuild() {}
 
     public static void main(String[] arguments) {
-        System.exit(new CommandLine(new IndexRebuild()).execute(arguments));
+        Runner.launch(new IndexRebuild(), arguments);
     }
-
-    private record Row(int batchBytes, double openSeconds, double rebuildSeconds, double checkSeconds) {}
 
     @Override
     public Integer call() throws IOException {
-        System.out.println(Environment.line());
-        List<Row> rows = new ArrayList<>();
+        return runner.run(this::measure);
+    }
+
+    private String measure(Bench bench) throws IOException {
+        Figures figures = new Figures("BATCH");
         for (int batchBytes : BATCH_BYTES) {
-            Path folder = Files.createTempDirectory("flotilla-index-rebuild");
-            try {
-                rows.add(measure(folder, batchBytes));
-            } finally {
-                DurableFiles.deleteFolder(folder);
-            }
+            Path folder = bench.folder("batches-of-" + batchBytes);
+            measure(folder, batchBytes, figures.row((batchBytes >> 10) + " KiB"));
+            DirectoryTree.delete(folder); // the next partition is to fit into the page cache
         }
-        Table.lines(
-                        List.of(
-                                Column.text("BATCH", row -> (row.batchBytes() >> 10) + " KiB"),
-                                new Column<>("OPEN S", true, row -> decimals(row.openSeconds(), 2)),
-                                new Column<>("REBUILD S", true, row -> decimals(row.rebuildSeconds(), 2)),
-                                new Column<>("CHECK MIB/S", true, row -> decimals(mebibytes / row.checkSeconds(), 0))),
-                        rows)
-                .forEach(System.out::println);
+        figures.lines().forEach(System.out::println);
         System.out.println("a partition of " + mebibytes + " MiB in the page cache: opened with its index, opened"
                 + " without it, every batch's CRC-32C checked");
-        System.out.println("VERDICT index-rebuild PASS");
-        return 0;
+        return "";
     }
 
-    private static String decimals(double value, int digits) {
-        return String.format(Locale.ROOT, "%." + digits + "f", value);
-    }
-
-    private Row measure(Path folder, int batchBytes) throws IOException {
+    private void measure(Path folder, int batchBytes, Figures.Row row) throws IOException {
         Path segments = Files.createDirectory(folder.resolve("segments"));
         try (IndexStore store =
                 RocksIndexStore.open(folder.resolve("index"), INDEX_MEMORY, INDEX_MEMORY, INDEX_FILES_MAX)) {
             LogIndex index = store.of(new GroupId(new UUID(1, 1)));
             LogEnd end = write(segments, index, batchBytes);
-            double openSeconds = open(segments, index, end);
+            row.add("OPEN S", 2, open(segments, index, end));
             index.clear();
-            double rebuildSeconds = open(segments, index, end);
-            return new Row(batchBytes, openSeconds, rebuildSeconds, check(segments, index, end));
+            row.add("REBUILD S", 2, open(segments, index, end));
+            row.add("CHECK MIB/S", 0, mebibytes / check(segments, index, end));
         }
     }
 

@@ -4,11 +4,11 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /** Median, smallest and largest of a few repetitions. */
-public record Spread(double median, double min, double max) {
+record Spread(double median, double min, double max) {
     /**
      * @param values at least one
      */
-    public static Spread of(double... values) {
+    static Spread of(double... values) {
         double[] sorted = values.clone();
         Arrays.sort(sorted);
         int middle = sorted.length / 2;
@@ -17,8 +17,13 @@ public record Spread(double median, double min, double max) {
     }
 
     /** {@code 12.3 (11.0-14.1)} with so many digits behind the point. */
-    public String format(int digits) {
+    String format(int digits) {
         String number = "%,." + digits + "f";
         return String.format(Locale.ROOT, number + " (" + number + "-" + number + ")", median, min, max);
+    }
+
+    /** Leaves the range out where it has no width. */
+    String formatBriefly(int digits) {
+        return min < max ? format(digits) : String.format(Locale.ROOT, "%,." + digits + "f", median);
     }
 }

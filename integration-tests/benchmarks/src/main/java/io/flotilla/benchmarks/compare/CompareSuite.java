@@ -1,9 +1,10 @@
 package io.flotilla.benchmarks.compare;
 
-import io.flotilla.benchmarks.Environment;
+import io.flotilla.benchmarks.Bench;
+import io.flotilla.benchmarks.Figures;
+import io.flotilla.benchmarks.Runner;
 import io.flotilla.cli.output.Json;
 import io.flotilla.cluster.ClusterSettings;
-import io.flotilla.cluster.DirectoryTree;
 import io.flotilla.cluster.KafkaCluster;
 import io.flotilla.cluster.ProcessCluster;
 import java.io.IOException;
@@ -13,15 +14,15 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Entry point of {@code integration-tests/run compare}. */
@@ -87,20 +88,22 @@ public final class CompareSuite implements Callable<Integer> {
     @Option(names = "--json", paramLabel = "FILE", description = "Writes the figures there, too.")
     private @Nullable Path json;
 
+    @Mixin
+    private Runner runner;
+
     private CompareSuite() {}
 
     public static void main(String[] arguments) {
-        System.exit(new CommandLine(new CompareSuite())
-                .setCaseInsensitiveEnumValuesAllowed(true)
-                .execute(arguments));
+        Runner.launch(new CompareSuite(), arguments);
     }
 
     @Override
     public Integer call() throws IOException {
-        String environment = Environment.line();
-        System.out.println(environment);
-        Path directory = Files.createTempDirectory("flotilla-compare-");
+        return runner.run(this::measure);
+    }
 
+    private String measure(Bench bench) throws IOException {
+        Path directory = bench.folder("clusters");
         Map<String, String> ours = new TreeMap<>(Map.of("topic.delete.grace.ms", "0"));
         if (parts.contains(Part.MANY)) {
             ours.put("replicas.max", Integer.toString(2 * manyPartitions));
@@ -118,19 +121,15 @@ public final class CompareSuite implements Callable<Integer> {
                     new Contender("Flotilla, gRPC", flotilla, Map.of(), Optional.of(flotilla.client())),
                     Contender.of(KAFKA, kafka),
                     new Contender("Kafka, each batch synced", kafka, Map.of("flush.messages", "1"), Optional.empty()));
-            Figures figures =
-                    new Figures(contenders.stream().map(Contender::name).toList(), KAFKA);
+            Figures figures = new Figures("System", "Load", "Partitions");
             try {
                 load(new Loads(contenders, tools, figures, repetitions));
                 shake(contenders, figures);
             } finally {
-                report(environment, figures);
+                report(bench.environment(), contenders, figures);
             }
-            System.out.println("VERDICT compare PASS" + ratios(figures));
-        } finally {
-            DirectoryTree.delete(directory);
+            return ratios(figures);
         }
-        return 0;
     }
 
     private void load(Loads loads) throws IOException {
@@ -170,23 +169,23 @@ public final class CompareSuite implements Callable<Integer> {
         }
     }
 
-    private void report(String environment, Figures figures) throws IOException {
-        figures.markdown().forEach(System.out::println);
+    private void report(String environment, List<Contender> contenders, Figures figures) throws IOException {
+        figures.markdown(contenders.stream().map(Contender::name).toList(), KAFKA)
+                .forEach(System.out::println);
         System.out.println(BROKERS + " brokers and replicas, records of " + recordBytes + " bytes, " + records
                 + " in each of " + repetitions + " repetitions of writing; median (min-max) × Kafka's median");
         if (json != null) {
-            Files.writeString(json, Json.pretty(Map.of("environment", environment, "figures", figures.json())));
+            Files.writeString(json, Json.pretty(Map.of("environment", environment, "figures", figures.json(Measure.fields(), KAFKA))));
         }
     }
 
     /** Tells Flotilla's throughput over Kafka's, with clients as they come. */
     private String ratios(Figures figures) {
-        StringBuilder ratios = new StringBuilder();
+        StringJoiner ratios = new StringJoiner(" ");
         for (int partitions : partitionCounts) {
             for (String load : List.of("write", "read")) {
-                figures.ratio(new Figures.Row(load, partitions, Measure.THROUGHPUT), FLOTILLA)
-                        .ifPresent(ratio ->
-                                ratios.append(String.format(Locale.ROOT, " %s_%d=%.2f", load, partitions, ratio)));
+                figures.ratio(List.of(FLOTILLA, load, partitions), Measure.THROUGHPUT.label(), KAFKA)
+                        .ifPresent(ratio -> ratios.add(load + "_" + partitions + "=" + Figures.decimal(ratio, 2)));
             }
         }
         return ratios.toString();

@@ -28,6 +28,6 @@ record Contender(String name, Brokers brokers, Map<String, String> topicSettings
     }
 
     BrokerWork work() throws IOException {
-        return BrokerWork.of(brokers.brokerIds().stream().map(brokers::pid).toList());
+        return BrokerWork.of(brokers);
     }
 }

@@ -1,6 +1,7 @@
 package io.flotilla.benchmarks.compare;
 
 import io.flotilla.benchmarks.BrokerWork;
+import io.flotilla.benchmarks.Figures;
 import io.flotilla.cluster.SystemCommand;
 import java.io.IOException;
 import java.time.Duration;
@@ -127,10 +128,6 @@ final class Loads {
     }
 
     private void note(String load, TrialTopic topic, Map<Measure, Double> measured) {
-        new TreeMap<>(measured)
-                .forEach((measure, value) -> figures.add(
-                        new Figures.Row(load, topic.partitions(), measure),
-                        topic.contender().name(),
-                        value));
+        new TreeMap<>(measured).forEach((measure, value) -> measure.note(figures, load, topic, value));
     }
 }

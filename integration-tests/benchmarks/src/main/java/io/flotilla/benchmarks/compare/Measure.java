@@ -1,5 +1,10 @@
 package io.flotilla.benchmarks.compare;
 
+import io.flotilla.benchmarks.Figures;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** A figure counts one of these. Processor time and threads are those of all brokers of a system together. */
 enum Measure {
     THROUGHPUT("MB/s", "megabytesPerSecond", 0),
@@ -26,11 +31,12 @@ enum Measure {
         return label;
     }
 
-    String field() {
-        return field;
+    /** Returns the name in JSON for each label. */
+    static Map<String, String> fields() {
+        return Stream.of(values()).collect(Collectors.toMap(Measure::label, measure -> measure.field));
     }
 
-    int digits() {
-        return digits;
+    void note(Figures figures, String load, TrialTopic topic, double value) {
+        figures.row(topic.contender().name(), load, topic.partitions()).addRanged(label, digits, value);
     }
 }

@@ -1,12 +1,13 @@
 package io.flotilla.benchmarks.compare;
 
 import io.flotilla.benchmarks.BrokerWork;
+import io.flotilla.benchmarks.Figures;
+import io.flotilla.benchmarks.Pauses;
 import io.flotilla.cluster.Brokers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 /** These things happen once to a contender's cluster. Each is timed until every partition has acknowledged a record again. */
@@ -19,7 +20,7 @@ record Upheavals(Contender contender, Figures figures) {
     void failover(int partitions) throws IOException {
         Brokers brokers = contender.brokers();
         try (TrialTopic topic = TrialTopic.create(contender, partitions)) {
-            pause(IDLING);
+            Pauses.of(IDLING);
             int leader = topic.leaders().get(0);
             brokers.kill9(leader);
             long began = System.nanoTime();
@@ -37,11 +38,11 @@ record Upheavals(Contender contender, Figures figures) {
         TrialTopic topic = TrialTopic.create(contender, partitions);
         note("create, and write each once", topic, Measure.TIME, secondsSince(began));
 
-        pause(SETTLING);
+        Pauses.of(SETTLING);
         BrokerWork before = contender.work();
-        pause(IDLING);
+        Pauses.of(IDLING);
         BrokerWork idle = contender.work().since(before);
-        note("idle", topic, Measure.CORES, (double) idle.cpuMillis() / IDLING.toMillis());
+        note("idle", topic, Measure.CORES, idle.cores(IDLING));
         note("idle", topic, Measure.THREADS, idle.threads());
         overload(topic);
 
@@ -86,17 +87,11 @@ record Upheavals(Contender contender, Figures figures) {
         }
     }
 
-    private static void pause(Duration time) {
-        for (long end = System.nanoTime() + time.toNanos(); end - System.nanoTime() > 0; ) {
-            LockSupport.parkNanos(end - System.nanoTime());
-        }
-    }
-
     private static double secondsSince(long nanos) {
         return (System.nanoTime() - nanos) / 1e9;
     }
 
     private void note(String load, TrialTopic topic, Measure measure, double value) {
-        figures.add(new Figures.Row(load, topic.partitions(), measure), contender.name(), value);
+        measure.note(figures, load, topic, value);
     }
 }

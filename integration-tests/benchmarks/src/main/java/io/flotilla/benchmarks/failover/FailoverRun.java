@@ -1,25 +1,27 @@
 package io.flotilla.benchmarks.failover;
 
+import io.flotilla.benchmarks.Pauses;
+import io.flotilla.chaos.check.Judgement;
+import io.flotilla.chaos.workload.Topic;
 import io.flotilla.client.ClientSettings;
 import io.flotilla.client.NewTopic;
 import io.flotilla.cluster.BrokerNetworks;
 import io.flotilla.cluster.ClusterSettings;
 import io.flotilla.cluster.Leaders;
+import io.flotilla.cluster.Placement;
 import io.flotilla.cluster.ProcessCluster;
 import io.flotilla.cluster.SegmentDigests;
-import io.flotilla.cluster.history.History;
-import io.flotilla.cluster.history.HistoryChecker;
-import io.flotilla.cluster.history.Verdict;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +40,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class FailoverRun {
     private static final String TOPIC = "failover";
-    private static final int BROKERS = 3;
+    static final int BROKERS = 3;
+    private static final int EXAMPLES_SHOWN = 3;
     private static final int MOMENT_MILLIS_MAX = 1_000;
     private static final int LOOKS_MAX = 100;
     private static final Duration RETURN_TIMEOUT = Duration.ofSeconds(30);
@@ -49,6 +52,8 @@ final class FailoverRun {
     private final Path directory;
     private final Consumer<String> story;
     private final SplittableRandom random;
+    private final Outages outages;
+    private final List<String> complaints = new ArrayList<>();
 
     /**
      * What all kinds of trouble share.
@@ -63,47 +68,42 @@ final class FailoverRun {
         this.directory = directory;
         this.story = story;
         random = new SplittableRandom(plan.seed() + trouble.name().hashCode());
+        outages = new Outages(trouble.toString());
     }
 
     /** What a run found; {@code complaints} is empty if all is well. */
-    record Result(Outages outages, Verdict verdict, List<String> complaints) {}
+    record Result(Outages outages, long acknowledged, List<String> complaints) {}
 
     /**
      * @param networks of the brokers, for trouble that needs them
      * @throws IllegalStateException if the cluster does not do its part in time, or a broker ends by itself
      */
     Result run(@Nullable BrokerNetworks networks) throws IOException {
-        try (ProcessCluster cluster =
-                ProcessCluster.start(ClusterSettings.of(BROKERS, directory), Trouble.Scene.placement(networks))) {
+        Placement placement = networks == null ? Placement.LOOPBACK : networks;
+        Topic topic = new Topic(TOPIC, plan.partitions(), BROKERS, Map.of());
+        try (var history = new FailoverHistory(Files.createDirectory(directory.resolve("history")), topic, plan.seed());
+                ProcessCluster cluster = ProcessCluster.start(ClusterSettings.of(BROKERS, directory), placement)) {
             cluster.client().admin().createTopic(NewTopic.of(TOPIC, plan.partitions(), BROKERS));
             cluster.leaders().await(TOPIC, plan.partitions(), TIMEOUT);
             ClientSettings settings = plan.clientOf().apply(ClientSettings.of(cluster.bootstrap()));
-            try (var writers = new PartitionWriters(settings, TOPIC, plan.partitions(), random.nextLong())) {
-                return trials(new Trouble.Scene(cluster, networks), writers);
+            try (var writers = new PartitionWriters(settings, TOPIC, plan.partitions(), history)) {
+                for (int number = 1; number <= plan.trials(); number++) {
+                    trial(number, new Trouble.Scene(cluster, networks), writers, history);
+                }
             }
+            Judgement judgement =
+                    history.judge(cluster.bootstrap(), (long) plan.trials() * plan.partitions(), complaints);
+            if (!judgement.passes()) {
+                complaints.add(judgement.toText(EXAMPLES_SHOWN));
+            }
+            return new Result(outages, judgement.counters().getOrDefault("sends acknowledged", 0L), complaints);
         }
     }
 
-    private Result trials(Trouble.Scene scene, PartitionWriters writers) throws IOException {
-        var outages = new Outages(trouble.toString());
-        List<String> complaints = new ArrayList<>();
-        for (int number = 1; number <= plan.trials(); number++) {
-            trial(number, scene, writers, outages, complaints);
-        }
-        History history = writers.finish();
-        Verdict verdict = HistoryChecker.check(history, (long) plan.trials() * plan.partitions());
-        if (!verdict.passed()) {
-            complaints.add(verdict.toString());
-        }
-        return new Result(outages, verdict, complaints);
-    }
-
-    private void trial(
-            int number, Trouble.Scene scene, PartitionWriters writers, Outages outages, List<String> complaints)
+    private void trial(int number, Trouble.Scene scene, PartitionWriters writers, FailoverHistory history)
             throws IOException {
         writers.go();
-        LockSupport.parkNanos(
-                Duration.ofMillis(random.nextInt(MOMENT_MILLIS_MAX)).toNanos());
+        Pauses.of(Duration.ofMillis(random.nextInt(MOMENT_MILLIS_MAX)));
         SortedMap<Integer, Integer> leaders = watchLeaders(scene.cluster().leaders(), writers);
         int victim = Leaders.busiest(leaders);
         Set<Integer> affected = new TreeSet<>();
@@ -113,13 +113,17 @@ final class FailoverRun {
             }
         });
 
+        history.note(number, trouble, "armed", victim);
         long struckNanos = System.nanoTime();
         trouble.strike(scene, victim);
         SortedMap<Integer, LeaderChange.Seen> returned = writers.awaitReturn(affected, RETURN_TIMEOUT);
-        if (!trouble.holds(scene, victim)) {
+        if (trouble.holds(scene, victim)) {
+            history.note(number, trouble, "verified", victim);
+        } else {
             complaints.add("trial " + number + ": " + trouble + " had no effect on broker " + victim);
         }
         trouble.heal(scene, victim);
+        history.note(number, trouble, "disarmed", victim);
 
         List<Long> lasted = returned.values().stream()
                 .map(change -> trouble.outageNanos(struckNanos, change))

@@ -1,10 +1,11 @@
 package io.flotilla.benchmarks.failover;
 
+import io.flotilla.benchmarks.Bench;
+import io.flotilla.benchmarks.Runner;
 import io.flotilla.client.ClientSettings;
 import io.flotilla.cluster.BrokerNetworks;
 import io.flotilla.cluster.DirectoryTree;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,8 +15,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Entry point of {@code integration-tests/run failover}. */
@@ -32,7 +33,6 @@ public final class FailoverSuite implements Callable<Integer> {
 
     private static final Duration EAGER_RETRY_MAX = Duration.ofMillis(25);
     private static final Duration EAGER_LEADER_CHECK = Duration.ofMillis(100);
-    private static final int BROKERS = 3;
 
     @Option(names = "--trials", paramLabel = "N", description = "Of each kind of trouble; default ${DEFAULT-VALUE}.")
     private int trials = 50;
@@ -55,10 +55,9 @@ public final class FailoverSuite implements Callable<Integer> {
     @Option(names = "--seed", paramLabel = "S", description = "Seed of the moments; random by default.")
     private long seed = new SplittableRandom().nextInt(1_000_000);
 
-    @Option(names = "--directory", paramLabel = "DIR", description = "Where data and logs go; default a temporary one.")
-    private Path directory = Path.of(System.getProperty("java.io.tmpdir"));
+    @Mixin
+    private Runner runner;
 
-    private final long startNanos = System.nanoTime();
     private final List<Outages> outages = new ArrayList<>();
     private final List<String> skipped = new ArrayList<>();
     private long acknowledged;
@@ -67,61 +66,62 @@ public final class FailoverSuite implements Callable<Integer> {
     private FailoverSuite() {}
 
     public static void main(String[] arguments) {
-        System.exit(new CommandLine(new FailoverSuite())
-                .setCaseInsensitiveEnumValuesAllowed(true)
-                .execute(arguments));
+        Runner.launch(new FailoverSuite(), arguments);
     }
 
     @Override
     public Integer call() throws IOException {
+        return runner.run(this::measure);
+    }
+
+    private String measure(Bench bench) throws IOException {
         var plan =
                 new FailoverRun.Plan(trials, partitions, seed, defaultClient ? client -> client : FailoverSuite::eager);
         for (Trouble trouble : kinds) {
             if (trouble.needsNetworks()) {
-                runOnNetworks(trouble, plan);
+                runOnNetworks(bench, trouble, plan);
             } else {
-                run(trouble, plan, null);
+                run(bench, trouble, plan, null);
             }
         }
         Outages.table(outages).forEach(System.out::println);
-        System.out.println(String.format(
+        bench.end(failed > 0 ? Bench.Status.FAIL : outages.isEmpty() ? Bench.Status.SKIPPED : Bench.Status.PASS);
+        return String.format(
                 Locale.ROOT,
-                "VERDICT failover %s %s acknowledged=%d missing=%d failed=%d seed=%d seconds=%.0f skipped=%s",
-                failed > 0 ? "FAIL" : outages.isEmpty() ? "SKIPPED" : "PASS",
+                "%s acknowledged=%d missing=%d failed=%d seed=%d seconds=%.0f skipped=%s",
                 outages.stream().map(Outages::figures).collect(Collectors.joining(" ")),
                 acknowledged,
                 outages.stream().mapToInt(Outages::missing).sum(),
                 failed,
                 seed,
-                (System.nanoTime() - startNanos) / 1e9,
-                skipped.isEmpty() ? "none" : String.join(",", skipped)));
-        return failed == 0 ? 0 : 1;
+                bench.seconds(),
+                skipped.isEmpty() ? "none" : String.join(",", skipped));
     }
 
     private static ClientSettings eager(ClientSettings settings) {
         return settings.withRetryBackoff(EAGER_RETRY_MIN, EAGER_RETRY_MAX).withLeaderCheckInterval(EAGER_LEADER_CHECK);
     }
 
-    private void runOnNetworks(Trouble trouble, FailoverRun.Plan plan) throws IOException {
+    private void runOnNetworks(Bench bench, Trouble trouble, FailoverRun.Plan plan) throws IOException {
         BrokerNetworks made;
         try {
-            made = BrokerNetworks.make(BROKERS);
+            made = BrokerNetworks.make(FailoverRun.BROKERS);
         } catch (IOException obstacle) {
             System.out.println(trouble + " is skipped: " + obstacle.getMessage());
             skipped.add(trouble.toString());
             return;
         }
         try (BrokerNetworks networks = made) {
-            run(trouble, plan, networks);
+            run(bench, trouble, plan, networks);
         }
     }
 
-    private void run(Trouble trouble, FailoverRun.Plan plan, @Nullable BrokerNetworks networks) throws IOException {
-        Path runDirectory = Files.createTempDirectory(directory, "flotilla-failover-" + trouble + "-");
+    private void run(Bench bench, Trouble trouble, FailoverRun.Plan plan, @Nullable BrokerNetworks networks) throws IOException {
+        Path runDirectory = bench.folder(trouble.toString());
         try {
-            FailoverRun.Result result = new FailoverRun(trouble, plan, runDirectory, this::tell).run(networks);
+            FailoverRun.Result result = new FailoverRun(trouble, plan, runDirectory, bench::tell).run(networks);
             outages.add(result.outages());
-            acknowledged += result.verdict().acknowledged();
+            acknowledged += result.acknowledged();
             if (result.complaints().isEmpty()) {
                 DirectoryTree.delete(runDirectory);
                 return;
@@ -131,10 +131,6 @@ public final class FailoverSuite implements Callable<Integer> {
             failure.printStackTrace(System.out);
         }
         failed++;
-        tell(trouble + " FAILED, data and logs in " + runDirectory);
-    }
-
-    private void tell(String event) {
-        System.out.println(String.format(Locale.ROOT, "  [%6.1f s] %s", (System.nanoTime() - startNanos) / 1e9, event));
+        bench.tell(trouble + " FAILED, data and logs in " + runDirectory);
     }
 }

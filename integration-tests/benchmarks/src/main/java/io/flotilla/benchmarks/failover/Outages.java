@@ -1,19 +1,13 @@
 package io.flotilla.benchmarks.failover;
 
-import io.flotilla.cli.output.Column;
-import io.flotilla.cli.output.Table;
+import io.flotilla.benchmarks.Figures;
+import io.flotilla.benchmarks.Latencies;
 import java.util.List;
-import java.util.Locale;
-import java.util.concurrent.TimeUnit;
-import org.HdrHistogram.Histogram;
 
 /** How long partitions were without service in the trials of one kind of trouble. */
 final class Outages {
-    private static final long LONGEST_NANOS = TimeUnit.MINUTES.toNanos(2);
-    private static final int DIGITS = 3;
-
     private final String trouble;
-    private final Histogram nanos = new Histogram(LONGEST_NANOS, DIGITS);
+    private final Latencies lasted = new Latencies();
     private int trials;
     private int missing;
 
@@ -35,7 +29,7 @@ final class Outages {
         }
         trials++;
         missing += affected - outages.size();
-        outages.forEach(outage -> nanos.recordValue(Math.min(Math.max(0, outage), LONGEST_NANOS)));
+        outages.forEach(lasted::add);
     }
 
     int trials() {
@@ -44,7 +38,7 @@ final class Outages {
 
     /** Partitions that lost their leader, those that did not come back included. */
     long affected() {
-        return nanos.getTotalCount() + missing;
+        return lasted.count() + missing;
     }
 
     /** Partitions that did not come back in time. */
@@ -52,11 +46,8 @@ final class Outages {
         return missing;
     }
 
-    /** {@code 1234}: milliseconds below which this share of the outages stayed; {@code none} if there were none. */
-    String millis(double percentile) {
-        return nanos.getTotalCount() == 0
-                ? "none"
-                : String.format(Locale.ROOT, "%.0f", nanos.getValueAtPercentile(percentile) / 1e6);
+    private String millis(double percentile) {
+        return Figures.decimal(lasted.millis(percentile), 0);
     }
 
     /** {@code kill_trials=50 kill_partitions=400 kill_p50_ms=1234 …} for the verdict. */
@@ -67,14 +58,11 @@ final class Outages {
     }
 
     static List<String> table(List<Outages> rows) {
-        return Table.lines(
-                List.of(
-                        Column.text("TROUBLE", row -> row.trouble),
-                        Column.number("TRIALS", Outages::trials),
-                        Column.number("PARTITIONS", Outages::affected),
-                        new Column<>("P50 MS", true, row -> row.millis(50)),
-                        new Column<>("P99 MS", true, row -> row.millis(99)),
-                        new Column<>("MAX MS", true, row -> row.millis(100))),
-                rows);
+        Figures figures = new Figures("TROUBLE", "TRIALS", "PARTITIONS");
+        for (Outages one : rows) {
+            Figures.Row row = figures.row(one.trouble, one.trials, one.affected());
+            one.lasted.addTo(row, 0).add("MAX MS", 0, one.lasted.millis(100));
+        }
+        return figures.lines();
     }
 }

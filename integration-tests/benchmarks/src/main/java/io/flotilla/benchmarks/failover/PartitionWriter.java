@@ -1,12 +1,8 @@
 package io.flotilla.benchmarks.failover;
 
-import io.flotilla.client.ProducerRecord;
+import io.flotilla.client.Producer;
 import io.flotilla.client.RecordMetadata;
 import io.flotilla.client.TopicPartition;
-import io.flotilla.cluster.history.ValueId;
-import io.flotilla.cluster.traffic.Envelope;
-import io.flotilla.cluster.traffic.RecordedProducer;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
@@ -23,11 +19,9 @@ final class PartitionWriter {
     /** Keeps two processors from being busy with nothing but writes; below any time that is measured here. */
     static final Duration PAUSE = Duration.ofMillis(20);
 
-    private static final int PAYLOAD_BYTES = 256;
-
     private final TopicPartition partition;
-    private final long run;
-    private final RecordedProducer producer;
+    private final FailoverHistory history;
+    private final Producer producer;
     private final ScheduledExecutorService executor;
     private long sequence;
     private long acknowledged;
@@ -36,10 +30,12 @@ final class PartitionWriter {
     private boolean pending;
     private long lastAckedNanos;
     private @Nullable LeaderChange watched;
+    private @Nullable Throwable lastFailure;
 
-    PartitionWriter(TopicPartition partition, long run, RecordedProducer producer, ScheduledExecutorService executor) {
+    PartitionWriter(
+            TopicPartition partition, FailoverHistory history, Producer producer, ScheduledExecutorService executor) {
         this.partition = partition;
-        this.run = run;
+        this.history = history;
         this.producer = producer;
         this.executor = executor;
     }
@@ -85,6 +81,10 @@ final class PartitionWriter {
         return watched == null ? Optional.empty() : watched.seen();
     }
 
+    synchronized Optional<Throwable> lastFailure() {
+        return Optional.ofNullable(lastFailure);
+    }
+
     private void send() {
         long own;
         synchronized (this) {
@@ -94,13 +94,7 @@ final class PartitionWriter {
             }
             own = sequence++;
         }
-        var id = new ValueId(partition.partition(), own);
-        byte[] payload = ("value " + own + " of " + partition + " ")
-                .repeat(PAYLOAD_BYTES)
-                .substring(0, PAYLOAD_BYTES)
-                .getBytes(StandardCharsets.US_ASCII);
-        var unused = producer.send(id, ProducerRecord.of(partition, null, Envelope.of(run, id, payload)))
-                .whenComplete(this::answered);
+        var unused = history.send(producer, partition, own).whenComplete(this::answered);
     }
 
     private void answered(@Nullable RecordMetadata stored, @Nullable Throwable failure) {
@@ -113,6 +107,8 @@ final class PartitionWriter {
                 if (watched != null) {
                     watched.acknowledged(stored.leaderEpoch(), now);
                 }
+            } else {
+                lastFailure = failure;
             }
         }
         if (!executor.isShutdown()) {

@@ -3,19 +3,12 @@ package io.flotilla.benchmarks.failover;
 import static java.util.Objects.requireNonNull;
 
 import io.flotilla.client.ClientSettings;
-import io.flotilla.client.ConsumerRecord;
 import io.flotilla.client.FlotillaClient;
 import io.flotilla.client.Producer;
 import io.flotilla.client.ProducerSettings;
 import io.flotilla.client.TopicPartition;
 import io.flotilla.cluster.Awaiting;
-import io.flotilla.cluster.history.History;
-import io.flotilla.cluster.history.ValueId;
-import io.flotilla.cluster.traffic.Envelope;
-import io.flotilla.cluster.traffic.ReadBack;
-import io.flotilla.cluster.traffic.RecordedProducer;
 import java.time.Duration;
-import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -31,28 +24,18 @@ final class PartitionWriters implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final String topic;
-    private final int partitionCount;
-    private final long run;
     private final FlotillaClient client;
     private final Producer producer;
-    private final RecordedProducer recorded;
     private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor();
     private final SortedMap<Integer, PartitionWriter> writers = new TreeMap<>();
 
-    /**
-     * Writers that wait for {@link #go}. The caller closes them.
-     *
-     * @param run tells their values from those of others
-     */
-    PartitionWriters(ClientSettings settings, String topic, int partitionCount, long run) {
+    /** Writers that wait for {@link #go}. The caller closes them. */
+    PartitionWriters(ClientSettings settings, String topic, int partitionCount, FailoverHistory history) {
         this.topic = topic;
-        this.partitionCount = partitionCount;
-        this.run = run;
         client = FlotillaClient.connect(settings);
         producer = client.producer(ProducerSettings.DEFAULT.withLinger(Duration.ZERO));
-        recorded = new RecordedProducer(producer);
-        for (TopicPartition partition : ReadBack.partitionsOf(topic, partitionCount)) {
-            writers.put(partition.partition(), new PartitionWriter(partition, run, recorded, executor));
+        for (int i = 0; i < partitionCount; i++) {
+            writers.put(i, new PartitionWriter(new TopicPartition(topic, i), history, producer, executor));
         }
     }
 
@@ -67,7 +50,7 @@ final class PartitionWriters implements AutoCloseable {
                 () -> writers.entrySet().stream()
                         .allMatch(writer ->
                                 writer.getValue().acknowledged() > requireNonNull(before.get(writer.getKey()))),
-                () -> "failures are " + recorded.failures());
+                this::failures);
     }
 
     /** Stops writing, and returns once nothing is pending. */
@@ -77,7 +60,7 @@ final class PartitionWriters implements AutoCloseable {
                 TIMEOUT,
                 "answers to all that was written to " + topic,
                 () -> writers.values().stream().allMatch(PartitionWriter::isIdle),
-                () -> "failures are " + recorded.failures());
+                this::failures);
     }
 
     /** From now on looks for the acknowledgements of new leaders. */
@@ -109,15 +92,11 @@ final class PartitionWriters implements AutoCloseable {
         return returned;
     }
 
-    /** Ends the writers, and reads everything back. */
-    History finish() {
-        hold();
-        return new History(recorded.finish(), List.of(), ReadBack.all(client, topic, partitionCount, this::idOf));
-    }
-
-    private ValueId idOf(ConsumerRecord record) {
-        byte[] value = record.value();
-        return value == null ? ValueId.UNRECOGNISED : Envelope.idOf(run, value);
+    private String failures() {
+        return "the last failures are "
+                + writers.values().stream()
+                        .flatMap(writer -> writer.lastFailure().stream())
+                        .toList();
     }
 
     @Override

@@ -2,106 +2,31 @@ package io.flotilla.benchmarks.failover;
 
 import static java.util.Objects.requireNonNull;
 
+import io.flotilla.client.Admin;
 import io.flotilla.cluster.BrokerNetworks;
-import io.flotilla.cluster.Placement;
 import io.flotilla.cluster.ProcessCluster;
 import java.io.IOException;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What befalls a broker, how it is brought back, and what counts as the outage of the partitions that it led. */
+/**
+ * A trouble befalls a broker, and says what counts as the outage of the partitions that it led. The faults of the chaos
+ * harness look for their victim as they strike; here it is known before, so that the moment of the strike is exact.
+ */
 enum Trouble {
     /** SIGKILL: its kernel closes its connections, so everybody hears of it at once. */
-    KILL {
-        @Override
-        void strike(Scene scene, int victim) {
-            scene.cluster().kill9(victim);
-        }
-
-        @Override
-        boolean holds(Scene scene, int victim) {
-            return !scene.cluster().isRunning(victim);
-        }
-
-        @Override
-        void heal(Scene scene, int victim) {
-            scene.cluster().start(victim);
-        }
-    },
+    KILL,
     /** SIGSTOP: its connections stay open, it is only silent. */
-    PAUSE {
-        @Override
-        void strike(Scene scene, int victim) {
-            scene.cluster().pause(victim);
-        }
-
-        @Override
-        boolean holds(Scene scene, int victim) {
-            return !scene.cluster().respondingIds().contains(victim);
-        }
-
-        @Override
-        void heal(Scene scene, int victim) {
-            scene.cluster().resume(victim);
-        }
-    },
+    PAUSE,
     /** Packets to it and from it vanish: it goes on, and hears as little of the others as they of it. */
-    CUT {
-        @Override
-        void strike(Scene scene, int victim) throws IOException {
-            scene.cuttable().cut(victim);
-        }
-
-        @Override
-        boolean holds(Scene scene, int victim) throws IOException {
-            return !scene.cuttable().isReachable(victim);
-        }
-
-        @Override
-        void heal(Scene scene, int victim) throws IOException {
-            scene.cuttable().join(victim);
-        }
-    },
+    CUT,
     /**
      * No trouble at all: the broker is drained, as before maintenance, and so hands its leaderships over one by one; it
      * goes on. Afterwards it may lead again.
      */
-    TRANSFER {
-        @Override
-        void strike(Scene scene, int victim) {
-            scene.cluster().client().admin().drainBroker(victim);
-        }
-
-        /** Once it leads nothing of its topic, as {@link FailoverRun} has seen by then, it still may not. */
-        @Override
-        boolean holds(Scene scene, int victim) {
-            return scene.cluster().client().admin().describeCluster().brokers().stream()
-                    .anyMatch(broker ->
-                            broker.brokerId() == victim && broker.availability().draining());
-        }
-
-        @Override
-        void heal(Scene scene, int victim) {
-            scene.cluster().client().admin().undrainBroker(victim);
-        }
-    },
+    TRANSFER,
     /** SIGTERM, as for an upgrade: it hands its leaderships over one by one and ends. */
-    STOP {
-        @Override
-        void strike(Scene scene, int victim) {
-            scene.cluster().stop(victim);
-        }
-
-        @Override
-        boolean holds(Scene scene, int victim) {
-            return !scene.cluster().isRunning(victim);
-        }
-
-        @Override
-        void heal(Scene scene, int victim) {
-            scene.cluster().start(victim);
-        }
-    };
+    STOP;
 
     /**
      * What troubles act upon.
@@ -109,9 +34,8 @@ enum Trouble {
      * @param networks of the brokers; null if they live on the loopback address, where nothing can be cut
      */
     record Scene(ProcessCluster cluster, @Nullable BrokerNetworks networks) {
-        /** Where brokers of such a cluster live. */
-        static Placement placement(@Nullable BrokerNetworks networks) {
-            return networks == null ? Placement.LOOPBACK : networks;
+        private Admin admin() {
+            return cluster.client().admin();
         }
 
         private BrokerNetworks cuttable() {
@@ -120,12 +44,37 @@ enum Trouble {
     }
 
     /** Returns as soon as it is done. */
-    abstract void strike(Scene scene, int victim) throws IOException;
+    void strike(Scene scene, int victim) throws IOException {
+        switch (this) {
+            case KILL -> scene.cluster().kill9(victim);
+            case PAUSE -> scene.cluster().pause(victim);
+            case CUT -> scene.cuttable().cut(victim);
+            case TRANSFER -> scene.admin().drainBroker(victim);
+            case STOP -> scene.cluster().stop(victim);
+        }
+    }
 
     /** Whether the victim is in trouble still, found out by other means than the strike. */
-    abstract boolean holds(Scene scene, int victim) throws IOException;
+    boolean holds(Scene scene, int victim) throws IOException {
+        return switch (this) {
+            case KILL, STOP -> !scene.cluster().isRunning(victim);
+            case PAUSE -> !scene.cluster().respondingIds().contains(victim);
+            case CUT -> !scene.cuttable().isReachable(victim);
+            case TRANSFER ->
+                scene.admin().describeCluster().brokers().stream()
+                        .anyMatch(broker -> broker.brokerId() == victim
+                                && broker.availability().draining());
+        };
+    }
 
-    abstract void heal(Scene scene, int victim) throws IOException;
+    void heal(Scene scene, int victim) throws IOException {
+        switch (this) {
+            case KILL, STOP -> scene.cluster().start(victim);
+            case PAUSE -> scene.cluster().resume(victim);
+            case CUT -> scene.cuttable().join(victim);
+            case TRANSFER -> scene.admin().undrainBroker(victim);
+        }
+    }
 
     /**
      * How long a partition was without service. The old leader may answer for a while where it hands over, so that there the

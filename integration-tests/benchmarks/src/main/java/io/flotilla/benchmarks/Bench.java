@@ -1,0 +1,88 @@
+package io.flotilla.benchmarks;
+
+import io.flotilla.cluster.ClusterSettings;
+import io.flotilla.cluster.DirectoryTree;
+import io.flotilla.cluster.ProcessCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** A measurement gets its folders and clusters here, and tells how it goes. The {@link Runner} owns the bench. */
+public final class Bench {
+    /** A verdict begins with one of these. */
+    public enum Status {
+        PASS,
+        FAIL,
+        SKIPPED
+    }
+
+    private final String environment;
+    private final Path parent;
+    private final String prefix;
+    private final long startNanos = System.nanoTime();
+    private @Nullable Path root;
+    private Status status = Status.PASS;
+
+    Bench(String environment, Path parent, String prefix) {
+        this.environment = environment;
+        this.parent = parent;
+        this.prefix = prefix;
+    }
+
+    public String environment() {
+        return environment;
+    }
+
+    /** Makes a new folder whose name begins so. Whoever measures a cluster elsewhere asks for none, and needs no disk. */
+    public Path folder(String name) throws IOException {
+        if (root == null) {
+            root = Files.createTempDirectory(parent, prefix);
+        }
+        return Files.createTempDirectory(root, name + "-");
+    }
+
+    /**
+     * Starts three brokers, which the caller closes.
+     *
+     * @param overrides settings for every broker, by the names of its configuration file
+     */
+    MeasuredCluster cluster(int heapMib, Map<String, String> overrides) throws IOException {
+        Path folder = folder("cluster");
+        return new MeasuredCluster(
+                ProcessCluster.start(new ClusterSettings(MeasuredCluster.REPLICAS, folder, heapMib, overrides)));
+    }
+
+    /** Returns the time since the measurement began. */
+    public double seconds() {
+        return (System.nanoTime() - startNanos) / 1e9;
+    }
+
+    public void tell(String event) {
+        System.out.println(String.format(Locale.ROOT, "  [%6.1f s] %s", seconds(), event));
+    }
+
+    /** Decides the verdict, which is otherwise that the measurement has passed unless it throws. */
+    public void end(Status verdict) {
+        status = verdict;
+    }
+
+    Status status() {
+        return status;
+    }
+
+    /** Returns the folder that holds all others, as long as there is one. */
+    Optional<Path> root() {
+        return Optional.ofNullable(root);
+    }
+
+    void clear() throws IOException {
+        if (root != null) {
+            DirectoryTree.delete(root);
+            root = null;
+        }
+    }
+}

@@ -1,0 +1,157 @@
+package io.flotilla.benchmarks;
+
+import io.flotilla.cli.output.Column;
+import io.flotilla.cli.output.Table;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * This table gathers what a suite measures. A row is known by a few names, such as a load and its partitions; it has a cell
+ * for each measure, which holds the values of all repetitions. Where systems are compared, the first name is the system.
+ */
+public final class Figures {
+    private record Cell(int digits, boolean ranged, List<Double> values) {
+        Spread spread() {
+            return Spread.of(values.stream().mapToDouble(Double::doubleValue).toArray());
+        }
+    }
+
+    /** A row has its measures in the order in which they were first added. */
+    public static final class Row {
+        private final Map<String, Cell> cells = new LinkedHashMap<>();
+
+        /** Adds a value to a cell that shows its median, with so many digits behind the point. */
+        public Row add(String measure, int digits, double value) {
+            return add(measure, digits, false, value);
+        }
+
+        /** Adds a value to a cell that shows its range too. */
+        public Row addRanged(String measure, int digits, double value) {
+            return add(measure, digits, true, value);
+        }
+
+        private Row add(String measure, int digits, boolean ranged, double value) {
+            cells.computeIfAbsent(measure, unused -> new Cell(digits, ranged, new ArrayList<>()))
+                    .values()
+                    .add(value);
+            return this;
+        }
+    }
+
+    private final List<String> labels;
+    private final Map<List<Object>, Row> rows = new LinkedHashMap<>();
+
+    /** @param labels the headings over the names of the rows */
+    public Figures(String... labels) {
+        this.labels = List.of(labels);
+    }
+
+    /** Returns the row of these names, one for each label; a new one goes to the end. */
+    public Row row(Object... names) {
+        return rows.computeIfAbsent(List.of(names), unused -> new Row());
+    }
+
+    /** Returns a row's median over that of the peer under the same load; empty if one is missing, or the peer's is 0. */
+    public Optional<Double> ratio(List<Object> names, String measure, String peer) {
+        return cell(ofSystem(peer, names), measure)
+                .map(theirs -> theirs.spread().median())
+                .filter(theirs -> theirs > 0)
+                .flatMap(theirs -> cell(names, measure).map(own -> own.spread().median() / theirs));
+    }
+
+    private Optional<Cell> cell(List<Object> names, String measure) {
+        return Optional.ofNullable(rows.get(names)).map(row -> row.cells.get(measure));
+    }
+
+    private static List<Object> ofSystem(String system, List<Object> names) {
+        return Stream.concat(Stream.of(system), names.stream().skip(1)).toList();
+    }
+
+    /** Lays the table out for a terminal, with a column for each measure. */
+    public List<String> lines() {
+        List<Column<List<Object>>> columns = new ArrayList<>();
+        for (String label : labels) {
+            int index = columns.size();
+            boolean numbers = rows.keySet().stream().allMatch(names -> names.get(index) instanceof Number);
+            columns.add(new Column<>(label, numbers, names -> names.get(index).toString()));
+        }
+        rows.values().stream()
+                .flatMap(row -> row.cells.keySet().stream())
+                .distinct()
+                .forEach(measure -> columns.add(new Column<>(measure, true, names -> text(names, measure))));
+        return Table.lines(columns, List.copyOf(rows.keySet()));
+    }
+
+    private String text(List<Object> names, String measure) {
+        return cell(names, measure)
+                .map(cell -> cell.ranged()
+                        ? cell.spread().format(cell.digits())
+                        : decimal(cell.spread().median(), cell.digits()))
+                .orElse("");
+    }
+
+    /** Writes a number with so many digits behind the point, and NaN as {@code none}. */
+    public static String decimal(double value, int digits) {
+        return Double.isNaN(value) ? "none" : String.format(Locale.ROOT, "%." + digits + "f", value);
+    }
+
+    /** Lays the table out for a page: a line for each load and measure, a column for each system. */
+    public List<String> markdown(List<String> systems, String peer) {
+        List<String> lines = new ArrayList<>();
+        lines.add(markdownLine(labels, "Measure", systems.stream()));
+        lines.add("|" + "---|".repeat(labels.size() + systems.size()));
+        rows.forEach((names, row) -> row.cells.keySet().forEach(measure -> {
+            Stream<String> cells = systems.stream().map(system -> compared(ofSystem(system, names), measure, peer));
+            lines.add(markdownLine(names, measure, cells));
+        }));
+        return lines.stream().distinct().toList(); // each system's row has given the same lines
+    }
+
+    private static String markdownLine(List<?> names, String measure, Stream<String> cells) {
+        Stream<String> load = names.stream().skip(1).map(Object::toString);
+        return Stream.concat(Stream.concat(load, Stream.of(measure)), cells)
+                .collect(Collectors.joining(" | ", "| ", " |"));
+    }
+
+    private String compared(List<Object> names, String measure, String peer) {
+        String figure = cell(names, measure)
+                .map(cell -> cell.spread().formatBriefly(cell.digits()))
+                .orElse("");
+        return figure
+                + ratio(names, measure, peer)
+                        .filter(any -> !names.get(0).equals(peer))
+                        .map(ratio -> " ×" + decimal(ratio, 2))
+                        .orElse("");
+    }
+
+    /**
+     * Returns an object for each row, for programs.
+     *
+     * @param fields the name of the field for each measure
+     */
+    public List<Map<String, Object>> json(Map<String, String> fields, String peer) {
+        List<Map<String, Object>> objects = new ArrayList<>();
+        rows.forEach((names, row) -> {
+            Map<String, Object> object = new LinkedHashMap<>();
+            for (int i = 0; i < labels.size(); i++) {
+                object.put(labels.get(i).toLowerCase(Locale.ROOT), names.get(i));
+            }
+            row.cells.forEach((measure, cell) -> {
+                Spread all = cell.spread();
+                Map<String, Object> figure =
+                        new TreeMap<>(Map.of("median", all.median(), "min", all.min(), "max", all.max()));
+                ratio(names, measure, peer).ifPresent(ratio -> figure.put("ratio", ratio));
+                object.put(fields.getOrDefault(measure, measure), figure);
+            });
+            objects.add(object);
+        });
+        return objects;
+    }
+}

@@ -1,0 +1,35 @@
+package io.flotilla.benchmarks;
+
+import java.util.concurrent.TimeUnit;
+import org.HdrHistogram.ConcurrentHistogram;
+import org.HdrHistogram.Histogram;
+
+/**
+ * This histogram holds how long things took, to three digits and up to two minutes.
+ *
+ * <p>Threading: safe.
+ */
+public final class Latencies {
+    private static final long LONGEST_NANOS = TimeUnit.MINUTES.toNanos(2);
+    private static final int DIGITS = 3;
+
+    private final Histogram histogram = new ConcurrentHistogram(LONGEST_NANOS, DIGITS);
+
+    public void add(long nanos) {
+        histogram.recordValue(Math.min(Math.max(0, nanos), LONGEST_NANOS));
+    }
+
+    public long count() {
+        return histogram.getTotalCount();
+    }
+
+    /** Returns the time within which so many percent stayed; NaN if there is nothing. */
+    public double millis(double percentile) {
+        return count() == 0 ? Double.NaN : histogram.getValueAtPercentile(percentile) / 1e6;
+    }
+
+    /** Adds the median and the 99th percentile to a row. */
+    public Figures.Row addTo(Figures.Row row, int digits) {
+        return row.add("P50 MS", digits, millis(50)).add("P99 MS", digits, millis(99));
+    }
+}

@@ -1,0 +1,125 @@
+package io.flotilla.benchmarks;
+
+import io.flotilla.client.Producer;
+import io.flotilla.client.ProducerRecord;
+import io.flotilla.client.ProducerSettings;
+import io.flotilla.protocol.record.Compression;
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One producer sends the same value again and again, without compression, to a topic that lives as long as this load.
+ *
+ * <p>Threading: one thread sends; answers are counted on the producer's.
+ */
+final class ProducerLoad implements AutoCloseable {
+    /** With this number of records in flight, only the producer's full buffer holds a load back. */
+    static final int FULL_BUFFER = Integer.MAX_VALUE;
+
+    /** So much was acknowledged in a time. */
+    record Acknowledged(long records, long bytes, double seconds) {
+        double megabytes() {
+            return bytes / 1e6;
+        }
+    }
+
+    private final MeasuredCluster cluster;
+    private final byte[] value;
+    private final Producer producer;
+    private final String topic;
+    private final Semaphore room;
+    private final LongAdder acknowledged = new LongAdder();
+    private volatile @Nullable Throwable failure;
+
+    ProducerLoad(MeasuredCluster cluster, int partitions, ProducerSettings settings, int recordBytes, int inFlightMax) {
+        this.cluster = cluster;
+        this.value = Payload.ofBytes(recordBytes);
+        this.producer = cluster.client().producer(settings.withCompression(Compression.NONE));
+        this.topic = cluster.newTopic(partitions);
+        this.room = new Semaphore(inFlightMax);
+    }
+
+    String topic() {
+        return topic;
+    }
+
+    /** Sends without a pause. What is in flight at the end stays so, and counts for the next time unless flushed. */
+    Acknowledged flatOut(Duration time) {
+        long before = acknowledged.sum();
+        long startNanos = System.nanoTime();
+        long nowNanos = startNanos;
+        while (nowNanos - startNanos < time.toNanos()) {
+            room.acquireUninterruptibly();
+            var unused = producer.send(record()).whenComplete((metadata, failed) -> {
+                room.release();
+                if (failed == null) {
+                    acknowledged.increment();
+                } else {
+                    failure = failed;
+                }
+            });
+            nowNanos = System.nanoTime();
+        }
+        long records = acknowledged.sum() - before;
+        return new Acknowledged(records, records * value.length, (nowNanos - startNanos) / 1e9);
+    }
+
+    Latencies oneAtATime(Duration time) {
+        Latencies latencies = new Latencies();
+        long sentNanos = System.nanoTime();
+        long endNanos = sentNanos + time.toNanos();
+        while (sentNanos - endNanos < 0) {
+            producer.send(record()).join();
+            long ackedNanos = System.nanoTime();
+            latencies.add(ackedNanos - sentNanos);
+            sentNanos = ackedNanos;
+        }
+        return latencies;
+    }
+
+    /** Counts from the time at which a record was due, so that a stall counts for every record it delays. */
+    Latencies atRate(int perSecond, Duration time) {
+        Latencies latencies = new Latencies();
+        long records = perSecond * time.toSeconds();
+        long startNanos = System.nanoTime();
+        for (long n = 0; n < records; n++) {
+            long dueNanos = startNanos + (long) (n * 1e9 / perSecond);
+            Pauses.until(dueNanos);
+            var unused = producer.send(record()).thenRun(() -> latencies.add(System.nanoTime() - dueNanos));
+        }
+        producer.flush();
+        if (latencies.count() < records) {
+            throw new IllegalStateException(
+                    "only " + latencies.count() + " of " + records + " records were acknowledged");
+        }
+        return latencies;
+    }
+
+    private ProducerRecord record() {
+        return ProducerRecord.of(topic, null, value);
+    }
+
+    /**
+     * Waits until all is answered.
+     *
+     * @throws IllegalStateException if a record has failed
+     */
+    void flush() {
+        producer.flush();
+        if (failure != null) {
+            throw new IllegalStateException("records failed: " + failure);
+        }
+    }
+
+    /** Removes the topic, so that it does not take part in the next measurement. */
+    @Override
+    public void close() {
+        try {
+            producer.close();
+        } finally {
+            cluster.client().admin().deleteTopicNow(topic);
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package io.flotilla.benchmarks;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import picocli.CommandLine.Option;
+
+/** These options say how long a load is warmed up, and how long and how often it is then measured. */
+final class Rounds {
+    /** A load runs for a time, and adds what it has measured to a row. */
+    interface Load {
+        void run(Duration time, Figures.Row row) throws IOException;
+    }
+
+    @Option(names = "--warm-up", paramLabel = "SECONDS", description = "Before each row; default ${DEFAULT-VALUE}.")
+    private int warmUpSeconds;
+
+    @Option(names = "--seconds", description = "Length of a repetition; default ${DEFAULT-VALUE}.")
+    private int seconds;
+
+    @Option(names = "--repetitions", description = "Of each row; default ${DEFAULT-VALUE}.")
+    private int repetitions;
+
+    /** Takes the defaults of a suite. */
+    Rounds(int warmUpSeconds, int seconds, int repetitions) {
+        this.warmUpSeconds = warmUpSeconds;
+        this.seconds = seconds;
+        this.repetitions = repetitions;
+    }
+
+    void measure(Figures.Row row, Load load) throws IOException {
+        byTurns(Map.of(row, load));
+    }
+
+    /** Has the loads take turns in the map's order, so that what else the machine does meets all of them. */
+    void byTurns(Map<Figures.Row, Load> loads) throws IOException {
+        if (repetitions < 1) {
+            throw new IllegalArgumentException("--repetitions " + repetitions + " measures nothing; give 1 or more");
+        }
+        for (Load load : loads.values()) {
+            load.run(Duration.ofSeconds(warmUpSeconds), new Figures.Row());
+        }
+        for (int i = 0; i < repetitions; i++) {
+            for (Map.Entry<Figures.Row, Load> load : loads.entrySet()) {
+                load.getValue().run(length(), load.getKey());
+            }
+        }
+    }
+
+    Duration length() {
+        return Duration.ofSeconds(seconds);
+    }
+
+    /** Tells under a table with ranges how it was measured. */
+    String withRanges() {
+        return "median (min-max) of " + repetitions + " repetitions of " + times();
+    }
+
+    /** Tells it under a table without them. */
+    String withoutRanges() {
+        return (repetitions == 1 ? "" : "median of " + repetitions + " repetitions of ") + times();
+    }
+
+    private String times() {
+        return seconds + " s after " + warmUpSeconds + " s of warm-up";
+    }
+}
