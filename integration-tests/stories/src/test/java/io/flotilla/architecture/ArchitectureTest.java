@@ -46,7 +46,6 @@ final class ArchitectureTest {
     private static final String STARTS = "io.flotilla.starts..";
     private static final String QUICKSTART = "io.flotilla.quickstart..";
     private static final String BIT_ROT = "io.flotilla.bitrot..";
-    private static final String MEMBERSHIP = "io.flotilla.membership..";
     /** Where a process finds ports for its clusters, whether they run inside it or from it: nothing else of the broker. */
     private static final String FREE_PORTS = "io.flotilla.broker.ports..";
 
@@ -90,7 +89,6 @@ final class ArchitectureTest {
                 onlyUses(QUICKSTART, CLUSTER, CLIENT, CLI, PROTOCOL),
                 onlyUses(STARTS, BROKER, CLIENT, PROTOCOL),
                 onlyUses(BIT_ROT, CLUSTER, BROKER, CLIENT, PROTOCOL),
-                onlyUses(MEMBERSHIP, CLUSTER, CLIENT, PROTOCOL),
                 onlyUses(CONTROL_PLANE, CLUSTER, METADATA, RAFT_LOG, CLIENT, PROTOCOL),
                 onlyUses(DIFFERENTIAL, CLUSTER, PROTOCOL, KAFKA_MESSAGES));
     }

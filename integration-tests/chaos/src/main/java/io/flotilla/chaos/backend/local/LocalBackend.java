@@ -71,22 +71,33 @@ public final class LocalBackend implements Backend {
      * @throws FaultException if a broker does not become ready, with the last lines of its log
      */
     public static LocalBackend open(LocalSettings settings) throws IOException {
-        return open(settings, journal -> new LoopbackGround(settings.enabled()));
+        return open(settings, settings.brokers());
+    }
+
+    /** The first brokers start, so many of them; the others have folders and addresses, and the caller starts them. */
+    public static LocalBackend open(LocalSettings settings, int startedAtFirst) throws IOException {
+        return open(settings, startedAtFirst, journal -> new LoopbackGround(settings.enabled()));
     }
 
     /** The same with brokers that live elsewhere on this machine. */
     public static LocalBackend open(LocalSettings settings, Ground.Maker maker) throws IOException {
+        return open(settings, settings.brokers(), maker);
+    }
+
+    private static LocalBackend open(LocalSettings settings, int startedAtFirst, Ground.Maker maker)
+            throws IOException {
         System.setProperty(ELECTIONS_LEVEL, "INFO");
         Journal journal = Journal.open(settings.directory());
         try {
-            return open(settings, maker.make(journal), journal);
+            return open(settings, startedAtFirst, maker.make(journal), journal);
         } catch (IOException | RuntimeException failure) {
             journal.close();
             throw failure;
         }
     }
 
-    private static LocalBackend open(LocalSettings settings, Ground ground, Journal journal) throws IOException {
+    private static LocalBackend open(LocalSettings settings, int startedAtFirst, Ground ground, Journal journal)
+            throws IOException {
         try {
             var placement = new LocalPlacement(ground.placement(), journal, settings.directory());
             Map<String, String> overrides = new HashMap<>(DEFAULTS);
@@ -110,7 +121,9 @@ public final class LocalBackend implements Backend {
                 }
                 ground.prepared(cluster);
                 ShimSetup shim = ShimSetup.make(settings, cluster.brokerIds(), placement);
-                cluster.startAll();
+                List<Integer> first = cluster.brokerIds().subList(0, startedAtFirst);
+                first.forEach(cluster::launch);
+                first.forEach(cluster::awaitReady);
                 var backend = new LocalBackend(cluster, ground, shim, journal, journaled, settings);
                 failpoints.ifPresent(made -> made.register(backend.registry, backend.site));
                 EnumSet.allOf(FaultId.class).stream()

@@ -1,4 +1,4 @@
-package io.flotilla.membership;
+package io.flotilla.chaos.suite.membership;
 
 import io.flotilla.client.ClusterDescription;
 import io.flotilla.client.NewTopic;
@@ -25,75 +25,75 @@ final class VoterStory {
 
     private static final Duration KILL_TIMEOUT = Duration.ofMinutes(2);
 
-    private final Scene scene;
+    private final Operator operator;
 
-    VoterStory(Scene scene) {
-        this.scene = scene;
+    VoterStory(Operator operator) {
+        this.operator = operator;
     }
 
     /** @param meanwhile what happens in the middle of each retirement */
     void replaceAll(BiConsumer<Integer, OperationDescription> meanwhile) {
-        LAST.forEach(scene.cluster()::launch);
-        LAST.forEach(scene.cluster()::awaitReady);
-        scene.tell("brokers 4, 5 and 6 have joined");
+        LAST.forEach(operator.cluster()::launch);
+        LAST.forEach(operator.cluster()::awaitReady);
+        operator.tell("brokers 4, 5 and 6 have joined");
         for (int leaving : FIRST) {
             retire(leaving, meanwhile);
         }
-        Scenario.requireBrokers(scene, LAST);
+        Scenario.requireBrokers(operator, LAST);
         awaitVoters(LAST);
-        scene.admin().createTopic(NewTopic.of("after", 1, 3));
-        scene.tell("the metadata took a topic without any of its first voters");
+        operator.admin().createTopic(NewTopic.of("after", 1, 3));
+        operator.tell("the metadata took a topic without any of its first voters");
         restartAll();
         comeBack();
     }
 
     private void retire(int leaving, BiConsumer<Integer, OperationDescription> meanwhile) {
-        OperationDescription operation = scene.admin().decommissionBroker(leaving);
+        OperationDescription operation = operator.admin().decommissionBroker(leaving);
         meanwhile.accept(leaving, operation);
-        scene.awaitDone(operation);
+        operator.awaitDone(operation);
         ClusterDescription now = awaitVoters(voters -> voters.size() == FIRST.size() && !voters.contains(leaving));
-        scene.tell("the metadata's voters are " + now.metadataVoterBrokerIds());
-        if (scene.cluster().isRunning(leaving)) {
-            scene.cluster().stop(leaving);
+        operator.tell("the metadata's voters are " + now.metadataVoterBrokerIds());
+        if (operator.cluster().isRunning(leaving)) {
+            operator.cluster().stop(leaving);
         }
-        scene.awaitService();
+        operator.awaitService();
     }
 
     /** Whoever it is that the seed says. The leaving voter stays away until the end; others start again. */
     void killSomebody(int leaving, OperationDescription operation) {
-        scene.traffic().awaitAcknowledged(scene.random().nextInt(KILL_AFTER_MAX), KILL_TIMEOUT);
+        operator.stage().awaitAcknowledged(operator.random().nextInt(KILL_AFTER_MAX), KILL_TIMEOUT);
         int victim =
                 switch (leaving) {
-                    case 1 -> scene.controller();
-                    case 2 -> LAST.get(scene.random().nextInt(LAST.size()));
-                    default -> scene.random().nextBoolean() ? leaving : scene.controller();
+                    case 1 -> operator.controller();
+                    case 2 -> LAST.get(operator.random().nextInt(LAST.size()));
+                    default -> operator.random().nextBoolean() ? leaving : operator.controller();
                 };
-        scene.cluster().kill9(victim);
-        scene.tell("killed broker " + victim + " while broker " + leaving + " retires");
+        operator.cluster().kill9(victim);
+        operator.tell("killed broker " + victim + " while broker " + leaving + " retires");
         if (victim != leaving || leaving == 1) {
-            scene.cluster().start(victim);
+            operator.cluster().start(victim);
         }
     }
 
     private void restartAll() {
-        LAST.forEach(scene.cluster()::kill9);
-        LAST.forEach(scene.cluster()::launch);
-        LAST.forEach(scene.cluster()::awaitReady);
-        scene.awaitService();
+        LAST.forEach(operator.cluster()::kill9);
+        LAST.forEach(operator.cluster()::launch);
+        LAST.forEach(operator.cluster()::awaitReady);
+        operator.awaitService();
         awaitVoters(LAST);
-        scene.tell("all that is left was killed and has started again");
+        operator.tell("all that is left was killed and has started again");
     }
 
     private void comeBack() {
-        scene.cluster().start(1);
-        Scenario.wipe(scene, 2);
+        operator.cluster().start(1);
+        Scenario.wipe(operator, 2);
         List<Integer> all = IntStream.concat(IntStream.of(1, 2), LAST.stream().mapToInt(Integer::intValue))
                 .boxed()
                 .toList();
-        Scenario.requireBrokers(scene, all);
+        Scenario.requireBrokers(operator, all);
         awaitVoters(LAST);
-        scene.admin().createTopic(NewTopic.of("end", 1, 5));
-        scene.tell("brokers 1 and 2 have come back and do not vote");
+        operator.admin().createTopic(NewTopic.of("end", 1, 5));
+        operator.tell("brokers 1 and 2 have come back and do not vote");
     }
 
     private void awaitVoters(List<Integer> expected) {
@@ -105,13 +105,13 @@ final class VoterStory {
     }
 
     private ClusterDescription awaitVoters(Expectation expectation) {
-        ClusterDescription[] seen = {scene.admin().describeCluster()};
+        ClusterDescription[] seen = {operator.admin().describeCluster()};
         Awaiting.until(
                 VOTERS_TIMEOUT,
                 "other voters of the metadata",
                 () -> {
                     Optional<ClusterDescription> now =
-                            Scene.asked(() -> Optional.of(scene.admin().describeCluster()), Optional.empty());
+                            Operator.asked(() -> Optional.of(operator.admin().describeCluster()), Optional.empty());
                     now.ifPresent(description -> seen[0] = description);
                     return now.isPresent()
                             && now.get().metadataLeaderBrokerId().isPresent()

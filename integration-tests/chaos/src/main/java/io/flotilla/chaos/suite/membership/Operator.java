@@ -1,5 +1,7 @@
-package io.flotilla.membership;
+package io.flotilla.chaos.suite.membership;
 
+import io.flotilla.chaos.run.Stage;
+import io.flotilla.chaos.suite.Narrator;
 import io.flotilla.client.Admin;
 import io.flotilla.client.BrokerDescription;
 import io.flotilla.client.OperationDescription;
@@ -7,26 +9,22 @@ import io.flotilla.client.OperationState;
 import io.flotilla.client.PartitionDescription;
 import io.flotilla.cluster.Awaiting;
 import io.flotilla.cluster.ProcessCluster;
-import io.flotilla.cluster.traffic.Traffic;
 import io.flotilla.protocol.error.LogException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * What a scenario acts upon.
+ * An operator gives a scenario its cluster, and waits for what the scenario has ordered.
  *
  * @param random of the run's seed
  * @param outage how long the metadata has no quorum, where that is the story
- * @param story  told what happens
  */
-record Scene(
-        ProcessCluster cluster, Traffic traffic, SplittableRandom random, Duration outage, Consumer<String> story) {
+record Operator(ProcessCluster cluster, Stage stage, SplittableRandom random, Duration outage, Narrator narrator) {
     static final String TOPIC = "membership";
     static final int PARTITIONS = 15;
 
@@ -40,12 +38,12 @@ record Scene(
     }
 
     void tell(String event) {
-        story.accept(event + ", " + traffic.acknowledged() + " values acknowledged");
+        narrator.tell(event + ", " + stage.acknowledged() + " values acknowledged");
     }
 
     /** Waits for acknowledgements: proof that the cluster serves. */
     void awaitService() {
-        traffic.awaitAcknowledged(PROOF, SERVICE_TIMEOUT);
+        stage.awaitAcknowledged(PROOF, SERVICE_TIMEOUT);
     }
 
     /**

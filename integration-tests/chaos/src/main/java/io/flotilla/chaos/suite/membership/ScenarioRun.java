@@ -1,0 +1,83 @@
+package io.flotilla.chaos.suite.membership;
+
+import io.flotilla.chaos.backend.local.LocalBackend;
+import io.flotilla.chaos.backend.local.LocalSettings;
+import io.flotilla.chaos.run.ChaosRun;
+import io.flotilla.chaos.run.Stage;
+import io.flotilla.chaos.suite.LosslessOrdeal;
+import io.flotilla.chaos.suite.Narrator;
+import io.flotilla.chaos.suite.SendFigures;
+import io.flotilla.chaos.workload.Topic;
+import io.flotilla.cluster.ProcessCluster;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+
+/** This ordeal plays one scenario on a cluster of its own. */
+final class ScenarioRun extends LosslessOrdeal {
+    private static final int SEGMENT_BYTES = 1 << 20;
+    private static final int REPLICAS = 3;
+
+    private final Scenario scenario;
+    private final long seed;
+    private final Duration outage;
+    private final Narrator narrator;
+
+    ScenarioRun(Scenario scenario, long seed, Duration outage, Narrator narrator) {
+        this.scenario = scenario;
+        this.seed = seed;
+        this.outage = outage;
+        this.narrator = narrator;
+    }
+
+    @Override
+    public LocalBackend open(LocalSettings usual) throws IOException {
+        String replacementMillis = Long.toString(scenario.replacementDelay().toMillis());
+        Map<String, String> overrides = Map.of(
+                "broker.heartbeat.interval.ms", "500",
+                "broker.session.timeout.ms", "3000",
+                "dead.broker.replacement.delay.ms", replacementMillis,
+                "leader.return.delay.ms", "2000");
+        var settings =
+                new LocalSettings(scenario.brokers(), usual.directory(), usual.heapMib(), overrides, usual.jvmFlags());
+        return LocalBackend.open(settings.enabling(usual.enabled()), scenario.startedAtFirst());
+    }
+
+    @Override
+    public List<Topic> topics() {
+        Map<String, String> settings = Map.of("segment.bytes", Integer.toString(SEGMENT_BYTES));
+        return List.of(new Topic(Operator.TOPIC, Operator.PARTITIONS, REPLICAS, settings));
+    }
+
+    @Override
+    protected boolean movesReplicas() {
+        return true;
+    }
+
+    /** Plays the scenario as one deed, since it names brokers by their ids where faults know only roles. */
+    @Override
+    protected void play(Stage stage, ProcessCluster cluster) throws IOException {
+        var operator = new Operator(cluster, stage, new SplittableRandom(seed), outage, narrator);
+        operator.awaitService();
+        stage.during(scenario.name(), stage.backend().nodes(), () -> {
+            scenario.play(operator);
+            return "every step of the scenario has shown its effect";
+        });
+        operator.awaitService();
+    }
+
+    @Override
+    public List<String> inspect(LocalBackend backend) throws IOException {
+        List<String> complaints = new ArrayList<>(super.inspect(backend));
+        Path history = backend.site().directory().resolve(ChaosRun.HISTORY);
+        long failed = SendFigures.of(history).unacknowledged();
+        if (failed > 0 && !scenario.toleratesFailures()) {
+            complaints.add(failed + " writes were not acknowledged");
+        }
+        return complaints;
+    }
+}
