@@ -1,11 +1,10 @@
-package io.flotilla.quickstart;
+package io.flotilla.chaos.quickstart;
 
+import io.flotilla.chaos.check.CheckId;
 import io.flotilla.cli.output.Column;
 import io.flotilla.cli.output.Table;
 import io.flotilla.cluster.SegmentDigests.PartitionDigests;
 import io.flotilla.cluster.SegmentDigests.ReplicaDigest;
-import io.flotilla.cluster.history.Check;
-import io.flotilla.cluster.history.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -22,9 +21,9 @@ final class Report {
         lines.addAll(brokers(outcome));
         lines.add("");
         lines.addAll(segments(outcome.digests()));
-        if (!outcome.verdict().passed()) {
+        if (!outcome.lines().judgement().passes()) {
             lines.add("");
-            outcome.verdict().toString().lines().forEach(lines::add);
+            outcome.lines().judgement().toText().lines().forEach(lines::add);
         }
         lines.add("");
         lines.add(outcome.passed() ? "RESULT PASS" : "RESULT FAIL");
@@ -34,24 +33,24 @@ final class Report {
     private record Figure(String name, String value) {}
 
     private static List<String> figures(Outcome outcome) {
-        Verdict verdict = outcome.verdict();
+        LineHistory.Tally tally = outcome.lines();
         List<Figure> figures = List.of(
-                new Figure("sent", number(verdict.written())),
-                new Figure("acknowledged", number(verdict.acknowledged())),
-                new Figure("read back", number(verdict.read())),
-                new Figure("acknowledged, but missing", count(verdict, Check.LOST)),
-                new Figure("changed", count(verdict, Check.CHANGED)),
-                new Figure("duplicated", count(verdict, Check.DUPLICATED)),
-                new Figure("never sent", count(verdict, Check.FOREIGN)),
-                new Figure("out of order per key", count(verdict, Check.OUT_OF_ORDER)),
-                new Figure("at another offset than acknowledged", count(verdict, Check.INCONSISTENT_OFFSET)),
-                new Figure("gaps in offsets", count(verdict, Check.GAP)),
+                new Figure("sent", number(tally.sent())),
+                new Figure("acknowledged", number(tally.acknowledged())),
+                new Figure("read back", number(tally.read())),
+                new Figure("acknowledged, but missing", count(tally, CheckId.C1)),
+                new Figure("changed", number(tally.changed())),
+                new Figure("duplicated", count(tally, CheckId.C4)),
+                new Figure("never sent", count(tally, CheckId.C2)),
+                new Figure("out of order per key", count(tally, CheckId.C8)),
+                new Figure("at another offset than acknowledged", count(tally, CheckId.C5)),
+                new Figure("gaps in offsets", count(tally, CheckId.C6)),
                 new Figure(
                         "longest time without an acknowledgement",
                         String.format(
                                 Locale.ROOT,
                                 "%.2f s",
-                                outcome.availability().longestSilence().toMillis() / 1000.0)));
+                                tally.longestSilence().toMillis() / 1000.0)));
         return Table.lines(
                 List.of(Column.text("RECORDS", Figure::name), new Column<>("", true, Figure::value)), figures);
     }
@@ -93,8 +92,8 @@ final class Report {
                 replicas);
     }
 
-    private static String count(Verdict verdict, Check check) {
-        return number(verdict.count(check));
+    private static String count(LineHistory.Tally tally, CheckId check) {
+        return number(tally.judgement().of(check).violations());
     }
 
     static String number(long value) {

@@ -1,4 +1,4 @@
-package io.flotilla.cluster.traffic;
+package io.flotilla.chaos.quickstart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.flotilla.quickstart;
+package io.flotilla.chaos.quickstart;
 
 import io.flotilla.cluster.ClusterSettings;
 import io.flotilla.cluster.DirectoryTree;
@@ -80,9 +80,10 @@ public final class Quickstart implements Callable<Integer> {
         Path directory = Files.createTempDirectory("flotilla-quickstart-");
         tell("starting " + BROKERS + " brokers; data and logs are in " + directory);
         boolean passed = false;
-        try (ProcessCluster cluster = ProcessCluster.start(settings(directory))) {
+        try (LineHistory history = LineHistory.open(directory.resolve("history"), lineCount);
+                ProcessCluster cluster = ProcessCluster.start(settings(directory))) {
             tell("brokers are ready at " + cluster.bootstrap());
-            Outcome outcome = new Demonstration(cluster, this::tell).run(lines, lineCount);
+            Outcome outcome = new Demonstration(cluster, history, this::tell).run(lines, lineCount);
             out.println();
             Report.lines(outcome).forEach(out::println);
             passed = outcome.passed();

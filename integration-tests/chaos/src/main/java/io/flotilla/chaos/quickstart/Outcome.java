@@ -1,8 +1,6 @@
-package io.flotilla.quickstart;
+package io.flotilla.chaos.quickstart;
 
 import io.flotilla.cluster.SegmentDigests.PartitionDigests;
-import io.flotilla.cluster.history.Availability;
-import io.flotilla.cluster.history.Verdict;
 import java.util.List;
 import java.util.SortedMap;
 
@@ -14,8 +12,7 @@ import java.util.SortedMap;
  * @param leadersAfter  the same at the end
  */
 record Outcome(
-        Verdict verdict,
-        Availability availability,
+        LineHistory.Tally lines,
         int killedBroker,
         SortedMap<Integer, Integer> leadersBefore,
         SortedMap<Integer, Integer> leadersWithout,
@@ -24,8 +21,7 @@ record Outcome(
 
     /** Everything acknowledged and stored as it was sent, and alike on all replicas. */
     boolean passed() {
-        return verdict.passed()
-                && verdict.acknowledged() == verdict.written()
+        return lines.passed()
                 && digests.stream().allMatch(PartitionDigests::identical)
                 && segmentBytes() > 0;
     }

@@ -1,4 +1,4 @@
-package io.flotilla.quickstart;
+package io.flotilla.chaos.quickstart;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -1,4 +1,4 @@
-package io.flotilla.quickstart;
+package io.flotilla.chaos.quickstart;
 
 /** An input that the user has to change; message and remedy are for people. */
 final class InputRefused extends RuntimeException {

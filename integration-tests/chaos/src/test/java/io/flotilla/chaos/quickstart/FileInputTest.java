@@ -1,4 +1,4 @@
-package io.flotilla.quickstart;
+package io.flotilla.chaos.quickstart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

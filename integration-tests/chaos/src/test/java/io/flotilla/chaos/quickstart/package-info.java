@@ -1,4 +1,4 @@
 @NullMarked
-package io.flotilla.quickstart;
+package io.flotilla.chaos.quickstart;
 
 import org.jspecify.annotations.NullMarked;

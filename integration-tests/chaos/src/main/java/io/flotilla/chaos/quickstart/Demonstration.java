@@ -1,35 +1,30 @@
-package io.flotilla.quickstart;
+package io.flotilla.chaos.quickstart;
 
+import io.flotilla.client.ConsumerRecord;
 import io.flotilla.client.FlotillaClient;
 import io.flotilla.client.NewTopic;
 import io.flotilla.client.Producer;
-import io.flotilla.client.ProducerRecord;
 import io.flotilla.client.TopicDescription;
+import io.flotilla.client.TopicPartition;
 import io.flotilla.cluster.Awaiting;
 import io.flotilla.cluster.Leaders;
 import io.flotilla.cluster.ProcessCluster;
 import io.flotilla.cluster.SegmentDigests;
-import io.flotilla.cluster.history.Availability;
-import io.flotilla.cluster.history.History;
-import io.flotilla.cluster.history.HistoryChecker;
-import io.flotilla.cluster.history.Read;
-import io.flotilla.cluster.history.Write;
-import io.flotilla.cluster.traffic.Pacer;
-import io.flotilla.cluster.traffic.ReadBack;
-import io.flotilla.cluster.traffic.RecordedProducer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * The story: send every line; in the middle, kill the broker that leads most; start it again; read everything back and
@@ -45,15 +40,21 @@ final class Demonstration {
 
     private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration PROGRESS_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration POLL_TIMEOUT = Duration.ofMillis(200);
+
+    /** Reading is given up after so long without a record. */
+    private static final Duration SILENCE_MAX = Duration.ofSeconds(30);
 
     private final ProcessCluster cluster;
+    private final LineHistory history;
     private final Consumer<String> story;
 
     /**
      * @param story takes a line at each turn of events
      */
-    Demonstration(ProcessCluster cluster, Consumer<String> story) {
+    Demonstration(ProcessCluster cluster, LineHistory history, Consumer<String> story) {
         this.cluster = cluster;
+        this.history = history;
         this.story = story;
     }
 
@@ -74,45 +75,48 @@ final class Demonstration {
 
         ExecutorService faultThread = Executors.newSingleThreadExecutor();
         try (Producer producer = client.producer()) {
-            var recorded = new RecordedProducer(producer);
-            Future<Fault> fault = send(input, lineCount, recorded, faultThread);
-            List<Write> writes = recorded.finish();
-            story.accept("all lines sent; " + Report.number(recorded.acknowledged()) + " acknowledged"
-                    + (recorded.failures().isEmpty() ? "" : ", failed: " + recorded.failures()));
-            return judge(client, writes, resultOf(fault));
+            Future<Fault> fault = send(input, lineCount, producer, faultThread);
+            producer.flush();
+            story.accept("all lines sent; " + Report.number(history.acknowledged()) + " acknowledged"
+                    + (history.failures().isEmpty() ? "" : ", failed: " + history.failures()));
+            return judge(client, resultOf(fault));
         } finally {
             faultThread.shutdownNow();
         }
     }
 
-    private Future<Fault> send(LineInput input, long lineCount, RecordedProducer recorded, ExecutorService faultThread)
+    private Future<Fault> send(LineInput input, long lineCount, Producer producer, ExecutorService faultThread)
             throws IOException {
         double perSecond = (double) lineCount / SENDING.toSeconds();
         story.accept(
                 String.format(Locale.ROOT, "sending %s lines at %,.0f a second", Report.number(lineCount), perSecond));
-        var pacer = new Pacer(perSecond);
+        long startNanos = System.nanoTime();
         long killAt = lineCount / 2;
-        var number = new AtomicLong();
         var fault = new AtomicReference<Future<Fault>>();
         input.forEach((key, line) -> {
-            pacer.awaitNext();
-            long next = number.getAndIncrement();
-            if (next == killAt) {
-                fault.set(faultThread.submit(() -> killAndRestart(recorded, lineCount)));
+            long number = history.sent();
+            LockSupport.parkNanos(startNanos + SENDING.toNanos() * number / lineCount - System.nanoTime());
+            if (number == killAt) {
+                fault.set(faultThread.submit(() -> killAndRestart(lineCount)));
             }
-            var unused = recorded.send(
-                    LineTag.idOf(next), ProducerRecord.of(TOPIC, key, line).withHeaders(LineTag.headersFor(next)));
+            var unused = producer.send(history.sending(key, line)).whenComplete((metadata, failure) -> {
+                if (failure == null) {
+                    history.acknowledgedAt(number, metadata.offset());
+                } else {
+                    history.failed(number, failure);
+                }
+            });
         });
         return Objects.requireNonNull(fault.get(), "the input lost lines while it was read");
     }
 
-    private Fault killAndRestart(RecordedProducer recorded, long lineCount) {
+    private Fault killAndRestart(long lineCount) {
         Leaders leaders = cluster.leaders();
         SortedMap<Integer, Integer> before = leaders.counts(TOPIC);
         int victim = leaders.busiest(TOPIC);
         story.accept(
                 "kill -9 broker " + victim + " (pid " + cluster.pid(victim) + "), which leads " + before.get(victim)
-                        + " of " + PARTITIONS + " partitions; " + Report.number(recorded.acknowledged())
+                        + " of " + PARTITIONS + " partitions; " + Report.number(history.acknowledged())
                         + " lines are acknowledged");
         cluster.kill9(victim);
         leaders.await(TOPIC, PARTITIONS, LEADER_TIMEOUT);
@@ -122,25 +126,47 @@ final class Demonstration {
         Awaiting.until(
                 PROGRESS_TIMEOUT,
                 goal + " acknowledged lines",
-                () -> recorded.acknowledged() >= goal,
-                () -> recorded.acknowledged() + " of " + recorded.sent() + " sent, failed: " + recorded.failures());
+                () -> history.acknowledged() >= goal,
+                () -> history.acknowledged() + " of " + history.sent() + " sent, failed: " + history.failures());
         cluster.start(victim);
         story.accept("broker " + victim + " runs again (pid " + cluster.pid(victim) + ")");
         return new Fault(victim, before, without);
     }
 
-    private Outcome judge(FlotillaClient client, List<Write> writes, Fault fault) throws IOException {
+    private Outcome judge(FlotillaClient client, Fault fault) throws IOException {
         SegmentDigests.awaitSettled(client.admin(), TOPIC, PROGRESS_TIMEOUT);
-        List<Read> reads = ReadBack.all(client, TOPIC, PARTITIONS, LineTag::idOf);
+        readBack(client);
         TopicDescription topic = client.admin().describeTopic(TOPIC);
         return new Outcome(
-                HistoryChecker.check(new History(writes, List.of(), reads), 1),
-                Availability.of(writes),
+                history.judge(),
                 fault.broker(),
                 fault.before(),
                 fault.without(),
                 cluster.leaders().counts(TOPIC),
                 SegmentDigests.of(topic, cluster::dataDirectory));
+    }
+
+    private void readBack(FlotillaClient client) {
+        List<TopicPartition> partitions = IntStream.range(0, PARTITIONS)
+                .mapToObj(partition -> new TopicPartition(TOPIC, partition))
+                .toList();
+        try (var consumer = client.consumer()) {
+            consumer.assign(partitions);
+            Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
+            long progressNanos = System.nanoTime();
+            while (ends.entrySet().stream().anyMatch(end -> consumer.position(end.getKey()) < end.getValue())) {
+                List<ConsumerRecord> records = consumer.poll(POLL_TIMEOUT);
+                history.read(records);
+                if (!records.isEmpty()) {
+                    progressNanos = System.nanoTime();
+                } else if (System.nanoTime() - progressNanos > SILENCE_MAX.toNanos()) {
+                    throw new IllegalStateException("no record for " + SILENCE_MAX.toSeconds()
+                            + " s, though the partitions end at " + ends + " and were read up to "
+                            + partitions.stream().map(consumer::position).toList());
+                }
+            }
+            ends.forEach((partition, end) -> history.readTo(partition.partition(), end));
+        }
     }
 
     private static Fault resultOf(Future<Fault> fault) {
