@@ -2,7 +2,6 @@ package io.flotilla.metadata;
 
 import io.flotilla.metadata.group.Groups;
 import io.flotilla.metadata.store.CommandFormat;
-import io.flotilla.metadata.store.OutcomeFormat;
 import io.flotilla.metadata.store.Snapshot;
 import io.flotilla.metadata.store.SnapshotFile;
 import io.flotilla.protocol.error.ErrorCode;
@@ -15,7 +14,6 @@ import io.flotilla.raftlog.raft.Leadership;
 import io.flotilla.raftlog.raft.ReplicatedGroup;
 import io.flotilla.raftlog.raft.ReplicatedState;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -135,15 +133,7 @@ public final class MetadataReplica implements AutoCloseable {
         } catch (Refused tooLarge) {
             return CompletableFuture.failedFuture(tooLarge);
         }
-        return opened.propose(entry).thenApply(MetadataReplica::outcomeOf);
-    }
-
-    private static Outcome outcomeOf(ByteBuffer bytes) {
-        try {
-            return OutcomeFormat.decode(bytes);
-        } catch (IOException ownBytes) {
-            throw new UncheckedIOException("the outcome this replica encoded does not decode", ownBytes);
-        }
+        return opened.propose(entry).thenApply(Outcome.class::cast);
     }
 
     public Leadership leadership() {

@@ -4,7 +4,6 @@ import io.flotilla.metadata.core.Applied;
 import io.flotilla.metadata.core.Transition;
 import io.flotilla.metadata.group.Groups;
 import io.flotilla.metadata.store.CommandFormat;
-import io.flotilla.metadata.store.OutcomeFormat;
 import io.flotilla.metadata.store.Snapshot;
 import io.flotilla.metadata.store.SnapshotFile;
 import io.flotilla.raftlog.raft.CatchUp;
@@ -133,7 +132,7 @@ final class MetadataState implements ReplicatedState, MetadataCatchUp.Installing
     }
 
     @Override
-    public ByteBuffer apply(LogPosition at, ByteBuffer entry) throws IOException {
+    public Outcome apply(LogPosition at, ByteBuffer entry) throws IOException {
         Snapshot before = current;
         if (at.index() <= before.position().index()) {
             throw new IllegalStateException("entry " + at.index() + " came after entry "
@@ -151,7 +150,7 @@ final class MetadataState implements ReplicatedState, MetadataCatchUp.Installing
             recent.add(applied.image());
             listeners.imageChanged();
         }
-        return OutcomeFormat.encode(applied.outcome());
+        return applied.outcome();
     }
 
     @Override

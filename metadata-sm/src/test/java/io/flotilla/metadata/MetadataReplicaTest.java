@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import io.flotilla.metadata.store.CommandFormat;
-import io.flotilla.metadata.store.OutcomeFormat;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.raftlog.partition.Partition.Listening;
@@ -38,7 +37,7 @@ class MetadataReplicaTest {
 
     private static Outcome apply(ReplicatedState state, long index, MetadataCommand command) throws IOException {
         ByteBuffer entry = CommandFormat.encode(command).asReadOnlyBuffer();
-        return OutcomeFormat.decode(state.apply(new LogPosition(1, index), entry));
+        return (Outcome) state.apply(new LogPosition(1, index), entry);
     }
 
     private MetadataReplica replica() {

@@ -14,7 +14,7 @@ import io.flotilla.protocol.error.ErrorCode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** An outcome as {@code flotilla.metadata.v1.OutcomeState}, on its way to the proposer. It is never stored. */
+/** An outcome as {@code flotilla.metadata.v1.OutcomeState}, on its way to another broker. It is never stored. */
 public final class OutcomeFormat {
     private OutcomeFormat() {}
 

@@ -29,7 +29,7 @@ final class Coalescer {
     private final PartitionId partition;
     private final StorageSettings settings;
     private final int entryBytesMax;
-    private final Function<List<ByteBuffer>, CompletableFuture<ByteBuffer>> proposer;
+    private final Function<List<ByteBuffer>, CompletableFuture<Verdicts>> proposer;
     private final Object lock = new Object();
 
     @GuardedBy("lock")
@@ -48,7 +48,7 @@ final class Coalescer {
     Coalescer(
             PartitionId partition,
             StorageSettings settings,
-            Function<List<ByteBuffer>, CompletableFuture<ByteBuffer>> proposer) {
+            Function<List<ByteBuffer>, CompletableFuture<Verdicts>> proposer) {
         this.partition = partition;
         this.settings = settings;
         this.entryBytesMax = settings.entryBytesMax() - EntryFormat.HEADER_BYTES;
@@ -106,7 +106,7 @@ final class Coalescer {
         }
     }
 
-    private CompletableFuture<ByteBuffer> propose(EntryQueue.Gathered<Pending> entry) {
+    private CompletableFuture<Verdicts> propose(EntryQueue.Gathered<Pending> entry) {
         try {
             return proposer.apply(entry.batches().stream().map(Pending::batch).toList());
         } catch (RuntimeException | Error bug) {
@@ -115,7 +115,7 @@ final class Coalescer {
     }
 
     private @Nullable Void answer(
-            EntryQueue.Gathered<Pending> entry, @Nullable ByteBuffer answer, @Nullable Throwable failure) {
+            EntryQueue.Gathered<Pending> entry, @Nullable Verdicts answer, @Nullable Throwable failure) {
         synchronized (lock) {
             queue.answered(entry);
             dividing &= !goesInParts(entry);
@@ -133,18 +133,17 @@ final class Coalescer {
         return null;
     }
 
-    private static void complete(List<Pending> batches, ByteBuffer answer) {
-        List<BatchReply> replies;
-        try {
-            replies = BatchReply.decode(answer, batches.size());
-        } catch (IllegalArgumentException bug) {
-            fail(batches, Proposals.asLogException(bug));
+    private static void complete(List<Pending> batches, Verdicts answer) {
+        int count = answer.ofBatches().size();
+        if (count != batches.size()) {
+            String bug = count + " verdicts are not an answer to " + batches.size() + " batches";
+            fail(batches, Proposals.asLogException(new IllegalStateException(bug)));
             return;
         }
-        for (int i = 0; i < replies.size(); i++) {
+        for (int i = 0; i < count; i++) {
             CompletableFuture<AppendResult> result = batches.get(i).result();
             try {
-                result.complete(replies.get(i).orThrow());
+                result.complete(answer.resultOf(i));
             } catch (LogException refused) {
                 result.completeExceptionally(refused);
             }

@@ -15,7 +15,6 @@ import io.flotilla.raftlog.partition.rules.Verdict;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.segment.SegmentedLog;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,9 +24,7 @@ import java.util.Optional;
  *
  * <p>Threading: under the state's lock, but for {@link #orders}.
  */
-final class EntryEffects implements PartitionEntry.Cases<ByteBuffer> {
-    private static final ByteBuffer NO_ANSWER = ByteBuffer.allocate(0);
-
+final class EntryEffects implements PartitionEntry.Cases<Object> {
     private final PartitionId partition;
     private final PartitionSettings settings;
     private final SegmentedLog log;
@@ -47,10 +44,10 @@ final class EntryEffects implements PartitionEntry.Cases<ByteBuffer> {
         this.orders = base.orders();
     }
 
-    /** Returns the answer for the proposer. */
-    ByteBuffer apply(PartitionEntry entry, long term) throws IOException {
+    /** Returns the answer for the proposer: the log start offset to an {@link AdvanceLogStart}, else {@link Verdicts}. */
+    Object apply(PartitionEntry entry, long term) throws IOException {
         leaderEpoch = Math.toIntExact(term);
-        ByteBuffer answer = entry.match(this);
+        Object answer = entry.match(this);
         tellOwner();
         return answer;
     }
@@ -71,7 +68,7 @@ final class EntryEffects implements PartitionEntry.Cases<ByteBuffer> {
     }
 
     @Override
-    public ByteBuffer append(AppendEntry entry) throws IOException {
+    public Verdicts append(AppendEntry entry) throws IOException {
         begun.drop();
         if (entry.countsTime()) {
             rules.countTime(entry.proposedAtMillis());
@@ -79,8 +76,8 @@ final class EntryEffects implements PartitionEntry.Cases<ByteBuffer> {
         return appendAll(entry.batches(), entry.proposedAtMillis());
     }
 
-    private ByteBuffer appendAll(List<RecordBatch> batches, long atMillis) throws IOException {
-        List<BatchReply> replies = new ArrayList<>(batches.size());
+    private Verdicts appendAll(List<RecordBatch> batches, long atMillis) throws IOException {
+        List<Verdict> verdicts = new ArrayList<>(batches.size());
         boolean appended = false;
         for (RecordBatch batch : batches) {
             Verdict verdict = rules.apply(factsOf(batch), leaderEpoch, atMillis);
@@ -88,13 +85,13 @@ final class EntryEffects implements PartitionEntry.Cases<ByteBuffer> {
                 log.append(batch, leaderEpoch);
                 appended = true;
             }
-            replies.add(BatchReply.of(verdict, leaderEpoch, atMillis));
+            verdicts.add(verdict);
         }
         if (appended) {
             owner.appendTimes(rules.appendTimes()); // before retention can see the records
             log.publish();
         }
-        return BatchReply.encode(replies);
+        return new Verdicts(verdicts, leaderEpoch, atMillis);
     }
 
     private static BatchFacts factsOf(RecordBatch batch) {
@@ -103,31 +100,31 @@ final class EntryEffects implements PartitionEntry.Cases<ByteBuffer> {
     }
 
     @Override
-    public ByteBuffer batchPart(BatchPart entry) throws IOException {
+    public Verdicts batchPart(BatchPart entry) throws IOException {
         rules.countTime(entry.proposedAtMillis());
         Optional<RecordBatch> whole = begun.add(entry);
-        return whole.isPresent() ? appendAll(List.of(whole.get()), entry.proposedAtMillis()) : NO_ANSWER;
+        return whole.isPresent() ? appendAll(List.of(whole.get()), entry.proposedAtMillis()) : Verdicts.NONE;
     }
 
     @Override
-    public ByteBuffer advanceLogStart(AdvanceLogStart entry) throws IOException {
+    public Long advanceLogStart(AdvanceLogStart entry) throws IOException {
         long logStartOffset = rules.advanceLogStart(entry.offset(), entry.proposedAtMillis());
         log.advanceStart(logStartOffset);
-        return AdvanceLogStart.answer(logStartOffset);
+        return logStartOffset;
     }
 
     @Override
-    public ByteBuffer rollSegment(RollSegment entry) throws IOException {
+    public Verdicts rollSegment(RollSegment entry) throws IOException {
         if (log.end().activeBase() == entry.baseOffset()) {
             log.roll();
         }
-        return NO_ANSWER;
+        return Verdicts.NONE;
     }
 
     @Override
-    public ByteBuffer compact(Compact entry) {
+    public Verdicts compact(Compact entry) {
         rules.countTime(entry.proposedAtMillis());
         orders = orders.with(rules.logStartOffset(), entry.upTo(), entry.tombstonesUpTo(), entry.proposedAtMillis());
-        return NO_ANSWER;
+        return Verdicts.NONE;
     }
 }

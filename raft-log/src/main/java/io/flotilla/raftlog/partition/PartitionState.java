@@ -196,11 +196,11 @@ final class PartitionState implements ReplicatedState {
     }
 
     @Override
-    public ByteBuffer apply(LogPosition position, ByteBuffer entry) throws IOException {
+    public Object apply(LogPosition position, ByteBuffer entry) throws IOException {
         Open now = openState();
         try {
             PartitionEntry decoded = partition.entries().decode(entry);
-            ByteBuffer answer;
+            Object answer;
             synchronized (lock) {
                 answer = now.effects.apply(decoded, position.term());
                 applied = position;

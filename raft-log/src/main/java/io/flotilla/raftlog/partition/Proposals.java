@@ -6,7 +6,6 @@ import io.flotilla.protocol.error.OffsetOutOfRange;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.clock.SteadyClock;
-import io.flotilla.raftlog.partition.entry.AdvanceLogStart;
 import io.flotilla.raftlog.partition.entry.EntryFormat;
 import io.flotilla.raftlog.partition.rules.CompactionDue;
 import java.nio.ByteBuffer;
@@ -54,23 +53,23 @@ final class Proposals {
     }
 
     /** Proposes batches that fit one entry together, or a single one that {@link #needsParts}. */
-    CompletableFuture<ByteBuffer> append(List<ByteBuffer> batches) {
+    CompletableFuture<Verdicts> append(List<ByteBuffer> batches) {
         return needsParts(batches.get(0), storage)
                 ? proposeParts(RecordBatch.at(batches.get(0), 0), 0)
-                : propose(entries.append(featureLevel.getAsInt(), clock.millis(), batches));
+                : propose(entries.append(featureLevel.getAsInt(), clock.millis(), batches), Verdicts.class);
     }
 
     /** Proposes the parts from a position on, each when the one before is applied. */
-    private CompletableFuture<ByteBuffer> proposeParts(RecordBatch batch, int position) {
+    private CompletableFuture<Verdicts> proposeParts(RecordBatch batch, int position) {
         int partBytesMax = storage.entryBytesMax() - EntryFormat.PART_OVERHEAD_BYTES;
-        return propose(entries.batchPart(clock.millis(), batch, position, partBytesMax))
+        return propose(entries.batchPart(clock.millis(), batch, position, partBytesMax), Verdicts.class)
                 .thenCompose(answer -> {
                     if (position + partBytesMax < batch.sizeInBytes()) {
                         return proposeParts(batch, position + partBytesMax);
                     }
-                    return answer.hasRemaining()
-                            ? CompletableFuture.completedFuture(answer)
-                            : CompletableFuture.failedFuture(partsDropped());
+                    return answer.ofBatches().isEmpty()
+                            ? CompletableFuture.failedFuture(partsDropped())
+                            : CompletableFuture.completedFuture(answer);
                 });
     }
 
@@ -92,9 +91,9 @@ final class Proposals {
             return CompletableFuture.failedFuture(new OffsetOutOfRange(offset, applied.startOffset(), end));
         }
         CompletableFuture<Long> result = new CompletableFuture<>();
-        var unused = propose(entries.advanceLogStart(clock.millis(), offset)).whenComplete((answer, failure) -> {
+        var unused = propose(entries.advanceLogStart(clock.millis(), offset), Long.class).whenComplete((answer, failure) -> {
             if (answer != null) {
-                result.complete(AdvanceLogStart.logStartOffsetIn(answer));
+                result.complete(answer);
             } else {
                 result.completeExceptionally(asLogException(failure));
             }
@@ -104,15 +103,15 @@ final class Proposals {
 
     /** Proposes to end the segment that begins at an offset. */
     CompletableFuture<?> rollSegment(long nowMillis, long baseOffset) {
-        return propose(entries.rollSegment(nowMillis, baseOffset));
+        return propose(entries.rollSegment(nowMillis, baseOffset), Verdicts.class);
     }
 
     CompletableFuture<?> compact(long nowMillis, CompactionDue due) {
-        return propose(entries.compact(nowMillis, due.upTo(), due.tombstonesUpTo()));
+        return propose(entries.compact(nowMillis, due.upTo(), due.tombstonesUpTo()), Verdicts.class);
     }
 
-    private CompletableFuture<ByteBuffer> propose(ByteBuffer entry) {
-        return group.ask(member -> member.propose(entry));
+    private <A> CompletableFuture<A> propose(ByteBuffer entry, Class<A> answer) {
+        return group.ask(member -> member.propose(entry)).thenApply(answer::cast);
     }
 
     /** Tells what a proposal's failure means to whoever proposed. */

@@ -7,7 +7,7 @@
  * <p>The way of a batch: it comes as a {@link io.flotilla.raftlog.partition.ValidBatch}, {@code Coalescer} gathers it with others,
  * {@code Proposals} makes an {@code AppendEntry} of them, the Raft group behind the {@code GroupHandle} makes that durable on a
  * majority, and on every replica {@code PartitionState.apply} asks the rules and appends to the segments; on the leader the
- * {@code BatchReply} goes back to the producer.
+ * {@code Verdicts} go back to the producer.
  *
  * <p>The way to the disk: the Raft log is the write-ahead log, so segments are fsynced in the background. {@code
  * Checkpointer} makes segments, index and checkpoint durable in that order; after a crash what lies behind the

@@ -44,7 +44,7 @@ public interface ReplicatedGroup {
      * @param entry complete and immutable from now on; at most the host's entry limit
      * @return what {@link ReplicatedState#apply} answered here, once the entry is durable on a majority
      */
-    CompletableFuture<ByteBuffer> propose(ByteBuffer entry);
+    CompletableFuture<Object> propose(ByteBuffer entry);
 
     /**
      * Completes once this member, as leader, has applied everything that was committed anywhere before the call.

@@ -24,11 +24,11 @@ public interface ReplicatedState extends AutoCloseable {
      * Applies one committed entry, in log order. Must depend on nothing but the state and the entry.
      *
      * @param entry read-only and valid during the call only
-     * @return the answer for the proposer; a member that did not propose ignores it
+     * @return the answer, which the proposer gets as it is: immutable, and no view of the entry; it never leaves the process
      * @throws IOException if the effects could not be written: the member stops at once. A refusal is an answer, never
      *     an exception.
      */
-    ByteBuffer apply(LogPosition position, ByteBuffer entry) throws IOException;
+    Object apply(LogPosition position, ByteBuffer entry) throws IOException;
 
     /** An entry of the group itself (leader start, configuration) was committed at this position. */
     void applied(LogPosition position);

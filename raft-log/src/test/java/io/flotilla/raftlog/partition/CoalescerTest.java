@@ -21,13 +21,12 @@ import org.junit.jupiter.api.Test;
 class CoalescerTest {
     private static final PartitionId ID = new PartitionId(new UUID(1, 2), 0);
 
-    private record Proposal(List<ByteBuffer> batches, CompletableFuture<ByteBuffer> answer) {
+    private record Proposal(List<ByteBuffer> batches, CompletableFuture<Verdicts> answer) {
         void accept() {
-            List<BatchReply> replies = IntStream.range(0, batches.size())
-                    .mapToObj(i ->
-                            BatchReply.of(new Verdict.Accepted(batches.get(i).get(0), 0), 1, 2))
+            List<Verdict> verdicts = batches.stream()
+                    .<Verdict>map(batch -> new Verdict.Accepted(batch.get(0), 0))
                     .toList();
-            assertThat(answer.complete(BatchReply.encode(replies))).isTrue();
+            assertThat(answer.complete(new Verdicts(verdicts, 1, 2))).isTrue();
         }
 
         void fail(Throwable cause) {
@@ -109,7 +108,7 @@ class CoalescerTest {
     void shouldFailLoudlyWhenAnAnswerMakesNoSense() {
         CompletableFuture<AppendResult> result = coalescer.append(batch(1));
 
-        assertThat(proposals.get(0).answer().complete(ByteBuffer.allocate(3))).isTrue();
+        assertThat(proposals.get(0).answer().complete(Verdicts.NONE)).isTrue();
 
         assertThat(codeOf(result)).isEqualTo(ErrorCode.INTERNAL);
         assertThat(coalescer.append(batch(2))).isNotDone();

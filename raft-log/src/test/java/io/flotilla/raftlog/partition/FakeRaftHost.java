@@ -280,7 +280,7 @@ public final class FakeRaftHost implements RaftHost {
             state.leadershipChanged(leadership);
         }
 
-        private ByteBuffer apply(int index) throws IOException {
+        private Object apply(int index) throws IOException {
             Entry entry = log.get(index);
             return state.apply(
                     new LogPosition(entry.term(), index), entry.bytes().asReadOnlyBuffer());
@@ -338,8 +338,8 @@ public final class FakeRaftHost implements RaftHost {
         }
 
         @Override
-        public CompletableFuture<ByteBuffer> propose(ByteBuffer entry) {
-            CompletableFuture<ByteBuffer> answer = new CompletableFuture<>();
+        public CompletableFuture<Object> propose(ByteBuffer entry) {
+            CompletableFuture<Object> answer = new CompletableFuture<>();
             Runnable commit = () -> commit(entry, answer);
             if (holding) {
                 held.add(commit);
@@ -349,7 +349,7 @@ public final class FakeRaftHost implements RaftHost {
             return answer;
         }
 
-        private void commit(ByteBuffer entry, CompletableFuture<ByteBuffer> answer) {
+        private void commit(ByteBuffer entry, CompletableFuture<Object> answer) {
             LogException cause = failure;
             if (cause != null) {
                 answer.completeExceptionally(cause);

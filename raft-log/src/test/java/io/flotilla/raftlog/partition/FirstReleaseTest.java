@@ -2,7 +2,6 @@ package io.flotilla.raftlog.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.raftlog.index.InMemoryIndexStore;
 import io.flotilla.raftlog.index.LogIndex;
 import io.flotilla.raftlog.partition.rules.Verdict;
@@ -42,7 +41,7 @@ class FirstReleaseTest {
             assertThat(state.open().isNone()).isTrue();
             List<ByteBuffer> entries = entries();
             for (int i = 0; i < ENTRIES; i++) {
-                answers.update(asAtFirst(state.apply(new LogPosition(1 + i / 100, i), entries.get(i))));
+                answers.update(asAtFirst((Verdicts) state.apply(new LogPosition(1 + i / 100, i), entries.get(i))));
             }
         }
 
@@ -52,16 +51,24 @@ class FirstReleaseTest {
                 .isEqualTo(List.of(3_530_157_195L, 3_463_410_956L));
     }
 
-    /** The first release took producers that it had forgotten for unknown ones. Answers stay in their process. */
-    private static ByteBuffer asAtFirst(ByteBuffer answer) {
-        return BatchReply.encode(BatchReply.decode(answer, BATCHES).stream()
-                .map(reply -> reply.expected() == Verdict.Refusal.FORGOTTEN
-                        ? BatchReply.of(
-                                new Verdict.Refusal(ErrorCode.UNKNOWN_PRODUCER, 0, reply.actual()),
-                                reply.leaderEpoch(),
-                                reply.appendTimeMillis())
-                        : reply)
-                .toList());
+    /** Writes an answer as the first release did, which took producers that it had forgotten for unknown ones. */
+    private static ByteBuffer asAtFirst(Verdicts answer) {
+        ByteBuffer bytes = ByteBuffer.allocate(8 + BATCHES * 44).putInt(1).putInt(BATCHES);
+        for (int i = 0; i < BATCHES; i++) {
+            if (answer.ofBatches().get(i) instanceof Verdict.Refusal refusal) {
+                bytes.putInt(refusal.code().number()).putInt(0).putLong(-1).putLong(-1);
+                bytes.putInt(answer.leaderEpoch()).putLong(answer.appendTimeMillis());
+                bytes.putInt(refusal.expected() == Verdict.Refusal.FORGOTTEN ? 0 : refusal.expected());
+                bytes.putInt(refusal.actual());
+            } else {
+                AppendResult result = answer.resultOf(i);
+                bytes.putInt(0).putInt(result.duplicate() ? 1 : 0);
+                bytes.putLong(result.baseOffset()).putLong(result.lastOffset());
+                bytes.putInt(result.leaderEpoch()).putLong(result.appendTimeMillis());
+                bytes.putInt(0).putInt(0);
+            }
+        }
+        return bytes.flip();
     }
 
     /** Of more producers than are remembered, some of which come back or send again. */

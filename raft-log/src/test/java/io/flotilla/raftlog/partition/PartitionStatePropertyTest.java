@@ -162,7 +162,7 @@ class PartitionStatePropertyTest {
     void shouldEndWithTheSameBytesAndAnswersAfterAnyHistory(long seed) throws IOException {
         Random random = new Random(seed);
         List<ByteBuffer> entries = randomEntries(random);
-        List<ByteBuffer> answers = new ArrayList<>();
+        List<Object> answers = new ArrayList<>();
         try (Replica steady = new Replica(root.resolve("steady"));
                 Replica troubled = new Replica(root.resolve("troubled"))) {
             for (int index = 0; index < ENTRIES; index++) {

@@ -80,7 +80,7 @@ public final class SteppedReplica implements AutoCloseable {
     }
 
     /** Applies a committed entry. */
-    public ByteBuffer apply(LogPosition position, ByteBuffer entry) throws IOException {
+    public Object apply(LogPosition position, ByteBuffer entry) throws IOException {
         return state.apply(position, entry);
     }
 

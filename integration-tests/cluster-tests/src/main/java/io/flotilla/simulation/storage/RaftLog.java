@@ -17,7 +17,7 @@ final class RaftLog {
     private final ReferenceLog reference;
     private final ReferenceLog.State empty;
     private final List<Entry> entries = new ArrayList<>();
-    private final Map<Long, ByteBuffer> answers = new HashMap<>();
+    private final Map<Long, Object> answers = new HashMap<>();
 
     RaftLog(PartitionId partition, int segmentBytesMax) {
         this.partition = partition;
@@ -85,8 +85,8 @@ final class RaftLog {
     /**
      * @throws Violation if the entry was answered otherwise before
      */
-    void answered(long index, ByteBuffer answer) {
-        ByteBuffer before = answers.putIfAbsent(index, answer);
+    void answered(long index, Object answer) {
+        Object before = answers.putIfAbsent(index, answer);
         if (before != null && !before.equals(answer)) {
             throw new Violation("entry " + index + " was answered otherwise when it was applied again");
         }

@@ -15,7 +15,7 @@ import java.util.zip.CRC32C;
  * <tr><td>56</td><td>4</td><td>CRC-32C of these 8 bytes</td></tr>
  * </table>
  *
- * <p>Its answer is the log start offset (int64) that holds from then on; it never leaves the process.
+ * <p>Its answer is the log start offset that holds from then on.
  *
  * @param proposedAtMillis steady time of the proposer, milliseconds since the epoch
  * @param offset           first record to keep, 0 or more
@@ -52,14 +52,6 @@ public record AdvanceLogStart(long proposedAtMillis, long offset) implements Par
         CRC32C crc = new CRC32C();
         crc.update(ByteBuffer.allocate(Long.BYTES).putLong(offset).flip());
         return (int) crc.getValue();
-    }
-
-    public static ByteBuffer answer(long logStartOffset) {
-        return ByteBuffer.allocate(Long.BYTES).putLong(logStartOffset).flip();
-    }
-
-    public static long logStartOffsetIn(ByteBuffer answer) {
-        return answer.getLong(answer.position());
     }
 
     @Override

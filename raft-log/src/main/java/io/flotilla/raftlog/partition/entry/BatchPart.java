@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 
 /**
  * This Raft entry carries a part of a batch that is too large for one entry. Its body is the batch's checksum and the position (int32
- * each), the bytes, and a CRC-32C of all that. The part that completes the batch is answered as an append is, any other with no bytes.
+ * each), the bytes, and a CRC-32C of all that. The part that completes the batch is answered as an append is, any other with no verdict.
  *
  * @param batchCrc as the batch's header has it, so that parts of two batches are never joined
  * @param position of the bytes in the batch

@@ -183,8 +183,8 @@ final class GroupStateMachine extends BaseStateMachine implements HostedMachine 
         LogPosition position = new LogPosition(entry.getTerm(), entry.getIndex());
         ByteBuffer data = entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer();
         int bytes = data.remaining();
-        CompletableFuture<ByteBuffer> proposer = proposals.take(position);
-        ByteBuffer answer = applyToState(position, data);
+        CompletableFuture<Object> proposer = proposals.take(position);
+        Object answer = applyToState(position, data);
         if (answer != null) {
             observer.applied(position, bytes);
         }
@@ -195,13 +195,13 @@ final class GroupStateMachine extends BaseStateMachine implements HostedMachine 
         }
     }
 
-    private @Nullable ByteBuffer applyToState(LogPosition position, ByteBuffer data) {
+    private @Nullable Object applyToState(LogPosition position, ByteBuffer data) {
         synchronized (stateLock) {
             if (stateBroken) {
                 return null;
             }
             try {
-                ByteBuffer answer = state.apply(position, data);
+                Object answer = state.apply(position, data);
                 setLastAppliedTermIndex(new Place(position.term(), position.index()));
                 return answer;
             } catch (Throwable failure) {

@@ -4,7 +4,6 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.raft.RaftSettings;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: safe for all threads; answers are given outside the lock.
  */
 final class OpenProposals {
-    private record Open(Place place, int bytes, long dueNanos, CompletableFuture<ByteBuffer> answer) {}
+    private record Open(Place place, int bytes, long dueNanos, CompletableFuture<Object> answer) {}
 
     private final GroupId group;
     private final RaftSettings.Proposals limits;
@@ -39,7 +38,7 @@ final class OpenProposals {
      *
      * @throws Refused if too much is open already
      */
-    synchronized void add(Place place, int entryBytes, long nowNanos, CompletableFuture<ByteBuffer> answer) {
+    synchronized void add(Place place, int entryBytes, long nowNanos, CompletableFuture<Object> answer) {
         if (line.size() >= limits.pendingMax() || bytes + entryBytes > limits.pendingBytesMax()) {
             throw RatisErrors.overloaded(group, line.size(), bytes);
         }
@@ -48,7 +47,7 @@ final class OpenProposals {
     }
 
     /** Returns who waits for a committed entry; null if it was not proposed here. */
-    synchronized @Nullable CompletableFuture<ByteBuffer> take(LogPosition committed) {
+    synchronized @Nullable CompletableFuture<Object> take(LogPosition committed) {
         Open first = line.peek();
         if (first == null
                 || first.place().index() != committed.index()

@@ -219,7 +219,7 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
     }
 
     @Override
-    public CompletableFuture<ByteBuffer> propose(ByteBuffer entry) {
+    public CompletableFuture<Object> propose(ByteBuffer entry) {
         if (entry.remaining() > settings.log().entryBytesMax()) {
             return CompletableFuture.failedFuture(tooLarge(entry.remaining()));
         }
@@ -232,7 +232,7 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
                 .setClientId(client)
                 .setCallId(requests.nextCallId())
                 .build();
-        CompletableFuture<ByteBuffer> answer = new CompletableFuture<>();
+        CompletableFuture<Object> answer = new CompletableFuture<>();
         try {
             Insides.propose(
                     open, proposal, place -> proposals.add(place, entry.remaining(), System.nanoTime(), answer));

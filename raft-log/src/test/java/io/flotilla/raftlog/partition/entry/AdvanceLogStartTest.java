@@ -47,9 +47,4 @@ class AdvanceLogStartTest {
         ByteBuffer longer = ByteBuffer.allocate(length + 1).put(entry()).rewind();
         assertThatThrownBy(() -> FORMAT.decode(longer)).isInstanceOf(IOException.class);
     }
-
-    @Test
-    void shouldCarryTheResultingStartInItsAnswer() {
-        assertThat(AdvanceLogStart.logStartOffsetIn(AdvanceLogStart.answer(77))).isEqualTo(77);
-    }
 }

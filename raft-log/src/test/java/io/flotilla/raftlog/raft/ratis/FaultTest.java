@@ -14,7 +14,6 @@ import io.flotilla.raftlog.raft.Leadership;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.RaftSettings;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -153,7 +152,7 @@ class FaultTest {
             hosts.stop(leader % 3 + 1);
             hosts.stop((leader + 1) % 3 + 1);
 
-            List<CompletableFuture<ByteBuffer>> answers = IntStream.range(0, 2 * pendingMax)
+            List<CompletableFuture<Object>> answers = IntStream.range(0, 2 * pendingMax)
                     .mapToObj(i -> hosts.group(leader, GROUP).propose(bytes("lost-" + i)))
                     .toList();
 
@@ -196,7 +195,7 @@ class FaultTest {
         assertThat(MetricRegistries.global()).isInstanceOf(SilentMetrics.class);
     }
 
-    private static ErrorCode errorOf(CompletableFuture<ByteBuffer> answer) {
+    private static ErrorCode errorOf(CompletableFuture<Object> answer) {
         Throwable failure = answer.handle((reply, thrown) -> thrown).join();
         assertThat(failure).isInstanceOf(LogException.class);
         return ((LogException) failure).code();

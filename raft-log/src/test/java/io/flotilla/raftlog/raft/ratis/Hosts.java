@@ -169,10 +169,10 @@ final class Hosts implements AutoCloseable {
     }
 
     String propose(int node, GroupId group, String entry) {
-        return text(group(node, group)
+        return (String) group(node, group)
                 .propose(bytes(entry))
                 .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
-                .join());
+                .join();
     }
 
     static ByteBuffer bytes(String text) {

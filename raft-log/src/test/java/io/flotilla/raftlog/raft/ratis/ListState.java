@@ -49,7 +49,7 @@ final class ListState implements ReplicatedState {
     }
 
     @Override
-    public ByteBuffer apply(LogPosition at, ByteBuffer entry) throws IOException {
+    public String apply(LogPosition at, ByteBuffer entry) throws IOException {
         if (at.index() <= position.index()) {
             throw new IllegalStateException(at + " comes after " + position);
         }
@@ -62,7 +62,7 @@ final class ListState implements ReplicatedState {
         position = at;
         entries.add(text);
         appliedSinceOpen.incrementAndGet();
-        return ByteBuffer.wrap(Integer.toString(entries.size() - 1).getBytes(StandardCharsets.UTF_8));
+        return Integer.toString(entries.size() - 1);
     }
 
     @Override

@@ -220,8 +220,8 @@ class MemberLifeTest {
             hosts.awaitLeader(OTHER);
             hosts.propose(1, GROUP, "a");
 
-            CompletableFuture<ByteBuffer> poison = hosts.group(1, GROUP).propose(bytes(ListState.POISON));
-            List<CompletableFuture<ByteBuffer>> behind = IntStream.range(0, 100)
+            CompletableFuture<Object> poison = hosts.group(1, GROUP).propose(bytes(ListState.POISON));
+            List<CompletableFuture<Object>> behind = IntStream.range(0, 100)
                     .mapToObj(i -> hosts.group(1, GROUP).propose(bytes("behind")))
                     .toList();
 

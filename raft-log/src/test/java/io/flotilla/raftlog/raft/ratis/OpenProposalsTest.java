@@ -7,7 +7,6 @@ import io.flotilla.protocol.error.Refused;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.raft.RaftSettings;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +21,7 @@ class OpenProposalsTest {
 
     @Test
     void shouldNotAnswerWithAnotherLeadersEntryOfTheSameIndex() {
-        CompletableFuture<ByteBuffer> answer = propose(5, 10, 0);
+        CompletableFuture<Object> answer = propose(5, 10, 0);
 
         assertThat(proposals.take(new LogPosition(2, 5))).isNull();
         assertThat(proposals.take(new LogPosition(1, 5))).isSameAs(answer);
@@ -30,8 +29,8 @@ class OpenProposalsTest {
 
     @Test
     void shouldCountAProposalThatTimedOutUntilItsEntryIsCommitted() {
-        CompletableFuture<ByteBuffer> early = propose(5, 10, 0);
-        CompletableFuture<ByteBuffer> late = propose(6, 10, 1);
+        CompletableFuture<Object> early = propose(5, 10, 0);
+        CompletableFuture<Object> late = propose(6, 10, 1);
 
         proposals.expire(TIMEOUT.toNanos());
 
@@ -44,7 +43,7 @@ class OpenProposalsTest {
 
     @Test
     void shouldHaveAllItsBytesAgainWhenTheLeadershipHasEnded() {
-        CompletableFuture<ByteBuffer> large = propose(5, 1 << 20, 0);
+        CompletableFuture<Object> large = propose(5, 1 << 20, 0);
         assertThatThrownBy(() -> propose(6, 1, 0).isDone()).isInstanceOf(Refused.class);
 
         proposals.fail(new IllegalStateException("deposed"));
@@ -53,8 +52,8 @@ class OpenProposalsTest {
         assertThat(propose(5, 1 << 20, 0)).isNotDone();
     }
 
-    private CompletableFuture<ByteBuffer> propose(long index, int bytes, long nowNanos) {
-        CompletableFuture<ByteBuffer> answer = new CompletableFuture<>();
+    private CompletableFuture<Object> propose(long index, int bytes, long nowNanos) {
+        CompletableFuture<Object> answer = new CompletableFuture<>();
         proposals.add(new Place(1, index), bytes, nowNanos, answer);
         return answer;
     }

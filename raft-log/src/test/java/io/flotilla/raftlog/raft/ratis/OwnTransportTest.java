@@ -49,7 +49,7 @@ class OwnTransportTest {
         int leader = hosts.awaitLeader(GROUP);
         Random random = new Random(7);
 
-        List<CompletableFuture<ByteBuffer>> answers = new ArrayList<>();
+        List<CompletableFuture<Object>> answers = new ArrayList<>();
         List<String> proposed = new ArrayList<>();
         for (int i = 0; i < 1000; i++) {
             int size = i % 100 == 99 ? 1024 * KIB : KIB + random.nextInt(15 * KIB);
@@ -63,9 +63,9 @@ class OwnTransportTest {
         }
 
         for (int i = 0; i < 1000; i++) {
-            assertThat(Hosts.text(answers.get(i)
+            assertThat(answers.get(i)
                             .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
-                            .join()))
+                            .join())
                     .isEqualTo(Integer.toString(i));
         }
         awaitEverywhere(proposed);
@@ -194,7 +194,7 @@ class OwnTransportTest {
 
         hosts.stop(second);
         hosts.stop(third);
-        List<CompletableFuture<ByteBuffer>> lost = new ArrayList<>();
+        List<CompletableFuture<Object>> lost = new ArrayList<>();
         for (int i = 0; i < 30; i++) {
             lost.add(hosts.group(leader, GROUP).propose(bytes("lost-" + i)));
         }

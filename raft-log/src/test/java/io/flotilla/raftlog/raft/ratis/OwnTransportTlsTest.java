@@ -13,7 +13,6 @@ import io.flotilla.raftlog.raft.tls.TestAuthority;
 import io.flotilla.raftlog.raft.tls.UnusableTlsFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +52,7 @@ class OwnTransportTlsTest {
             hosts.create(GROUP);
             int leader = hosts.awaitLeader(GROUP);
             List<String> proposed = new ArrayList<>();
-            List<CompletableFuture<ByteBuffer>> answers = new ArrayList<>();
+            List<CompletableFuture<Object>> answers = new ArrayList<>();
             for (int i = 0; i < 200; i++) {
                 proposed.add("before-" + i);
                 answers.add(hosts.group(leader, GROUP).propose(bytes("before-" + i)));

@@ -9,7 +9,6 @@ import io.flotilla.protocol.error.NotLeader;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.Leadership;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +39,7 @@ class ReplicationTest {
     void shouldApplyTheSameEntriesInTheSameOrderEverywhere() {
         int leader = hosts.awaitLeader(GROUP);
 
-        List<CompletableFuture<ByteBuffer>> answers = new ArrayList<>();
+        List<CompletableFuture<Object>> answers = new ArrayList<>();
         List<String> proposed = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
             proposed.add("entry-" + i);
@@ -48,7 +47,7 @@ class ReplicationTest {
         }
 
         for (int i = 0; i < 200; i++) {
-            assertThat(Hosts.text(answers.get(i).join())).isEqualTo(Integer.toString(i));
+            assertThat(answers.get(i).join()).isEqualTo(Integer.toString(i));
         }
         for (int node = 1; node <= 3; node++) {
             ListState state = hosts.state(node, GROUP);
@@ -64,7 +63,7 @@ class ReplicationTest {
         await().atMost(PATIENCE)
                 .until(() -> hosts.group(follower, GROUP).leadership().leader().isPresent());
 
-        CompletableFuture<ByteBuffer> proposal = hosts.group(follower, GROUP).propose(bytes("x"));
+        CompletableFuture<Object> proposal = hosts.group(follower, GROUP).propose(bytes("x"));
         CompletableFuture<Void> barrier = hosts.group(follower, GROUP).readBarrier();
 
         assertThat(proposal)

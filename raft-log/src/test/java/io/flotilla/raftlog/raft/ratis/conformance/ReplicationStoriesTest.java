@@ -35,13 +35,13 @@ class ReplicationStoriesTest {
 
             List<String> proposed =
                     IntStream.range(0, 1000).mapToObj(i -> "entry-" + i).toList();
-            List<CompletableFuture<ByteBuffer>> answers =
+            List<CompletableFuture<Object>> answers =
                     proposed.stream().map(text -> cluster.propose(leader, text)).toList();
 
             assertThat(CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new)))
                     .succeedsWithin(PATIENCE);
             List<Long> indexes = answers.stream()
-                    .map(answer -> Applied.positionIn(answer.join()).index())
+                    .map(answer -> ((LogPosition) answer.join()).index())
                     .toList();
             assertThat(indexes).isSorted().doesNotHaveDuplicates();
             cluster.awaitEntriesEverywhere(proposed);
@@ -56,7 +56,7 @@ class ReplicationStoriesTest {
             int leader = cluster.awaitLeader();
             Random random = new Random(1);
             List<String> expected = new ArrayList<>();
-            List<CompletableFuture<ByteBuffer>> answers = new ArrayList<>();
+            List<CompletableFuture<Object>> answers = new ArrayList<>();
             int[] sizes = {1, 10, 1000, 64 * 1024, MIB, 2, MIB, MIB - 1, 65 * 1024, 1, MIB, 4 * 1024, MIB, MIB};
             for (int size : sizes) {
                 byte[] content = new byte[size];
@@ -86,7 +86,7 @@ class ReplicationStoriesTest {
             cluster.awaitEntriesEverywhere(List.of("a"));
 
             cluster.isolate(leader);
-            List<CompletableFuture<ByteBuffer>> lost = IntStream.range(0, 50)
+            List<CompletableFuture<Object>> lost = IntStream.range(0, 50)
                     .mapToObj(i -> cluster.propose(leader, "lost-" + i))
                     .toList();
             int next = cluster.awaitLeaderAmong(others(leader));
@@ -111,7 +111,7 @@ class ReplicationStoriesTest {
         try (TestCluster cluster = TestCluster.start(transport, directory)) {
             int leader = cluster.awaitLeader();
             List<String> proposed = new ArrayList<>();
-            List<CompletableFuture<ByteBuffer>> answers = new ArrayList<>();
+            List<CompletableFuture<Object>> answers = new ArrayList<>();
             for (int round = 0; round < 5; round++) {
                 for (int i = 0; i < 20; i++) {
                     String text = "entry-" + round + "-" + i;
@@ -119,13 +119,13 @@ class ReplicationStoriesTest {
                     answers.add(cluster.propose(leader, text));
                 }
                 cluster.resetAll();
-                CompletableFuture<ByteBuffer> oldest = answers.get(answers.size() - 20);
+                CompletableFuture<Object> oldest = answers.get(answers.size() - 20);
                 Object unused = oldest.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
                         .exceptionally(failure -> bytes("none"))
                         .join();
             }
 
-            List<CompletableFuture<ByteBuffer>> ended = answers.stream()
+            List<CompletableFuture<Object>> ended = answers.stream()
                     .map(answer -> answer.exceptionally(failure -> bytes("")))
                     .toList();
             assertThat(CompletableFuture.allOf(ended.toArray(CompletableFuture[]::new)))

@@ -4,7 +4,6 @@ import static io.flotilla.raftlog.raft.ratis.conformance.TestCluster.others;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +57,7 @@ class RestartStoriesTest {
             SplittableRandom random = new SplittableRandom(4);
             List<String> proposed = new ArrayList<>();
             List<String> certain = new ArrayList<>();
-            List<CompletableFuture<ByteBuffer>> answers = new ArrayList<>();
+            List<CompletableFuture<Object>> answers = new ArrayList<>();
             for (int round = 0; round < 8; round++) {
                 int leader = cluster.awaitLeader();
                 int victim = random.nextBoolean() ? leader : others(leader).get(random.nextInt(2));

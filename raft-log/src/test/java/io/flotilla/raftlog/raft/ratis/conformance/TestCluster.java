@@ -239,7 +239,7 @@ final class TestCluster implements AutoCloseable {
                 .isPresent();
     }
 
-    CompletableFuture<ByteBuffer> propose(int node, String text) {
+    CompletableFuture<Object> propose(int node, String text) {
         return member(node).propose(bytes(text));
     }
 

@@ -28,16 +28,4 @@ public record Applied(LogPosition position, String text) {
         String firstWord = StandardCharsets.UTF_8.decode(head).toString().split(" ", 2)[0];
         return firstWord + " " + entry.remaining() + " bytes " + Long.toHexString(sum.getValue());
     }
-
-    /** The answer to the proposer. */
-    ByteBuffer answer() {
-        return StandardCharsets.UTF_8.encode(position.term() + " " + position.index());
-    }
-
-    /** The position that {@link #answer} tells. */
-    public static LogPosition positionIn(ByteBuffer answer) {
-        String[] parts =
-                StandardCharsets.UTF_8.decode(answer.duplicate()).toString().split(" ", 2);
-        return new LogPosition(Long.parseLong(parts[0]), Long.parseLong(parts[1]));
-    }
 }

@@ -61,7 +61,7 @@ final class History {
             if (failure != null) {
                 return false; // whether it is replicated is not known
             }
-            acknowledged(node, text, Applied.positionIn(answer), floorBefore);
+            acknowledged(node, text, (LogPosition) answer, floorBefore);
             return true;
         });
         addWaiting(answered);

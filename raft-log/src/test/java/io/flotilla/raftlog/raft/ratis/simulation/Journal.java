@@ -75,14 +75,14 @@ public final class Journal implements ReplicatedState, CatchUp {
     }
 
     @Override
-    public ByteBuffer apply(LogPosition at, ByteBuffer entry) {
+    public LogPosition apply(LogPosition at, ByteBuffer entry) {
         Applied applied = Applied.of(at, entry);
         synchronized (this) {
             advance(at);
             entries.add(applied);
         }
         witness.applied(applied);
-        return applied.answer();
+        return at;
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.flotilla.raftlog.raft.GroupId;
+import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.raft.ReplicatedGroup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -115,8 +116,8 @@ class LogBeginningTest {
             return -1;
         }
         leader = leading.get();
-        ByteBuffer answer = member(leader).propose(ByteBuffer.allocate(BIG)).join();
-        return Applied.positionIn(answer).index();
+        Object answer = member(leader).propose(ByteBuffer.allocate(BIG)).join();
+        return ((LogPosition) answer).index();
     }
 
     /** @return index of the last entry in the file */
