@@ -1,0 +1,4 @@
+@NullMarked
+package io.flotilla.chaos.suite;
+
+import org.jspecify.annotations.NullMarked;
