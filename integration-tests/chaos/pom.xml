@@ -51,6 +51,12 @@
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
     </dependency>
+    <dependency>
+      <!-- A report carries this library, which draws its charts. HtmlReport names the version too. -->
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>uplot</artifactId>
+      <version>1.6.30</version>
+    </dependency>
     <!-- The agent that plants bugs and fails at named points of running brokers; only they load it, as -javaagent. -->
     <dependency>
       <groupId>org.jboss.byteman</groupId>

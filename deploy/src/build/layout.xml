@@ -59,7 +59,7 @@
   <target name="layout">
     <move todir="${out}/tools">
       <fileset dir="${out}/lib"
-               includes="flotilla-benchmarks-* flotilla-chaos-* flotilla-cluster-tests-* byteman-* kafka-clients-*"/>
+               includes="flotilla-benchmarks-* flotilla-chaos-* flotilla-cluster-tests-* byteman-* kafka-clients-* uplot-*"/>
     </move>
     <copy file="${out}/flotilla-distribution-${version}.jar" todir="${out}/whole"/>
     <move todir="${out}/whole">

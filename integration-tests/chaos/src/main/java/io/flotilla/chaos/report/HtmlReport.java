@@ -4,6 +4,7 @@ import io.flotilla.chaos.check.CheckResult;
 import io.flotilla.chaos.check.Judgement;
 import io.flotilla.chaos.history.Event.ResourcesRead;
 import io.flotilla.chaos.history.Event.RunStarted;
+import io.flotilla.chaos.report.Chart.Unit;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -12,10 +13,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** A run and its verdict as one HTML page that needs no other file, no network and no script. */
+/** A run and its verdict as one HTML page that needs no other file and no network. */
 public final class HtmlReport {
     /** Of a run's folder: where its history is. */
     static final String HISTORY = "history";
+
+    /** The library that draws charts lies here, in the version that the module's pom names. */
+    private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/";
 
     private final String name;
     private final RunFigures figures;
@@ -59,7 +63,8 @@ public final class HtmlReport {
         page.open("head").empty("meta", "charset", "utf-8");
         page.empty("meta", "name", "viewport", "content", "width=device-width, initial-scale=1");
         page.element("title", "Chaos run " + name + ": " + judgement.verdict());
-        page.element("style", style()).close("head").line();
+        page.code("style", resource(UPLOT + "dist/uPlot.min.css") + resource("report.css"));
+        page.close("head").line();
         page.open("body").line();
         header();
         verdicts();
@@ -72,18 +77,19 @@ public final class HtmlReport {
         resources();
         page.add(ReportTables.counters(figures, judgement));
         page.add(ReportTables.settings(figures));
+        page.code("script", "/*\n" + resource(UPLOT + "LICENSE") + "\n*/" + resource(UPLOT + "dist/uPlot.iife.min.js"));
+        page.code("script", resource("report.js"));
         return page.close("body").close("html").line();
     }
 
-    /** Has no character that would have to be escaped. */
-    private static String style() {
-        try (InputStream css = HtmlReport.class.getResourceAsStream("report.css")) {
-            if (css == null) {
-                throw new IllegalStateException("report.css is missing beside " + HtmlReport.class.getName());
+    private static String resource(String name) {
+        try (InputStream in = HtmlReport.class.getResourceAsStream(name)) {
+            if (in == null) {
+                throw new IllegalStateException(name + " is not on the class path: put all jars of tools/ on it");
             }
-            return new String(css.readAllBytes(), StandardCharsets.US_ASCII).replace('"', ' ');
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException failure) {
-            throw new UncheckedIOException("cannot read report.css", failure);
+            throw new UncheckedIOException("cannot read " + name, failure);
         }
     }
 
@@ -187,8 +193,11 @@ public final class HtmlReport {
     }
 
     private void seconds() {
-        var charts = new SecondCharts(figures);
-        page.element("h2", "Latency of sends").add(charts.latency());
+        var charts = new CurveCharts(figures);
+        page.element("h2", "Latency of sends");
+        page.element("p", "Faults were active where it is shaded. Point at a second for its values.", "class", "soft");
+        page.element("noscript", "A script within this page draws the curves: allow it to run.", "class", "warning");
+        page.add(charts.latency());
         page.element("h2", "Throughput").add(charts.throughput());
         page.element("h2", "Not read yet").add(charts.unseen());
     }
@@ -198,16 +207,11 @@ public final class HtmlReport {
             return;
         }
         page.element("h2", "Resources").open("div", "class", "grid2").line();
-        page.add(ResourceChart.ofCounts(figures, "file descriptors", ResourcesRead::descriptors));
-        page.add(ResourceChart.ofCounts(figures, "threads", ResourcesRead::threads));
-        page.add(ResourceChart.ofBytes(figures, "heap after a collection", ResourcesRead::heapBytes));
-        page.add(ResourceChart.ofBytes(figures, "disk", ResourcesRead::diskBytes));
-        page.close("div").open("p", "class", "soft").text("Lines have the colors of nodes above: ");
-        page.text(String.join(
-                ", ",
-                figures.resources().keySet().stream()
-                        .map(node -> "node " + node)
-                        .toList()));
-        page.text(".").close("p").line();
+        var charts = new CurveCharts(figures);
+        page.add(charts.resource("file descriptors", Unit.COUNT, ResourcesRead::descriptors));
+        page.add(charts.resource("threads", Unit.COUNT, ResourcesRead::threads));
+        page.add(charts.resource("heap after a collection", Unit.BYTES, ResourcesRead::heapBytes));
+        page.add(charts.resource("disk", Unit.BYTES, ResourcesRead::diskBytes));
+        page.close("div").line();
     }
 }

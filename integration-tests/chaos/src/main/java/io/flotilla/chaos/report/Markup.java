@@ -1,9 +1,7 @@
 package io.flotilla.chaos.report;
 
-import java.util.Locale;
-
 /**
- * Well-formed HTML and SVG, built element by element. Text and attribute values are escaped here, and characters that no
+ * Well-formed HTML, built element by element. Text and attribute values are escaped here, and characters that no
  * page may hold are replaced, so nothing of a log becomes a part of the page.
  */
 final class Markup {
@@ -39,16 +37,15 @@ final class Markup {
         out.append('<').append(element);
         for (int i = 0; i + 1 < attributes.length; i += 2) {
             out.append(' ').append(attributes[i]).append("=\"");
-            Object value = attributes[i + 1];
-            escape(value instanceof Double number ? coordinate(number) : String.valueOf(value));
+            escape(String.valueOf(attributes[i + 1]));
             out.append('"');
         }
     }
 
-    /** A number of an SVG: a tenth of a pixel is exact enough. */
-    static String coordinate(double number) {
-        String text = String.format(Locale.ROOT, "%.1f", number);
-        return text.endsWith(".0") ? text.substring(0, text.length() - 2) : text;
+    /** Adds a style sheet or a script of the class path as it is; nothing of a history may come this way. */
+    Markup code(String element, String code) {
+        open(element).out.append("/*<![CDATA[*/\n").append(code).append("\n/*]]>*/");
+        return close(element).line();
     }
 
     Markup text(String text) {

@@ -14,31 +14,6 @@ final class Numbers {
         return String.format(Locale.ROOT, "%,d", number).replace(',', THIN_SPACE);
     }
 
-    /** For axes: 1.5k, 20k, 3M. */
-    static String brief(double number) {
-        double size = Math.abs(number);
-        if (size >= 1e9) {
-            return trimmed(number / 1e9) + "G";
-        }
-        if (size >= 1e6) {
-            return trimmed(number / 1e6) + "M";
-        }
-        return size >= 1e3 ? trimmed(number / 1e3) + "k" : trimmed(number);
-    }
-
-    private static String trimmed(double number) {
-        String text = String.format(Locale.ROOT, "%.2f", number);
-        return text.contains(".") ? text.replaceAll("\\.?0+$", "") : text;
-    }
-
-    /** For axes: 100 \u00B5s, 10 ms, 1 s. */
-    static String microsTick(double micros) {
-        if (micros < 1e3) {
-            return trimmed(micros) + " \u00B5s";
-        }
-        return micros < 1e6 ? trimmed(micros / 1e3) + " ms" : trimmed(micros / 1e6) + " s";
-    }
-
     /** A length of time in the unit that suits it; a dash for less than 0, which stands for none. */
     static String micros(long micros) {
         return micros < 0 ? NONE : millis(micros / 1e3);

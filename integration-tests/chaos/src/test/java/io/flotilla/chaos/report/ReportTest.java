@@ -3,6 +3,9 @@ package io.flotilla.chaos.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
 import io.flotilla.chaos.check.CheckId;
 import io.flotilla.chaos.check.CheckResult;
 import io.flotilla.chaos.check.CheckResult.Status;
@@ -19,6 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Document;
+import org.w3c.dom.Element;
 import org.xml.sax.InputSource;
 
 class ReportTest {
@@ -109,18 +113,37 @@ class ReportTest {
 
         String page = Files.readString(html);
         Document document = parsed(page);
-        assertThat(document.getElementsByTagName("svg").getLength()).isEqualTo(8);
-        assertThat(document.getElementsByTagName("script").getLength()).isZero();
+        assertThat(document.getElementsByTagName("figure").getLength()).isEqualTo(8);
+        assertThat(document.getElementsByTagName("script").getLength()).isEqualTo(2);
         assertThat(document.getElementsByTagName("link").getLength()).isZero();
         assertThat(document.getElementsByTagName("img").getLength()).isZero();
-        assertThat(page)
-                .doesNotContain("src=")
-                .doesNotContain("href=")
-                .doesNotContain("NaN")
-                .doesNotContain("url(");
+        assertThat(page).doesNotContain("src=", "href=", "url(");
+        assertThat(page.substring(0, page.indexOf("<script"))).doesNotContain("NaN");
         assertThat(document.getElementsByTagName("h1").item(0).getTextContent()).contains("INVALID");
         assertThat(page).contains("flotilla chaos replay " + run.getFileName() + " --backend netns --brokers 5");
-        assertThat(page).contains("alert(&#39;x&#39;)").doesNotContain("<script");
+        assertThat(page).contains("alert(&#39;x&#39;)").doesNotContain("alert('x')");
+        assertThat(page.split("</script", -1)).as("a browser ends a script at the first such text").hasSize(3);
+    }
+
+    @Test
+    void shouldGiveAChartTheValuesOfEveryWholeSecond() throws Exception {
+        RunFigures figures = FigureReader.read(run.resolve("history"));
+
+        Document chart = parsed(new CurveCharts(figures).unseen().toString());
+
+        JsonArray values = JsonParser.parseString(chart.getDocumentElement().getAttribute("data-plot"))
+                .getAsJsonObject()
+                .getAsJsonArray("curves")
+                .get(0)
+                .getAsJsonObject()
+                .getAsJsonArray("values");
+        assertThat(values.asList().stream().map(JsonElement::getAsLong))
+                .containsExactlyElementsOf(figures.seconds().stream()
+                        .limit(SECONDS)
+                        .map(Second::unseen)
+                        .toList());
+        Element firstFault = (Element) chart.getElementsByTagName("span").item(0);
+        assertThat(firstFault.getAttribute("style")).isEqualTo("left:3.000%;width:4.000%");
     }
 
     @Test
@@ -132,7 +155,7 @@ class ReportTest {
         FiguresMarkdown.write(empty, nothing, empty.resolve("figures.md"));
 
         assertThat(parsed(Files.readString(empty.resolve("report.html")))
-                        .getElementsByTagName("svg")
+                        .getElementsByTagName("figure")
                         .getLength())
                 .isEqualTo(4);
         assertThat(Files.readString(empty.resolve("figures.md"))).contains("| seed | 42 |");
