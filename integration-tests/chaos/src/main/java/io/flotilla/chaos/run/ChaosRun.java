@@ -129,8 +129,11 @@ public final class ChaosRun {
         List<Topic> used = new CopyOnWriteArrayList<>();
         Groups groups = new Groups();
         Consumer<Topic> using = topic -> {
-            Topics.create(scene, topic);
-            view.topic(topic.name()).ifPresent(groups::add);
+            // No log is read meanwhile: a new group's first votes must be written under its partition's name.
+            synchronized (groups) {
+                Topics.create(scene, topic);
+                view.topic(topic.name()).ifPresent(groups::add);
+            }
             used.add(topic);
         };
         story.topics().forEach(using);
@@ -144,7 +147,11 @@ public final class ChaosRun {
             LogObserver logs = new LogObserver(recorder, backend, groups::of, story);
             ResourceObserver resources = new ResourceObserver(recorder, backend);
             observers.start("observe-leaders", LEADERS_MILLIS, leaders);
-            observers.start("observe-logs", LOGS_MILLIS, logs);
+            observers.start("observe-logs", LOGS_MILLIS, () -> {
+                synchronized (groups) {
+                    logs.look();
+                }
+            });
             observers.start("observe-processes", PROCESSES_MILLIS, new ProcessObserver(recorder, backend));
             observers.start("observe-resources", RESOURCES_MILLIS, resources);
             Triggers triggers = new Triggers(() -> recorder.count("send ok"), logs::votes, leaders::changes);

@@ -37,6 +37,7 @@ record StoryToItsEnd(Story story) implements Story {
             story.play(stage);
         } catch (FaultException | IllegalStateException | LogException failure) {
             LOG.warn("the story of the run broke off", failure);
+            System.out.println("the story broke off; the last reads follow, which may take minutes");
             stage.remark("the story broke off: " + failure.getMessage());
         }
     }
