@@ -69,17 +69,21 @@ public abstract class LosslessOrdeal implements Ordeal {
     }
 
     @Override
-    public List<String> inspect(LocalBackend backend) throws IOException {
+    public List<String> inspect(LocalBackend backend) {
         List<String> complaints = new ArrayList<>(backend.unexpectedExits());
         complaints.addAll(flawsOf(backend.site().directory().resolve(ChaosRun.HISTORY)));
         if (recorder != null && recorder.count("poll fail") > 0) {
             complaints.add(recorder.count("poll fail") + " polls have failed, which no fault excuses");
         }
         for (TopicDescription topic : watched) {
-            SegmentDigests.of(topic, backend.cluster()::dataDirectory).stream()
-                    .filter(partition -> !partition.identical() || (fillsEveryPartition() && isEmpty(partition)))
-                    .forEach(partition ->
-                            complaints.add("replicas of " + topic.name() + " differ or are empty: " + partition));
+            try {
+                SegmentDigests.of(topic, backend.cluster()::dataDirectory).stream()
+                        .filter(partition -> !partition.identical() || (fillsEveryPartition() && isEmpty(partition)))
+                        .forEach(partition ->
+                                complaints.add("replicas of " + topic.name() + " differ or are empty: " + partition));
+            } catch (IOException unreadable) {
+                complaints.add("a replica of " + topic.name() + " cannot be read: " + unreadable);
+            }
         }
         return complaints;
     }
