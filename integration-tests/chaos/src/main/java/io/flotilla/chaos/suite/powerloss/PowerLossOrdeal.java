@@ -1,0 +1,50 @@
+package io.flotilla.chaos.suite.powerloss;
+
+import io.flotilla.chaos.fault.FaultId;
+import io.flotilla.chaos.fault.FaultSpec;
+import io.flotilla.chaos.fault.Target;
+import io.flotilla.chaos.fault.Target.Role;
+import io.flotilla.chaos.plan.PlannedFault;
+import io.flotilla.chaos.plan.Trigger;
+import io.flotilla.chaos.run.Stage;
+import io.flotilla.chaos.workload.WorkloadSettings;
+import io.flotilla.cluster.ProcessCluster;
+import java.util.TreeMap;
+
+/**
+ * In this ordeal one broker, two, or all three lose power at the same moment, right behind an acknowledgement. A lone victim
+ * is the busiest leader every other time, and the others must serve without it.
+ */
+final class PowerLossOrdeal extends PowerOrdeal {
+    /** So many acknowledgements prove that the cluster serves. */
+    private static final int PROOF = 100;
+
+    PowerLossOrdeal(Round round) {
+        super(round);
+    }
+
+    @Override
+    public WorkloadSettings amounts(long seed) {
+        return steady(seed, 300, 3, 16 << 10);
+    }
+
+    @Override
+    void trial(Stage stage, ProcessCluster cluster, int number) {
+        int count = 1 + number % BROKERS;
+        Target target = new Target(count == 1 && random.nextBoolean() ? Role.LEADER : Role.ANY, count);
+        FaultSpec loss = new FaultSpec(FaultId.POWER_LOSS, target, new TreeMap<>());
+        try (Clients clients = startOnNewTopic(stage, cluster)) {
+            narrator.tell("trial " + number + " writes to " + clients.topic().name());
+            stage.awaitAcknowledged(PROOF + random.nextLong(PROOF), TIMEOUT);
+            stage.hold(new PlannedFault(loss, random.nextLong(), 0, 0, Trigger.ACK), victims -> {
+                narrator.tell("power cut for brokers " + victims + ", " + stage.acknowledged() + " records acknowledged");
+                if (count == 1) {
+                    stage.awaitAcknowledged(PROOF, TIMEOUT);
+                }
+            });
+            cluster.brokerIds().forEach(cluster::awaitReady);
+            narrator.tell("they are ready again");
+            stage.awaitAcknowledged(PROOF, TIMEOUT);
+        }
+    }
+}
