@@ -1,0 +1,176 @@
+package io.flotilla.chaos.suite.diskfull;
+
+import io.flotilla.chaos.backend.local.LocalBackend;
+import io.flotilla.chaos.backend.local.LocalSettings;
+import io.flotilla.chaos.fault.FaultException;
+import io.flotilla.chaos.fault.Site;
+import io.flotilla.chaos.run.Stage;
+import io.flotilla.chaos.suite.LosslessOrdeal;
+import io.flotilla.chaos.suite.Narrator;
+import io.flotilla.chaos.workload.Topic;
+import io.flotilla.chaos.workload.WorkloadSettings;
+import io.flotilla.client.Consumer;
+import io.flotilla.client.NewTopic;
+import io.flotilla.client.Producer;
+import io.flotilla.client.ProducerRecord;
+import io.flotilla.client.ProducerSettings;
+import io.flotilla.client.TopicPartition;
+import io.flotilla.cluster.ProcessCluster;
+import io.flotilla.protocol.error.ErrorCode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * In this ordeal one small disk runs low, then critical, then has room again; then all run low at once. A minority of full
+ * disks may stop nobody, full disks stop no reader, and everything goes on by itself.
+ */
+final class DiskFullOrdeal extends LosslessOrdeal {
+    private static final Topic TOPIC = new Topic("disk-full", 3, 3, Map.of());
+
+    /** This topic takes the records that the judge does not expect. */
+    private static final String PROBE_TOPIC = "disk-full-probe";
+
+    private static final long LOW_BYTES = 48L << 20;
+    private static final long CRITICAL_BYTES = 16L << 20;
+    private static final Map<String, String> BROKER_SETTINGS = Map.of(
+            "disk.reserve.bytes", Long.toString(64L << 20),
+            "disk.check.interval.ms", "200",
+            "leader.return.delay.ms", "500");
+
+    /** So many acknowledgements prove that the cluster serves. */
+    private static final int PROOF = 200;
+
+    private static final Duration STEP_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration REFUSAL_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration POLL = Duration.ofMillis(200);
+
+    private final SmallDisks disks = new SmallDisks();
+    private final Narrator narrator = new Narrator(TOPIC.name());
+    private Duration resumed = Duration.ZERO;
+
+    @Override
+    public LocalBackend open(LocalSettings usual) throws IOException {
+        return LocalBackend.open(usual.with(BROKER_SETTINGS), journal -> disks);
+    }
+
+    @Override
+    public List<Topic> topics() {
+        return List.of(TOPIC);
+    }
+
+    @Override
+    public WorkloadSettings amounts(long seed) {
+        return steady(seed, 150, 2, 4 << 10);
+    }
+
+    @Override
+    protected void play(Stage stage, ProcessCluster cluster) throws IOException {
+        cluster.client().admin().createTopic(new NewTopic(PROBE_TOPIC, TOPIC.partitions(), TOPIC.replicas(), Map.of()));
+        stage.awaitAcknowledged(PROOF, STEP_TIMEOUT);
+        int victim = cluster.leaders().busiest(TOPIC.name());
+        stage.during("one full disk", List.of(victim), () -> fillOne(stage, cluster, victim));
+        stage.awaitAcknowledged(PROOF, STEP_TIMEOUT);
+        stage.during("all disks low", cluster.brokerIds(), () -> fillAll(stage, cluster));
+        stage.awaitAcknowledged(PROOF, STEP_TIMEOUT);
+    }
+
+    /** Returns the time from room on all disks to the first acknowledgement. */
+    Duration resumed() {
+        return resumed;
+    }
+
+    private String fillOne(Stage stage, ProcessCluster cluster, int victim) throws IOException {
+        narrator.tell("broker " + victim + " runs low, " + stage.acknowledged() + " records acknowledged");
+        disks.leave(victim, LOW_BYTES);
+        Site.await(
+                STEP_TIMEOUT,
+                "broker " + victim + " to lead nothing",
+                () -> {
+                    Map<Integer, Integer> leaders = cluster.leaders().of(TOPIC.name());
+                    return leaders.size() == TOPIC.partitions() && !leaders.containsValue(victim);
+                },
+                () -> "leaders are " + cluster.leaders().of(TOPIC.name()));
+        stage.awaitAcknowledged(PROOF, STEP_TIMEOUT); // several times as long as preferred leaders wait
+        Map<Integer, Integer> leaders = cluster.leaders().of(TOPIC.name());
+        if (leaders.containsValue(victim)) {
+            throw new FaultException("broker " + victim + " leads again though its disk is full: " + leaders);
+        }
+        narrator.tell("it runs critical");
+        disks.leave(victim, CRITICAL_BYTES);
+        awaitLine(cluster, victim, "disk space changed level=CRITICAL");
+        stage.awaitAcknowledged(PROOF, STEP_TIMEOUT);
+        narrator.tell("it has room again, " + stage.acknowledged() + " records acknowledged");
+        disks.empty(victim);
+        awaitLine(cluster, victim, "reopened replica");
+        return "it gave up its leaderships, closed its replicas and opened them again";
+    }
+
+    private String fillAll(Stage stage, ProcessCluster cluster) throws IOException {
+        narrator.tell("all disks run low");
+        for (int id : cluster.brokerIds()) {
+            disks.leave(id, LOW_BYTES);
+        }
+        awaitRefusal(cluster);
+        readAtLeast(cluster, stage.acknowledged());
+        narrator.tell("all disks have room again, " + stage.acknowledged() + " records acknowledged");
+        long roomNanos = System.nanoTime();
+        for (int id : cluster.brokerIds()) {
+            disks.empty(id);
+        }
+        stage.awaitAcknowledged(1, STEP_TIMEOUT);
+        resumed = Duration.ofNanos(System.nanoTime() - roomNanos);
+        return "a send was refused with " + ErrorCode.DISK_FULL;
+    }
+
+    /** Waits until a producer of little patience is told why its record is not taken. */
+    private static void awaitRefusal(ProcessCluster cluster) {
+        List<String> answers = new ArrayList<>();
+        try (Producer producer =
+                cluster.client().producer(ProducerSettings.DEFAULT.withDeliveryTimeout(REFUSAL_TIMEOUT))) {
+            Site.await(
+                    STEP_TIMEOUT,
+                    "a refusal for want of room",
+                    () -> isRefusedForRoom(producer, answers),
+                    () -> "answers were " + answers);
+        }
+    }
+
+    private static boolean isRefusedForRoom(Producer producer, List<String> answers) {
+        try {
+            ProducerRecord probe = ProducerRecord.of(PROBE_TOPIC, new byte[1], new byte[1]);
+            answers.add(producer.send(probe).join().toString());
+            return false;
+        } catch (CompletionException failure) {
+            answers.add(String.valueOf(failure.getCause()));
+            return String.valueOf(failure.getCause()).contains(ErrorCode.DISK_FULL.name());
+        }
+    }
+
+    /** Has a new consumer read from the beginning. */
+    private static void readAtLeast(ProcessCluster cluster, long records) {
+        AtomicLong read = new AtomicLong();
+        try (Consumer consumer = cluster.client().consumer()) {
+            consumer.assign(TOPIC.places().stream()
+                    .map(place -> new TopicPartition(place.topic(), place.partition()))
+                    .toList());
+            Site.await(
+                    STEP_TIMEOUT,
+                    records + " records to be read from full disks",
+                    () -> read.addAndGet(consumer.poll(POLL).size()) >= records,
+                    () -> read + " were read");
+        }
+    }
+
+    private static void awaitLine(ProcessCluster cluster, int broker, String text) {
+        Site.await(
+                STEP_TIMEOUT,
+                "broker " + broker + " to say '" + text + "'",
+                () -> !cluster.log(broker).linesWith(text).isEmpty(),
+                () -> cluster.log(broker).tail());
+    }
+}
