@@ -69,7 +69,7 @@ public abstract class LosslessOrdeal implements Ordeal {
     }
 
     @Override
-    public List<String> inspect(LocalBackend backend) {
+    public List<String> inspect(LocalBackend backend) throws IOException {
         List<String> complaints = new ArrayList<>(backend.unexpectedExits());
         complaints.addAll(flawsOf(backend.site().directory().resolve(ChaosRun.HISTORY)));
         if (recorder != null && recorder.count("poll fail") > 0) {

@@ -164,7 +164,7 @@ final class VoterOrdeal extends PowerOrdeal {
 
     /** Looks for two leaders in the logs too: the judge misses one that lived for milliseconds, or led the metadata. */
     @Override
-    public List<String> inspect(LocalBackend backend) {
+    public List<String> inspect(LocalBackend backend) throws IOException {
         for (int id : backend.nodes()) {
             backend.cluster().log(id).lines().forEach(line -> ElectionLines.reignIn(line).ifPresent(reigns::add));
         }
