@@ -49,11 +49,6 @@ public record LinkRule(
         return bytesPerSecond > 0;
     }
 
-    /** Whether bytes may be passed on as they come. */
-    boolean isFree() {
-        return !cut && !isLate() && !isNarrow();
-    }
-
     /** The same, and nothing goes through. */
     public LinkRule withCut() {
         return new LinkRule(true, refuse, forgotten, delayNanos, jitterNanos, bytesPerSecond, lost, doubled, flips);
