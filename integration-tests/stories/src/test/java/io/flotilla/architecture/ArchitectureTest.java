@@ -321,7 +321,7 @@ final class ArchitectureTest {
     /** Rules that would pass whatever the code does guard nothing. */
     @Test
     void shouldBeAbleToFail() {
-        assertThatThrownBy(() -> isPure("io.flotilla.cluster.traffic..").check(main))
+        assertThatThrownBy(() -> isPure("io.flotilla.cluster").check(main))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContaining("java.util.concurrent")
                 .hasMessageContaining("nanoTime");
