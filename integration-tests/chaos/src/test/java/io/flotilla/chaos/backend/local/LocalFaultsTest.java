@@ -8,11 +8,20 @@ import io.flotilla.chaos.fault.FaultException;
 import io.flotilla.chaos.fault.FaultId;
 import io.flotilla.chaos.fault.FaultSpec;
 import io.flotilla.chaos.fault.LingeringFault;
+import io.flotilla.chaos.fault.Site;
 import io.flotilla.chaos.fault.Target;
-import io.flotilla.client.FlotillaClient;
+import io.flotilla.chaos.history.RunClock;
+import io.flotilla.chaos.port.grpc.GrpcPorts;
+import io.flotilla.chaos.workload.AppendWorkload;
+import io.flotilla.chaos.workload.ClientThreads;
+import io.flotilla.chaos.workload.ReadWorkload;
+import io.flotilla.chaos.workload.Recorder;
+import io.flotilla.chaos.workload.Scene;
+import io.flotilla.chaos.workload.Topic;
+import io.flotilla.chaos.workload.Values;
+import io.flotilla.chaos.workload.Workload;
+import io.flotilla.chaos.workload.WorkloadSettings;
 import io.flotilla.client.NewTopic;
-import io.flotilla.cluster.traffic.Traffic;
-import io.flotilla.cluster.traffic.TrafficSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,6 +46,12 @@ class LocalFaultsTest {
     private static final int PARTITIONS = 6;
     private static final long SEED = 42;
     private static final Duration SERVICE_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
+
+    /** Two producers send 100 records a second, spread over all partitions, so that every disk is always written. */
+    private static final WorkloadSettings AMOUNTS = new WorkloadSettings(
+            SEED, PARTITIONS, 100, 2, 1, 1024, 1, CALL_TIMEOUT, CALL_TIMEOUT, CALL_TIMEOUT, SERVICE_TIMEOUT);
+
     private static final Set<FaultId> ENABLED = EnumSet.complementOf(EnumSet.of(
             FaultId.PARTITION,
             FaultId.PARTITION_ONE_WAY,
@@ -53,21 +68,26 @@ class LocalFaultsTest {
     static Path directory;
 
     private static LocalBackend backend;
-    private static FlotillaClient client;
-    private static Traffic traffic;
+    private static Recorder recorder;
+    private static ClientThreads threads;
+    private static List<Workload> workloads;
 
     @BeforeAll
     static void startCluster() throws IOException {
         backend = LocalBackend.open(new LocalSettings(BROKERS, directory, 192, Map.of(), List.of()).enabling(ENABLED));
-        client = FlotillaClient.connect(backend.bootstrap());
-        client.admin().createTopic(NewTopic.of("orders", PARTITIONS, BROKERS));
-        traffic = Traffic.start(client, new TrafficSettings("orders", PARTITIONS, 2, 50, 100, 1024, 7));
+        backend.cluster().client().admin().createTopic(NewTopic.of("orders", PARTITIONS, BROKERS));
+        recorder = Recorder.open(directory.resolve("history"), "run", new RunClock());
+        threads = new ClientThreads(recorder);
+        Scene scene = new Scene(recorder, new Values(SEED), new GrpcPorts(), backend.bootstrap(), threads, AMOUNTS);
+        Topic topic = new Topic("orders", PARTITIONS, BROKERS, Map.of());
+        workloads = List.of(AppendWorkload.idempotent(scene, topic, 1), ReadWorkload.tail(scene, topic.places()));
     }
 
     @AfterAll
     static void stopCluster() {
-        traffic.close();
-        client.close();
+        threads.close();
+        workloads.forEach(Workload::close);
+        recorder.close();
         backend.close();
     }
 
@@ -119,7 +139,12 @@ class LocalFaultsTest {
                 lingering.settle();
             }
         }
-        traffic.awaitAcknowledged(1, SERVICE_TIMEOUT);
+        long before = recorder.count("send ok");
+        Site.await(
+                SERVICE_TIMEOUT,
+                "one more acknowledged record",
+                () -> recorder.count("send ok") > before,
+                () -> recorder.counts().toString());
     }
 
     @Test
