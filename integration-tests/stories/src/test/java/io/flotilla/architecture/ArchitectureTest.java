@@ -44,7 +44,6 @@ final class ArchitectureTest {
     private static final String CLUSTER = "io.flotilla.cluster..";
     private static final String SIMULATION = "io.flotilla.simulation..";
     private static final String STARTS = "io.flotilla.starts..";
-    private static final String BIT_ROT = "io.flotilla.bitrot..";
     /** Where a process finds ports for its clusters, whether they run inside it or from it: nothing else of the broker. */
     private static final String FREE_PORTS = "io.flotilla.broker.ports..";
 
@@ -86,7 +85,6 @@ final class ArchitectureTest {
                 onlyUses(CLUSTER, FREE_PORTS, CLIENT, CLI, PROTOCOL),
                 onlyUses(SIMULATION, RAFT_LOG, PROTOCOL),
                 onlyUses(STARTS, BROKER, CLIENT, PROTOCOL),
-                onlyUses(BIT_ROT, CLUSTER, BROKER, CLIENT, PROTOCOL),
                 onlyUses(CONTROL_PLANE, CLUSTER, METADATA, RAFT_LOG, CLIENT, PROTOCOL),
                 onlyUses(DIFFERENTIAL, CLUSTER, PROTOCOL, KAFKA_MESSAGES));
     }

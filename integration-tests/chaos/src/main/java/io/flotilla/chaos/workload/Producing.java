@@ -5,6 +5,7 @@ import io.flotilla.chaos.history.Outcome;
 import io.flotilla.chaos.history.Place;
 import io.flotilla.chaos.port.Answer;
 import io.flotilla.chaos.port.ProducerPort;
+import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -64,12 +65,24 @@ final class Producing implements ClientThreads.Step {
             if (!unanswered.tryAcquire(PERMIT_WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
                 return; // the cluster does not answer; those that were sent are under way
             }
-            boolean taken = send(place);
+            boolean taken = send(place, Values.bytes(random, settings.payloadBytesMax()));
             pace.done(1);
             if (!taken) {
                 return; // the next one may wait as long
             }
         }
+    }
+
+    /** Sends so many of the largest values to each partition, unpaced, and waits for the answers while they come. */
+    void flood(long records, Duration answerTimeout) throws InterruptedException {
+        beginAnew();
+        for (long sent = 0; sent < records * places.size(); sent++) {
+            if (!unanswered.tryAcquire(answerTimeout.toMillis(), TimeUnit.MILLISECONDS)) {
+                return;
+            }
+            send(places.get((int) (sent / records)), settings.payloadBytesMax());
+        }
+        var unused = unanswered.tryAcquire(settings.unansweredMax(), answerTimeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void beginAnew() {
@@ -81,9 +94,9 @@ final class Producing implements ClientThreads.Step {
     }
 
     /** Returns whether the producer has taken the record. */
-    private boolean send(Place place) {
+    private boolean send(Place place, int bytes) {
         byte[] key = Values.key(random.nextInt(settings.keys()));
-        byte[] value = values.value(producer, sequence, key, Values.bytes(random, settings.payloadBytesMax()), random);
+        byte[] value = values.value(producer, sequence, key, bytes, random);
         long op = recorder.nextOp();
         int sender = process;
         recorder.write(nanos -> new Event.SendInvoked(nanos, op, sender, place, producer, sequence, value.length));

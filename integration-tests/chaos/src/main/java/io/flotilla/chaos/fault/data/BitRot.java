@@ -1,10 +1,5 @@
 package io.flotilla.chaos.fault.data;
 
-import io.flotilla.bitrot.BrokerUnits;
-import io.flotilla.bitrot.Damage;
-import io.flotilla.bitrot.DamagePlan;
-import io.flotilla.bitrot.Mutation;
-import io.flotilla.bitrot.Unit;
 import io.flotilla.chaos.fault.FaultException;
 import io.flotilla.chaos.fault.FaultSpec;
 import io.flotilla.chaos.fault.LingeringFault;
@@ -177,7 +172,7 @@ public final class BitRot implements LingeringFault {
             Awaiting.until(
                     heal,
                     "damage of broker " + id + " to heal",
-                    () -> damages.getOrDefault(id, List.of()).stream().noneMatch(BitRot::matters),
+                    () -> damages.getOrDefault(id, List.of()).stream().noneMatch(Damage::matters),
                     () -> "some is left");
             return true;
         } catch (IllegalStateException left) {
@@ -185,19 +180,11 @@ public final class BitRot implements LingeringFault {
         }
     }
 
-    private static boolean matters(Damage damage) {
-        try {
-            return damage.remains() && !damage.meansNothing();
-        } catch (IOException changing) {
-            return true;
-        }
-    }
-
     private void revert(int id) {
         site.kill(List.of(id));
         try {
             for (Damage damage : damages.getOrDefault(id, List.of())) {
-                if (matters(damage)) {
+                if (damage.matters()) {
                     damage.revert();
                 }
             }

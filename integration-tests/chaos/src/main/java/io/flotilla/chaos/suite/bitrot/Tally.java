@@ -1,5 +1,6 @@
-package io.flotilla.bitrot;
+package io.flotilla.chaos.suite.bitrot;
 
+import io.flotilla.chaos.fault.data.Damage;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.SortedMap;

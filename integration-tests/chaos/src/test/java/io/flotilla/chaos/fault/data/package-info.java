@@ -1,4 +1,4 @@
 @NullMarked
-package io.flotilla.bitrot;
+package io.flotilla.chaos.fault.data;
 
 import org.jspecify.annotations.NullMarked;

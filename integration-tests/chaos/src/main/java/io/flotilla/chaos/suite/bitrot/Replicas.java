@@ -1,24 +1,21 @@
-package io.flotilla.bitrot;
+package io.flotilla.chaos.suite.bitrot;
 
-import io.flotilla.client.Admin;
 import io.flotilla.client.ReplicaDescription;
 import io.flotilla.client.ReplicaRole;
 import io.flotilla.client.TopicDescription;
+import io.flotilla.cluster.ProcessCluster;
+import io.flotilla.cluster.SegmentDigests;
 import io.flotilla.protocol.error.LogException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.IntFunction;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Compares one broker's replicas with those of the others, while records are written. */
 final class Replicas {
@@ -32,22 +29,16 @@ final class Replicas {
         CLOSED
     }
 
-    private final Admin admin;
+    private final ProcessCluster cluster;
     private final int own;
     private final List<Integer> others;
-    private final IntFunction<Path> data;
     private final TopicDescription topic;
 
-    /** @param data folder of each broker by its id, from 1 to {@code brokers} */
-    Replicas(Admin admin, int own, int brokers, IntFunction<Path> data, TopicDescription topic) {
-        this.admin = admin;
+    Replicas(ProcessCluster cluster, int own, String topic) {
+        this.cluster = cluster;
         this.own = own;
-        this.others = IntStream.rangeClosed(1, brokers)
-                .filter(id -> id != own)
-                .boxed()
-                .toList();
-        this.data = data;
-        this.topic = topic;
+        this.others = cluster.brokerIds().stream().filter(id -> id != own).toList();
+        this.topic = cluster.client().admin().describeTopic(topic);
     }
 
     /** The offsets up to which the others have applied now, by partition. */
@@ -67,7 +58,7 @@ final class Replicas {
     }
 
     private Map<Integer, ReplicaDescription> replicasOn(int broker) {
-        return admin.describeBroker(broker).replicas().stream()
+        return cluster.client().admin().describeBroker(broker).replicas().stream()
                 .filter(replica -> replica.partition().topic().equals(topic.name()))
                 .collect(Collectors.toMap(replica -> replica.partition().partition(), replica -> replica));
     }
@@ -76,10 +67,10 @@ final class Replicas {
      * @param ends  what the replicas must have applied to be sound
      * @param bytes whether to compare bytes also while a replica is behind or closed, which lets all look different
      */
-    SortedMap<Integer, State> look(Collection<Integer> partitions, Map<Integer, Long> ends, boolean bytes) {
+    SortedMap<Integer, State> look(Map<Integer, Long> ends, boolean bytes) {
         SortedMap<Integer, State> states = new TreeMap<>();
         Map<Integer, ReplicaDescription> replicas = replicasOnOwn();
-        for (int partition : partitions) {
+        for (int partition = 0; partition < topic.partitionCount(); partition++) {
             ReplicaDescription replica = replicas.get(partition);
             if (replica == null || replica.role() == ReplicaRole.FAILED) {
                 states.put(partition, State.CLOSED);
@@ -124,7 +115,7 @@ final class Replicas {
             byte[] two = Files.readAllBytes(theirs.get(i));
             int length = Math.min(one.length, two.length);
             boolean isLast = i == common - 1; // being written to, or closed by one of the two just now
-            if (!Unit.nameOf(mine.get(i)).equals(Unit.nameOf(theirs.get(i)))
+            if (!mine.get(i).getFileName().equals(theirs.get(i).getFileName())
                     || (!isLast && one.length != two.length)
                     || !Arrays.equals(one, 0, length, two, 0, length)) {
                 return false;
@@ -134,12 +125,6 @@ final class Replicas {
     }
 
     private List<Path> segments(int broker, int partition) throws IOException {
-        String folder = Victim.dashed(topic.topicId()) + "-" + partition;
-        try (Stream<Path> files =
-                Files.list(data.apply(broker).resolve("partitions").resolve(folder))) {
-            return files.filter(file -> file.toString().endsWith(".log"))
-                    .sorted()
-                    .toList();
-        }
+        return SegmentDigests.segments(cluster.dataDirectory(broker), topic, partition);
     }
 }

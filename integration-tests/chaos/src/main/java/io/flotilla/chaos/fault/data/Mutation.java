@@ -1,4 +1,4 @@
-package io.flotilla.bitrot;
+package io.flotilla.chaos.fault.data;
 
 import java.util.List;
 import java.util.Locale;

@@ -1,4 +1,4 @@
-package io.flotilla.bitrot;
+package io.flotilla.chaos.fault.data;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package io.flotilla.bitrot;
+package io.flotilla.chaos.fault.data;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -38,20 +38,21 @@ public final class BrokerUnits {
                         List.of(Unit.nameOf(folder), group)));
             }
         }
-        units.add(ownUnit("identity", List.of(data.resolve("meta.properties"), data.resolve("meta.properties.copy"))));
-        units.add(ownUnit("index", List.of(data.resolve("index"))));
+        List<Path> identity = List.of(data.resolve("meta.properties"), data.resolve("meta.properties.copy"));
+        units.add(ownUnit("identity", identity, List.of("meta.properties")));
+        units.add(ownUnit("index", List.of(data.resolve("index")), List.of("the index", "corrupt index")));
         List<Path> metadata = new ArrayList<>(List.of(data.resolve("metadata")));
         for (Path group : folders(data.resolve("raft"))) {
             if (Files.exists(group.resolve("current")) && !groups.contains(Unit.nameOf(group))) {
                 metadata.add(group);
             }
         }
-        units.add(ownUnit("metadata", metadata));
+        units.add(ownUnit("metadata", metadata, metadata.stream().map(Unit::nameOf).toList()));
         return units;
     }
 
-    private static Unit ownUnit(String name, List<Path> roots) {
-        return new Unit(name, OptionalInt.empty(), roots, List.of(name));
+    private static Unit ownUnit(String name, List<Path> roots, List<String> names) {
+        return new Unit(name, OptionalInt.empty(), roots, names);
     }
 
     private static List<Path> folders(Path parent) throws IOException {
@@ -64,7 +65,7 @@ public final class BrokerUnits {
     }
 
     /** The name of the group's folder, made as the broker makes it. */
-    static String groupOf(UUID topicId, int partition) {
+    private static String groupOf(UUID topicId, int partition) {
         byte[] name = ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES)
                 .putLong(topicId.getMostSignificantBits())
                 .putLong(topicId.getLeastSignificantBits())

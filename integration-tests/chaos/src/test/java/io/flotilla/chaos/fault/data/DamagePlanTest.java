@@ -1,4 +1,4 @@
-package io.flotilla.bitrot;
+package io.flotilla.chaos.fault.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

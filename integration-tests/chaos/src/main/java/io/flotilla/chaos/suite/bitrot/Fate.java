@@ -1,4 +1,4 @@
-package io.flotilla.bitrot;
+package io.flotilla.chaos.suite.bitrot;
 
 import java.util.Locale;
 

@@ -1,4 +1,4 @@
-package io.flotilla.bitrot;
+package io.flotilla.chaos.fault.data;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,7 +54,7 @@ public record Unit(String name, OptionalInt partition, List<Path> roots, List<St
         return name.matches("\\d{20}\\.log");
     }
 
-    static boolean isOpenSegment(String kind) {
+    public static boolean isOpenSegment(String kind) {
         return kind.endsWith(OPEN_SEGMENT);
     }
 

@@ -1,4 +1,4 @@
-package io.flotilla.bitrot;
+package io.flotilla.chaos.fault.data;
 
 import java.io.IOException;
 import java.io.StringReader;
@@ -116,7 +116,7 @@ public final class Damage {
     }
 
     /** Whether it took away a file whose name is given only once: what takes its place has another. */
-    boolean isLossOfNumberedFile() throws IOException {
+    public boolean isLossOfNumberedFile() throws IOException {
         return after == null && (isOfIndex() || isOfSharedLog());
     }
 
@@ -157,6 +157,15 @@ public final class Damage {
                 ? content.length == damaged.length
                 : content.length >= to(damaged)
                         && Arrays.equals(content, from, to(damaged), damaged, from, to(damaged));
+    }
+
+    /** Tells whether the damage is still on the disk and means something; a file that changes just now counts as damaged. */
+    public boolean matters() {
+        try {
+            return remains() && !meansNothing();
+        } catch (IOException changing) {
+            return true;
+        }
     }
 
     /** First byte that differs, or the end if it was cut. */

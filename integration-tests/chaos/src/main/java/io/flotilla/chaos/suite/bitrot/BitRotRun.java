@@ -1,0 +1,272 @@
+package io.flotilla.chaos.suite.bitrot;
+
+import io.flotilla.chaos.backend.local.LocalBackend;
+import io.flotilla.chaos.backend.local.LocalSettings;
+import io.flotilla.chaos.fault.data.BrokerUnits;
+import io.flotilla.chaos.fault.data.Damage;
+import io.flotilla.chaos.fault.data.DamagePlan;
+import io.flotilla.chaos.fault.data.Mutation;
+import io.flotilla.chaos.fault.data.Unit;
+import io.flotilla.chaos.history.Place;
+import io.flotilla.chaos.run.ChaosRun;
+import io.flotilla.chaos.run.Stage;
+import io.flotilla.chaos.suite.Ordeal;
+import io.flotilla.chaos.suite.SendFigures;
+import io.flotilla.chaos.workload.AppendWorkload;
+import io.flotilla.chaos.workload.Bursts;
+import io.flotilla.chaos.workload.Rereading;
+import io.flotilla.chaos.workload.Scene;
+import io.flotilla.chaos.workload.Topic;
+import io.flotilla.chaos.workload.Workload;
+import io.flotilla.chaos.workload.WorkloadSettings;
+import io.flotilla.client.Admin;
+import io.flotilla.client.NewTopic;
+import io.flotilla.cluster.DirectoryTree;
+import io.flotilla.cluster.ProcessCluster;
+import io.flotilla.protocol.error.LogException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One of three brokers starts again in every round with damaged files: each replica of a partition with one, or each thing
+ * that a broker has once. The other two serve meanwhile, and all records are read again, from the victim as well. The first
+ * round that leaves the victim unsound is the last, so that the judge and people find the files as they are.
+ */
+final class BitRotRun implements Ordeal {
+    private static final Topic TOPIC = new Topic("bit-rot", 40, 3, Map.of("segment.bytes", "65536"));
+    private static final int VICTIM = 3;
+    private static final int PAYLOAD_BYTES = 512;
+    private static final int FIRST_RECORDS_EACH = 400;
+    /** So many records are more than a segment holds. */
+    private static final int RECORDS_TO_ROLL = 150;
+
+    private static final Map<String, String> SETTINGS = Map.of(
+            "shutdown.timeout.ms", "2000",
+            "disk.check.interval.ms", "200",
+            "replica.fetches.max", "8",
+            "scrub.interval.ms", "1000",
+            "scrub.bytes.per.second", Integer.toString(256 << 20));
+
+    private final long seed;
+    private final int places;
+    private final List<Mutation> mutations;
+    private final Consumer<String> story;
+    private final Tally tally = new Tally();
+    private @Nullable LocalBackend backend;
+    private long ledByVictim;
+    private int leftOut;
+
+    /**
+     * @param places    how many are damaged, 1 or more
+     * @param mutations one or more
+     */
+    BitRotRun(long seed, int places, List<Mutation> mutations, Consumer<String> story) {
+        this.seed = seed;
+        this.places = places;
+        this.mutations = mutations;
+        this.story = story;
+    }
+
+    @Override
+    public LocalBackend open(LocalSettings usual) throws IOException {
+        backend = LocalBackend.open(usual.with(SETTINGS));
+        return backend;
+    }
+
+    @Override
+    public List<Topic> topics() {
+        return List.of(TOPIC);
+    }
+
+    @Override
+    public WorkloadSettings amounts(long seed) {
+        Duration second = Duration.ofSeconds(1);
+        return new WorkloadSettings(
+                seed, 1, 100, 1, 3, 4 << 10, 1, second, second, Duration.ofSeconds(30), Duration.ofMinutes(1));
+    }
+
+    @Override
+    public List<Workload> start(Scene scene) {
+        return List.of(AppendWorkload.idempotent(scene, TOPIC, 1));
+    }
+
+    /** RocksDB says so of an index that lacks a file, and the victim repeats it as it builds a new one. */
+    @Override
+    public boolean explains(int node, String line) {
+        return node == VICTIM && line.contains("RocksDBException: Corruption: ");
+    }
+
+    @Override
+    public void play(Stage stage) throws IOException {
+        try (Bursts bursts = new Bursts(stage.scene(), PAYLOAD_BYTES)) {
+            bursts.send(TOPIC.places(), FIRST_RECORDS_EACH);
+            new Rounds(stage, Objects.requireNonNull(backend), bursts).play();
+        }
+    }
+
+    /** Demands that every record was taken, which the judge does not while a fault acts. */
+    @Override
+    public List<String> inspect(LocalBackend stopped) {
+        long lacking = SendFigures.of(stopped.site().directory().resolve(ChaosRun.HISTORY)).unacknowledged();
+        return lacking == 0
+                ? List.of()
+                : List.of(lacking + " records were not acknowledged, though a majority was there all the time");
+    }
+
+    Tally tally() {
+        return tally;
+    }
+
+    /** Counts the partitions that were read from the victim, over all rounds. */
+    long ledByVictim() {
+        return ledByVictim;
+    }
+
+    /** Counts the victim's replicas that were not sound in the end. */
+    int leftOut() {
+        return leftOut;
+    }
+
+    /** Returns the folder of the run, or null if its cluster has not started. */
+    @Nullable
+    Path directory() {
+        return backend == null ? null : backend.site().directory();
+    }
+
+    /** The rounds share a running cluster. */
+    private final class Rounds {
+        private final Stage stage;
+        private final ProcessCluster cluster;
+        private final Path copies;
+        private final Bursts bursts;
+        private final Replicas replicas;
+
+        Rounds(Stage stage, LocalBackend backend, Bursts bursts) {
+            this.stage = stage;
+            this.cluster = backend.cluster();
+            this.copies = backend.site().directory().resolve("copies");
+            this.bursts = bursts;
+            this.replicas = new Replicas(cluster, VICTIM, TOPIC.name());
+        }
+
+        /** Damages replicas in the even rounds, and what the broker has once in the odd ones. */
+        void play() throws IOException {
+            Healing undamaged = new Healing(cluster, VICTIM, replicas);
+            undamaged.await(List.of());
+            noteUnsound(undamaged);
+            List<Unit> all = BrokerUnits.of(cluster.dataDirectory(VICTIM));
+            for (int round = 0; tally.places() < places && tally.sound() == tally.places() && leftOut == 0; round++) {
+                boolean ofReplicas = round % 2 == 0;
+                List<Unit> units = all.stream()
+                        .filter(unit -> unit.partition().isPresent() == ofReplicas)
+                        .toList();
+                int number = round;
+                stage.during("BIT_ROT", List.of(VICTIM), () -> round(number, units, ofReplicas));
+                Rereading.all(stage.scene(), TOPIC.places());
+            }
+        }
+
+        private String round(int round, List<Unit> units, boolean ofReplicas) throws IOException {
+            Healing healing = new Healing(cluster, VICTIM, replicas);
+            cluster.stop(VICTIM);
+            List<Damage> damages = damage(round, units);
+            String done = "round " + round + ": " + damages.size() + " places of "
+                    + (ofReplicas ? units.size() + " replicas" : "what the broker has once");
+            story.accept(done);
+            bursts.send(TOPIC.places(), 1);
+            try {
+                cluster.start(VICTIM);
+            } catch (IllegalStateException refused) {
+                for (Damage damage : damages) {
+                    tell(round, damage, Fate.REFUSED, healing);
+                }
+                throw refused;
+            }
+            bursts.send(withDamagedOpenSegment(damages), RECORDS_TO_ROLL);
+            healing.await(damages);
+            boolean serves = ofReplicas || !healing.unsound().isEmpty() || serve(healing);
+            for (Damage damage : damages) {
+                tell(round, damage, serves ? healing.fateOf(damage) : Fate.STOPPED, healing);
+            }
+            noteUnsound(healing);
+            return done;
+        }
+
+        /** Damages the stopped victim. Copies of its undamaged files are the earlier states for the round after the next. */
+        private List<Damage> damage(int round, List<Unit> units) throws IOException {
+            Path folder = Files.createDirectories(copies.resolve(Integer.toString(round % 2)));
+            UnaryOperator<Path> copyOf = file -> folder.resolve(cluster.dataDirectory(VICTIM).relativize(file));
+            List<Damage> damages = new DamagePlan(seed, mutations, copyOf).draw(round, units, places - tally.places());
+            DirectoryTree.clear(folder);
+            for (Unit unit : units) {
+                for (Path file : unit.files()) {
+                    Files.createDirectories(copyOf.apply(file).getParent());
+                    Files.copy(file, copyOf.apply(file));
+                }
+            }
+            for (Damage damage : damages) {
+                damage.apply();
+            }
+            return damages;
+        }
+
+        private static List<Place> withDamagedOpenSegment(List<Damage> damages) {
+            return damages.stream()
+                    .filter(damage -> Unit.isOpenSegment(damage.kind()))
+                    .map(damage -> new Place(TOPIC.name(), damage.unit().partition().orElseThrow()))
+                    .toList();
+        }
+
+        /** Makes the victim lead and serve by stopping one of the others, and says whether the metadata took a change. */
+        private boolean serve(Healing healing) {
+            int other = 1 + tally.places() % 2;
+            cluster.stop(other);
+            bursts.send(TOPIC.places(), 1);
+            boolean served = changeMetadata();
+            ledByVictim += replicas.led();
+            Rereading.all(stage.scene(), TOPIC.places());
+            cluster.start(other);
+            healing.await(List.of());
+            return served;
+        }
+
+        /** With one of three voters away, only a sound member of the victim makes a majority. */
+        private boolean changeMetadata() {
+            Admin admin = cluster.client().admin();
+            String name = "proof-" + tally.places();
+            try {
+                admin.createTopic(NewTopic.of(name, 1, 1));
+                admin.deleteTopicNow(name);
+                return true;
+            } catch (LogException noMajority) {
+                stage.remark("with the victim as one of two voters the metadata took no change: " + noMajority);
+                return false;
+            }
+        }
+
+        private void tell(int round, Damage damage, Fate fate, Healing healing) throws IOException {
+            tally.add(damage, fate);
+            String told = "round " + round + ": " + fate + ", " + damage;
+            story.accept(told);
+            if (!fate.isSound()) {
+                stage.remark(told);
+                healing.evidence(damage.unit()).stream().limit(3).forEach(line -> story.accept("    " + line));
+            }
+        }
+
+        private void noteUnsound(Healing healing) {
+            leftOut = healing.unsound().size();
+            if (leftOut > 0) {
+                stage.remark("replicas of broker " + VICTIM + " are not sound, by partition: " + healing.unsound());
+            }
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package io.flotilla.chaos.workload;
+
+import io.flotilla.chaos.history.Place;
+import io.flotilla.chaos.port.ClientPort;
+import io.flotilla.chaos.port.ProducerOptions;
+import io.flotilla.chaos.port.ProducerPort;
+import io.flotilla.protocol.record.Compression;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * This producer sends when a story says so: to fill segments, or to show that partitions take records right now.
+ *
+ * <p>Threading: confined to the thread that strikes.
+ */
+public final class Bursts implements AutoCloseable {
+    private static final int IN_FLIGHT = 5;
+    private static final int BATCH_BYTES = 16 << 10;
+    private static final Duration LINGER = Duration.ofMillis(2);
+
+    private final Scene scene;
+    private final ClientPort client;
+    private final ProducerPort port;
+    private final SendSettings sizes;
+
+    /** @param payloadBytes of every record, which is stored uncompressed */
+    public Bursts(Scene scene, int payloadBytes) {
+        this.scene = scene;
+        client = scene.connect();
+        port = client.producer(new ProducerOptions(
+                true, IN_FLIGHT, BATCH_BYTES, LINGER, Compression.NONE, scene.settings().deliveryTimeout()));
+        sizes = new SendSettings(1, 1, WorkloadSettings.KEYS, payloadBytes, WorkloadSettings.UNANSWERED_MAX);
+    }
+
+    /** Sends so many records to each partition, and waits for the answers, which the history gets. */
+    public void send(List<Place> places, int recordsEach) {
+        try {
+            new Producing(scene.recorder(), scene.values(), port, places, sizes, scene.random("bursts"))
+                    .flood(recordsEach, scene.settings().deliveryTimeout());
+        } catch (InterruptedException interruption) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public void close() {
+        port.close();
+        client.close();
+    }
+}
