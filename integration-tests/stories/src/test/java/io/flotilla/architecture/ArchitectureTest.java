@@ -47,8 +47,6 @@ final class ArchitectureTest {
     /** Where a process finds ports for its clusters, whether they run inside it or from it: nothing else of the broker. */
     private static final String FREE_PORTS = "io.flotilla.broker.ports..";
 
-    private static final String CONTROL_PLANE = "io.flotilla.controlplane..";
-
     private static final String DIFFERENTIAL = "io.flotilla.differential..";
 
     /** Kafka's message classes under a package of ours. */
@@ -85,7 +83,6 @@ final class ArchitectureTest {
                 onlyUses(CLUSTER, FREE_PORTS, CLIENT, CLI, PROTOCOL),
                 onlyUses(SIMULATION, RAFT_LOG, PROTOCOL),
                 onlyUses(STARTS, BROKER, CLIENT, PROTOCOL),
-                onlyUses(CONTROL_PLANE, CLUSTER, METADATA, RAFT_LOG, CLIENT, PROTOCOL),
                 onlyUses(DIFFERENTIAL, CLUSTER, PROTOCOL, KAFKA_MESSAGES));
     }
 

@@ -1,4 +1,4 @@
 @NullMarked
-package io.flotilla.controlplane;
+package io.flotilla.chaos.suite.controlplane;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.flotilla.controlplane;
+package io.flotilla.chaos.suite.controlplane;
 
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Topic;
@@ -9,19 +9,17 @@ import io.flotilla.raftlog.raft.ratis.LoggedEntries.Entry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 
-/** Holds what brokers have kept against the log's replay and against what clients know. */
-record Judgement(Figures figures, List<String> complaints) {
+/** The oracle holds what brokers have kept against the log's replay and against what clients know. */
+record Oracle(Figures figures, List<String> complaints) {
     /**
      * @param snapshots  brokers whose snapshot was compared
      * @param terms      of leaders whose entries were committed
@@ -42,11 +40,12 @@ record Judgement(Figures figures, List<String> complaints) {
     /**
      * @param logs        pieces of the members' logs, whatever was purged meanwhile included
      * @param dataFolders of all brokers, which have been stopped in order
+     * @param shared      says which other names than the owned ones clients have used
      * @throws IllegalStateException if the pieces are not one whole log
      * @throws IOException           if a file is damaged, or an entry is no command
      */
-    static Judgement of(
-            String clusterId, List<List<Entry>> logs, List<Path> dataFolders, List<TopicWorker.History> histories)
+    static Oracle of(
+            String clusterId, List<List<Entry>> logs, List<Path> dataFolders, List<OwnedName> names, Predicate<String> shared)
             throws IOException {
         Map<Path, Snapshot> snapshots = new TreeMap<>();
         for (Path folder : dataFolders) {
@@ -63,11 +62,8 @@ record Judgement(Figures figures, List<String> complaints) {
 
         List<String> complaints = new ArrayList<>(replay.complaints());
         complaints.addAll(wrongSnapshots(snapshots, committed, replay));
-        List<OwnedName> names =
-                histories.stream().flatMap(history -> history.names().stream()).toList();
-        histories.forEach(history -> complaints.addAll(history.complaints()));
         MetadataImage last = replay.imageAt(end.index());
-        complaints.addAll(wrongTopics(last, names));
+        complaints.addAll(wrongTopics(last, names, shared));
         Figures figures = new Figures(
                 snapshots.size(),
                 replay.terms(),
@@ -76,7 +72,7 @@ record Judgement(Figures figures, List<String> complaints) {
                 replay.topicsMade(),
                 Math.toIntExact(last.keptTopics().count()),
                 names.stream().filter(OwnedName::unsure).count());
-        return new Judgement(figures, List.copyOf(complaints));
+        return new Oracle(figures, List.copyOf(complaints));
     }
 
     /** Snapshots that are not the image to which the log leads. */
@@ -97,32 +93,16 @@ record Judgement(Figures figures, List<String> complaints) {
     }
 
     /** Topics that should be there or should not, by what those who made and deleted them were told. */
-    static List<String> wrongTopics(MetadataImage image, Collection<OwnedName> names) {
+    static List<String> wrongTopics(MetadataImage image, List<OwnedName> names, Predicate<String> shared) {
         List<String> complaints = new ArrayList<>();
         Set<String> known = new HashSet<>();
         for (OwnedName name : names) {
             known.add(name.name());
-            if (name.unsure()) {
-                continue;
-            }
-            Optional<String> live = image.topic(name.name()).map(Topic::idText);
-            if (!live.equals(name.live())) {
-                complaints.add("topic " + name.name() + " is " + live.orElse("not there")
-                        + " in the end, but its client" + " knows: " + name);
-            }
-            Set<String> deleted = image.deletedTopics().values().stream()
-                    .map(topic -> topic.topic())
-                    .filter(topic -> topic.name().equals(name.name()))
-                    .map(Topic::idText)
-                    .collect(Collectors.toSet());
-            if (!deleted.equals(name.deleted())) {
-                complaints.add("deleted topics " + name.name() + " are " + deleted
-                        + " in the end, but their client knows: " + name);
-            }
+            complaints.addAll(name.complaints(image));
         }
         image.keptTopics()
                 .map(Topic::name)
-                .filter(name -> !known.contains(name))
+                .filter(name -> !known.contains(name) && !shared.test(name))
                 .forEach(name -> complaints.add("topic " + name + " is there, but nobody made it"));
         return complaints;
     }

@@ -1,4 +1,4 @@
-package io.flotilla.controlplane;
+package io.flotilla.chaos.suite.controlplane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.flotilla.controlplane;
+package io.flotilla.chaos.suite.controlplane;
 
 import io.flotilla.metadata.MetadataImage;
 import java.util.Map;

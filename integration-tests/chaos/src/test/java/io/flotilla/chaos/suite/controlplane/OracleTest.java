@@ -1,7 +1,15 @@
-package io.flotilla.controlplane;
+package io.flotilla.chaos.suite.controlplane;
 
+import static io.flotilla.chaos.suite.controlplane.OwnedName.Call.CREATE;
+import static io.flotilla.chaos.suite.controlplane.OwnedName.Call.CREATE_AGAIN;
+import static io.flotilla.chaos.suite.controlplane.OwnedName.Call.DELETE;
+import static io.flotilla.chaos.suite.controlplane.OwnedName.Call.DELETE_NOW;
+import static io.flotilla.chaos.suite.controlplane.OwnedName.Call.UNDELETE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.client.Admin;
+import io.flotilla.client.NewTopic;
+import io.flotilla.client.TopicDescription;
 import io.flotilla.metadata.DeletedTopic;
 import io.flotilla.metadata.Endpoint;
 import io.flotilla.metadata.MetadataCommand;
@@ -14,11 +22,15 @@ import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.store.CommandFormat;
 import io.flotilla.metadata.store.Snapshot;
 import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.protocol.error.Refused;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.raft.ratis.LoggedEntries.Entry;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,9 +38,10 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** That what is wrong is found: by the log's replay, and by what clients know. */
-final class JudgementTest {
+final class OracleTest {
     private static final UUID ONE = new UUID(0, 1);
     private static final UUID TWO = new UUID(0, 2);
+    private static final String DONE = "done";
     private static final Path FILE = Path.of("broker-1", "metadata");
 
     @Test
@@ -36,7 +49,7 @@ final class JudgementTest {
         List<Entry> log = log(create(ONE, "a"), create(TWO, "b"), delete("a", 0));
         Replay replay = Replay.of("c", log);
 
-        assertThat(Judgement.wrongSnapshots(
+        assertThat(Oracle.wrongSnapshots(
                         Map.of(FILE, new Snapshot(log.get(3).position(), replay.imageAt(3))), log, replay))
                 .isEmpty();
         assertThat(replay.complaints()).isEmpty();
@@ -51,7 +64,7 @@ final class JudgementTest {
         Topic other = right.topic("b").orElseThrow().withReplicationFactor(3);
         MetadataImage wrong = right.with(List.of(other)).asVersionAfter(replay.imageAt(1));
 
-        assertThat(Judgement.wrongSnapshots(Map.of(FILE, new Snapshot(log.get(2).position(), wrong)), log, replay))
+        assertThat(Oracle.wrongSnapshots(Map.of(FILE, new Snapshot(log.get(2).position(), wrong)), log, replay))
                 .singleElement()
                 .asString()
                 .contains(FILE.toString(), "topic b: expected", "replicationFactor=1", "replicationFactor=3");
@@ -89,68 +102,75 @@ final class JudgementTest {
     void shouldComplainOfTopicsThatAreNotWhatTheirClientsKnow() throws IOException {
         MetadataImage image =
                 Replay.of("c", log(create(ONE, "a"), create(TWO, "b"))).imageAt(2);
-        OwnedName right = created("a", ONE);
-        OwnedName gone = created("b", TWO);
-        assertThat(gone.answered(Call.DELETE_NOW, Optional.empty(), Answer.done()))
-                .isEmpty();
-        OwnedName missing = created("c", new UUID(0, 3));
+        OwnedName right = told("a", CREATE, ONE);
+        OwnedName gone = told("b", CREATE, TWO, DELETE_NOW, DONE);
+        OwnedName missing = told("c", CREATE, new UUID(0, 3));
 
-        assertThat(Judgement.wrongTopics(image, List.of(right, gone, missing)))
+        assertThat(Oracle.wrongTopics(image, List.of(right, gone, missing), name -> false))
                 .hasSize(2)
                 .anySatisfy(complaint -> assertThat(complaint).startsWith("topic b is " + Topic.idText(TWO)))
                 .anySatisfy(complaint -> assertThat(complaint).startsWith("topic c is not there"));
-        assertThat(Judgement.wrongTopics(image, List.of(right)))
-                .singleElement()
-                .asString()
-                .contains("topic b is there, but nobody made it");
+        assertThat(Oracle.wrongTopics(image, List.of(right), name -> false))
+                .containsExactly("topic b is there, but nobody made it");
+        assertThat(Oracle.wrongTopics(image, List.of(right), "b"::equals)).isEmpty();
     }
 
     @Test
     void shouldComplainOfADeletedTopicThatIsForgotten() throws IOException {
         MetadataImage image =
                 Replay.of("c", log(create(ONE, "a"), delete("a", 1000))).imageAt(2);
-        OwnedName name = created("a", ONE);
-        assertThat(name.answered(Call.DELETE, Optional.empty(), Answer.done())).isEmpty();
+        OwnedName name = told("a", CREATE, ONE, DELETE, DONE);
 
-        assertThat(Judgement.wrongTopics(image, List.of(name))).isEmpty();
+        assertThat(name.complaints(image)).isEmpty();
         DeletedTopic deleted = image.deletedTopics().values().iterator().next();
-        assertThat(Judgement.wrongTopics(image.withPurged(deleted), List.of(name)))
+        assertThat(name.complaints(image.withPurged(deleted)))
                 .singleElement()
                 .asString()
-                .startsWith("deleted topics a are []");
+                .contains("deleted ones are []");
     }
 
     @Test
     void shouldAcceptEitherOutcomeOfACallWithoutAnAnswer() throws IOException {
         MetadataImage image = Replay.of("c", log(create(ONE, "a"))).imageAt(1);
-        OwnedName unsure = created("a", ONE);
+        OwnedName unsure = told("a", CREATE, ONE, DELETE_NOW, ErrorCode.TIMEOUT);
 
-        assertThat(unsure.answered(Call.DELETE_NOW, Optional.empty(), Answer.failed(ErrorCode.TIMEOUT)))
-                .isEmpty();
         assertThat(unsure.unsure()).isTrue();
-        assertThat(Judgement.wrongTopics(image, List.of(unsure))).isEmpty();
-        assertThat(Judgement.wrongTopics(image.withPurged(image.topic("a").orElseThrow()), List.of(unsure)))
+        assertThat(unsure.complaints(image)).isEmpty();
+        assertThat(unsure.complaints(image.withPurged(image.topic("a").orElseThrow())))
                 .isEmpty();
     }
 
     @Test
     void shouldComplainOfAnswersThatCannotBeRight() {
-        assertThat(created("a", ONE).answered(Call.DELETE, Optional.empty(), Answer.failed(ErrorCode.UNKNOWN_TOPIC)))
-                .hasValueSatisfying(complaint ->
-                        assertThat(complaint).contains("topic a: DELETE was answered UNKNOWN_TOPIC", "CREATE: OK"));
-        assertThat(created("a", ONE).answered(Call.CREATE_AGAIN, Optional.empty(), Answer.of(Topic.idText(TWO))))
-                .isPresent();
-        OwnedName reused = created("a", ONE);
-        assertThat(reused.answered(Call.DELETE_NOW, Optional.empty(), Answer.done()))
-                .isEmpty();
-        assertThat(reused.answered(Call.CREATE, Optional.empty(), Answer.of(Topic.idText(ONE))))
-                .isPresent();
+        List<OwnedName> misled = List.of(
+                told("a", CREATE, ONE, DELETE, ErrorCode.UNKNOWN_TOPIC),
+                told("a", CREATE, ONE, CREATE_AGAIN, TWO),
+                told("a", CREATE, ONE, DELETE_NOW, DONE, CREATE, ONE),
+                told("a", CREATE, ONE, DELETE, DONE, UNDELETE, TWO));
+
+        assertThat(misled).allSatisfy(name -> assertThat(name.complaints(MetadataImage.empty("c")))
+                .singleElement()
+                .asString()
+                .startsWith("the last answer about topic a is wrong"));
     }
 
-    private static OwnedName created(String name, UUID id) {
-        OwnedName owned = new OwnedName(name);
-        assertThat(owned.answered(Call.CREATE, Optional.empty(), Answer.of(Topic.idText(id))))
-                .isEmpty();
+    /** Makes calls, each of which is followed by its answer: a topic's id, a code of failure, or {@link #DONE}. */
+    private static OwnedName told(String name, Object... callsAndAnswers) {
+        Iterator<Object> script = List.of(callsAndAnswers).iterator();
+        InvocationHandler answering = (proxy, method, arguments) -> {
+            Object answer = script.next();
+            if (answer instanceof ErrorCode code) {
+                throw new Refused(code, "as the test says");
+            }
+            return answer instanceof UUID id
+                    ? new TopicDescription(name, Topic.idText(id), 1, Map.of(), List.of(), Map.of())
+                    : null;
+        };
+        Admin admin = (Admin) Proxy.newProxyInstance(Admin.class.getClassLoader(), new Class<?>[] {Admin.class}, answering);
+        OwnedName owned = new OwnedName(admin, NewTopic.of(name, 1, 1));
+        while (script.hasNext()) {
+            owned.make((OwnedName.Call) script.next());
+        }
         return owned;
     }
 
