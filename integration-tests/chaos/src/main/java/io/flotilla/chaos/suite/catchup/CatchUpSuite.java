@@ -1,15 +1,13 @@
-package io.flotilla.cluster.suite;
+package io.flotilla.chaos.suite.catchup;
 
-import io.flotilla.cluster.DirectoryTree;
+import io.flotilla.chaos.suite.Finding;
+import io.flotilla.chaos.suite.Ordeals;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
@@ -23,6 +21,9 @@ public final class CatchUpSuite implements Callable<Integer> {
     private static final long MIB = 1 << 20;
     private static final long BYTES_MIN = 48 * MIB;
 
+    /** Only the bytes of the values depend on it. */
+    private static final long SEED = 1;
+
     @Option(
             names = "--bytes",
             paramLabel = "N",
@@ -34,8 +35,8 @@ public final class CatchUpSuite implements Callable<Integer> {
     @Option(names = "--kill", description = "Kills the broker once more while it fetches; bytes are not judged then.")
     private boolean kill = false;
 
-    @Option(names = "--directory", paramLabel = "DIR", description = "Where data and logs go; default a temporary one.")
-    private Path directory = Path.of(System.getProperty("java.io.tmpdir"));
+    @Mixin
+    private Ordeals ordeals = new Ordeals();
 
     private CatchUpSuite() {}
 
@@ -64,35 +65,9 @@ public final class CatchUpSuite implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        Path runDirectory = Files.createTempDirectory(directory, "flotilla-catch-up-");
-        try {
-            CatchUpRun.Result result = new CatchUpRun(runDirectory, bytes, kill, story()).run();
-            result.complaints().forEach(System.out::println);
-            boolean passed = result.complaints().isEmpty();
-            System.out.println(String.format(
-                    Locale.ROOT,
-                    "VERDICT catch-up %s differing=%d fetched=%d ratio=%.4f seconds=%.2f%s",
-                    passed ? "PASS" : "FAIL",
-                    result.differing(),
-                    result.fetched(),
-                    (double) result.fetched() / result.differing(),
-                    result.duration().toMillis() / 1e3,
-                    passed ? "" : " logs=" + runDirectory));
-            if (passed) {
-                DirectoryTree.delete(runDirectory);
-            }
-            return passed ? 0 : 1;
-        } catch (IllegalStateException failure) {
-            failure.printStackTrace(System.out);
-            System.out.println("VERDICT catch-up FAIL cause="
-                    + String.valueOf(failure.getMessage()).lines().findFirst().orElse("") + " logs=" + runDirectory);
-            return 1;
-        }
-    }
-
-    private static Consumer<String> story() {
-        long startNanos = System.nanoTime();
-        return event -> System.out.println(
-                String.format(Locale.ROOT, "  [%6.1f s] %s", (System.nanoTime() - startNanos) / 1e9, event));
+        var run = new CatchUpRun(bytes, kill);
+        Finding finding = ordeals.run("catch-up", SEED, run);
+        String failure = finding.passed() ? "" : run.logs() + finding.cause();
+        return Ordeals.verdict("catch-up", finding.passed(), run.figures() + failure);
     }
 }

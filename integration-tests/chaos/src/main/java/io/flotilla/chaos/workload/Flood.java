@@ -1,0 +1,47 @@
+package io.flotilla.chaos.workload;
+
+import io.flotilla.chaos.history.Place;
+import io.flotilla.chaos.port.ClientPort;
+import io.flotilla.chaos.port.ProducerOptions;
+import io.flotilla.chaos.port.ProducerPort;
+import io.flotilla.protocol.record.Compression;
+import java.time.Duration;
+import java.util.List;
+
+/** A flood appends many bytes to one partition as fast as it takes them, uncompressed, and writes each send down. */
+public final class Flood {
+    private static final int VALUE_BYTES = 60 << 10;
+    private static final int UNANSWERED_MAX = 64;
+    private static final int IN_FLIGHT_MAX = 5;
+    private static final int BATCH_BYTES = 256 << 10;
+    private static final Duration LINGER = Duration.ofMillis(5);
+    private static final String ACKNOWLEDGED = "send ok";
+
+    private Flood() {}
+
+    /**
+     * Returns once at least so many bytes are acknowledged. Nobody else may send meanwhile.
+     *
+     * @throws IllegalStateException if a record is not acknowledged
+     */
+    public static void append(Scene scene, Place place, long bytes) {
+        long records = (bytes + VALUE_BYTES - 1) / VALUE_BYTES;
+        Recorder recorder = scene.recorder();
+        long before = recorder.count(ACKNOWLEDGED);
+        Duration timeout = scene.settings().deliveryTimeout();
+        var options = new ProducerOptions(true, IN_FLIGHT_MAX, BATCH_BYTES, LINGER, Compression.NONE, timeout);
+        var sending = new SendSettings(Double.MAX_VALUE, 1, WorkloadSettings.KEYS, VALUE_BYTES, UNANSWERED_MAX);
+        try (ClientPort client = scene.connect();
+                ProducerPort port = client.producer(options)) {
+            new Producing(recorder, scene.values(), port, List.of(place), sending, scene.random("flood-" + before))
+                    .flood(records, timeout);
+        } catch (InterruptedException interruption) {
+            Thread.currentThread().interrupt();
+        }
+        long acknowledged = recorder.count(ACKNOWLEDGED) - before;
+        if (acknowledged < records) {
+            throw new IllegalStateException(place + " has acknowledged only " + acknowledged + " of " + records
+                    + " records; the history tells what became of the others");
+        }
+    }
+}
