@@ -38,21 +38,31 @@ final class GroupMember implements ClientThreads.Step {
     private final Reading reading;
     private final String group;
     private final AtomicInteger generations;
+    private final Map<Place, Long> readTo;
     private final SplittableRandom random;
     private final Map<Place, Integer> held = new HashMap<>();
     private final Map<Place, Long> uncommitted = new HashMap<>();
     private final long lingerMillis;
+    private final boolean commitsInStep;
     private volatile boolean lingers;
     private volatile boolean hangs;
     private volatile boolean crashed;
 
-    GroupMember(Scene scene, GroupOptions options, AtomicInteger generations, SplittableRandom random) {
+    /** @param readTo how far the whole group has read each partition; safe for many threads */
+    GroupMember(
+            Scene scene,
+            GroupOptions options,
+            AtomicInteger generations,
+            Map<Place, Long> readTo,
+            SplittableRandom random) {
         this.recorder = scene.recorder();
         this.group = options.group();
         this.generations = generations;
+        this.readTo = readTo;
         this.random = random;
         this.reading = new Reading(scene.recorder(), scene.values());
         this.lingerMillis = options.pollIntervalMax().toMillis() * 2;
+        this.commitsInStep = options.commitsInStep();
         this.client = scene.connect();
         this.port = client.member(
                 new MemberOptions(
@@ -91,12 +101,13 @@ final class GroupMember implements ClientThreads.Step {
             reading.polled(startNanos, received);
         }
         received.forEach(one -> uncommitted.put(one.place(), one.offset() + 1));
+        uncommitted.forEach((place, offset) -> readTo.merge(place, offset, Math::max));
         if (lingers && !uncommitted.isEmpty()) {
             lingers = false;
             hang();
         }
         if (!uncommitted.isEmpty()) {
-            commit(Set.copyOf(uncommitted.keySet()), random.nextInt(3) == 0);
+            commit(Set.copyOf(uncommitted.keySet()), commitsInStep || random.nextInt(3) == 0);
         }
     }
 
@@ -209,6 +220,11 @@ final class GroupMember implements ClientThreads.Step {
         List<Place> all = new ArrayList<>(some);
         all.addAll(more);
         return all;
+    }
+
+    /** Counts the partitions that it reads now. */
+    synchronized int heldCount() {
+        return held.size();
     }
 
     /** Hangs, for longer than its group waits, as soon as it has something to commit. */

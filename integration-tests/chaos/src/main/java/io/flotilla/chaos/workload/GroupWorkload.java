@@ -8,9 +8,11 @@ import io.flotilla.chaos.port.ClientPort;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -24,11 +26,13 @@ public final class GroupWorkload implements Workload {
 
     private static final double COMMITTED_READS_PER_SECOND = 4;
     private static final Duration STEADY_SESSION = Duration.ofSeconds(45);
+    private static final Duration DIRECTED_POLL_INTERVAL_MAX = Duration.ofMinutes(5);
 
     private final Scene scene;
     private final GroupOptions options;
     private final AppendWorkload writing;
     private final AtomicInteger generations = new AtomicInteger();
+    private final Map<Place, Long> readTo = new ConcurrentHashMap<>();
     private final List<Running> members = new ArrayList<>();
     private final List<ClientThreads.Watched> threads = new ArrayList<>();
     private final ClientPort asking;
@@ -56,7 +60,12 @@ public final class GroupWorkload implements Workload {
 
     /** Starts a group with its topic's name whose members stay, and have sessions as long as Kafka's by default. */
     public static GroupWorkload steady(Scene scene, Topic topic, double share) {
-        return begin(scene, new GroupOptions(topic.name(), topic, STEADY_SESSION, STEADY_SESSION), share);
+        return begin(scene, new GroupOptions(topic.name(), topic, STEADY_SESSION, STEADY_SESSION, false), share);
+    }
+
+    /** Starts a group whose members stay until the caller, who also stops it, restarts or kills them. */
+    public static GroupWorkload directed(Scene scene, Topic topic, Duration sessionTimeout) {
+        return begin(scene, new GroupOptions(GROUP, topic, sessionTimeout, DIRECTED_POLL_INTERVAL_MAX, true), 1);
     }
 
     private static GroupWorkload begin(Scene scene, GroupOptions options, double share) {
@@ -73,7 +82,7 @@ public final class GroupWorkload implements Workload {
 
     private synchronized void join() {
         String name = "W3-member-" + ++joined;
-        GroupMember member = new GroupMember(scene, options, generations, scene.random(name));
+        GroupMember member = new GroupMember(scene, options, generations, readTo, scene.random(name));
         members.add(new Running(member, scene.threads().start(name, member.consumer(), member)));
     }
 
@@ -88,18 +97,8 @@ public final class GroupWorkload implements Workload {
         }
         Running one = chosen.get();
         switch (random.nextInt(4)) {
-            case 0 -> {
-                end(one);
-                join();
-                scene.recorder().count("member left", 1);
-            }
-            case 1 -> {
-                one.thread().end();
-                one.member().crash();
-                forget(one);
-                join();
-                scene.recorder().count("member crashed", 1);
-            }
+            case 0 -> restart(one);
+            case 1 -> kill(one);
             case 2 -> {
                 one.member().linger();
                 scene.recorder().count("member hung", 1);
@@ -113,6 +112,45 @@ public final class GroupWorkload implements Workload {
                 scene.recorder().count("member joined or left", 1);
             }
         }
+    }
+
+    /** Lets the member that has been there longest leave in order, and another one join. */
+    public void restartOldest() {
+        restart(members.get(0));
+    }
+
+    /** Lets a member crash, and another one join. */
+    public void killOne() {
+        kill(one().orElseThrow());
+    }
+
+    private void restart(Running one) {
+        end(one);
+        join();
+        scene.recorder().count("member left", 1);
+    }
+
+    private void kill(Running one) {
+        one.thread().end();
+        one.member().crash();
+        forget(one);
+        join();
+        scene.recorder().count("member crashed", 1);
+    }
+
+    /** Counts the partitions that members read now. */
+    public synchronized int heldCount() {
+        return members.stream().mapToInt(one -> one.member().heldCount()).sum();
+    }
+
+    /** Adds up, over all partitions, the offset behind the last record that a member has read. */
+    public long progress() {
+        return readTo.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** Stops the producer and waits for its answers; the members read on. */
+    public void stopWriting() {
+        writing.stop();
     }
 
     private synchronized Optional<Running> one() {

@@ -1,5 +1,5 @@
 /** Tests of the judgement of groups. */
 @NullMarked
-package io.flotilla.chaos.groups;
+package io.flotilla.chaos.suite.groups;
 
 import org.jspecify.annotations.NullMarked;

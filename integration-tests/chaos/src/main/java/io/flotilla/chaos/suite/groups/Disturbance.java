@@ -1,4 +1,4 @@
-package io.flotilla.chaos.groups;
+package io.flotilla.chaos.suite.groups;
 
 import java.util.Locale;
 

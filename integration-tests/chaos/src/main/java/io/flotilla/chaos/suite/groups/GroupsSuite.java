@@ -1,19 +1,17 @@
-package io.flotilla.chaos.groups;
+package io.flotilla.chaos.suite.groups;
 
 import io.flotilla.chaos.port.ClientKind;
-import io.flotilla.cluster.DirectoryTree;
+import io.flotilla.chaos.suite.Finding;
+import io.flotilla.chaos.suite.Ordeals;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Entry point of {@code integration-tests/run groups}. */
@@ -27,8 +25,6 @@ public final class GroupsSuite implements Callable<Integer> {
     private static final List<Disturbance> RUNS = List.of(Disturbance.RESTARTS, Disturbance.KILLS);
     private static final List<Disturbance> RUNS_OF_KAFKA =
             List.of(Disturbance.RESTARTS, Disturbance.BROKER_RESTARTS, Disturbance.COORDINATOR_KILLS);
-
-    private static final int FAILURES_TOLD_MAX = 5;
 
     /** A killed member's partitions wait for its session to end, and perhaps for the next coordinator to begin. */
     private static final Duration GAP_AFTER_KILLS_MAX = Duration.ofSeconds(60);
@@ -72,8 +68,8 @@ public final class GroupsSuite implements Callable<Integer> {
     @Option(names = "--seed", paramLabel = "S", description = "Seed of who is killed when; random by default.")
     private long seed = new SplittableRandom().nextInt(1_000_000);
 
-    @Option(names = "--directory", paramLabel = "DIR", description = "Where data and logs go; default a temporary one.")
-    private Path directory = Path.of(System.getProperty("java.io.tmpdir"));
+    @Mixin
+    private Ordeals ordeals = new Ordeals();
 
     private GroupsSuite() {}
 
@@ -92,15 +88,10 @@ public final class GroupsSuite implements Callable<Integer> {
                 passed &= run(disturbance);
             }
         }
-        System.out.println(
-                "VERDICT " + (kafka ? "kafka-groups" : "groups") + (passed ? " PASS" : " FAIL") + " seed=" + seed);
-        return passed ? 0 : 1;
+        return Ordeals.verdict(kafka ? "kafka-groups" : "groups", passed, "seed=" + seed);
     }
 
     private boolean run(Disturbance disturbance) throws IOException {
-        String name = disturbance.toString();
-        Path runDirectory = Files.createTempDirectory(directory, "flotilla-groups-" + name + "-");
-        System.out.println(name + ": data and logs in " + runDirectory);
         GroupsSettings settings = new GroupsSettings(
                 client,
                 members,
@@ -109,53 +100,12 @@ public final class GroupsSuite implements Callable<Integer> {
                 Duration.ofSeconds(killSeconds),
                 disturbance == Disturbance.KILLS ? GAP_AFTER_KILLS_MAX : Duration.ofSeconds(gapMaxSeconds),
                 seed);
-        boolean passed = false;
-        String details;
-        try {
-            GroupsRun.Result result = new GroupsRun(settings, disturbance, runDirectory, storyOf(name)).run();
-            List<String> complaints = result.judgement().complaints();
-            complaints.forEach(complaint -> System.out.println("  " + complaint));
-            result.failures().stream()
-                    .limit(FAILURES_TOLD_MAX)
-                    .forEach(failure -> System.out.println("  not acknowledged: " + failure));
-            passed = complaints.isEmpty() && result.failures().isEmpty();
-            details = figures(result);
-            if (passed) {
-                DirectoryTree.delete(runDirectory);
-            }
-        } catch (IllegalStateException failure) {
-            failure.printStackTrace(System.out);
-            details = "cause="
-                    + String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
-        }
-        System.out.println("RESULT " + name + (passed ? " PASS " : " FAIL ") + details);
-        return passed;
-    }
-
-    private static String figures(GroupsRun.Result result) {
-        GroupJudgement judgement = result.judgement();
-        return String.format(
-                Locale.ROOT,
-                "records=%d failed=%d processed=%d repeated=%d commits=%d tenures=%d take_overs=%d kills=%d hand_over_p50=%.3fs"
-                        + " hand_over_p99=%.3fs longest_hand_over=%.3fs longest_gap=%.3fs complaints=%d",
-                result.records(),
-                result.failures().size(),
-                judgement.processed(),
-                judgement.repeated(),
-                judgement.commits(),
-                judgement.tenures(),
-                judgement.takeOvers(),
-                result.kills(),
-                judgement.handOverNanos(50) / 1e9,
-                judgement.handOverNanos(99) / 1e9,
-                judgement.handOverNanos(100) / 1e9,
-                judgement.longestGapNanos() / 1e9,
-                judgement.complaints().size());
-    }
-
-    private static Consumer<String> storyOf(String name) {
-        long startNanos = System.nanoTime();
-        return event -> System.out.println(
-                String.format(Locale.ROOT, "  %s [%6.1f s] %s", name, (System.nanoTime() - startNanos) / 1e9, event));
+        var run = new GroupsRun(settings, disturbance);
+        Finding finding = ordeals.run("groups-" + disturbance, seed, run);
+        System.out.println("RESULT " + disturbance + (finding.passed() ? " PASS" : " FAIL")
+                + " records=" + finding.sends().acknowledged() + " failed=" + finding.sends().unacknowledged()
+                + " " + run.figures() + " complaints=" + finding.complaints().size()
+                + finding.cause().lines().findFirst().orElse(""));
+        return finding.passed();
     }
 }
