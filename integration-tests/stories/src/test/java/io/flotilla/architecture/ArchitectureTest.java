@@ -247,8 +247,7 @@ final class ArchitectureTest {
                 "io.flotilla.raftlog.partition.rules..",
                 "io.flotilla.raftlog.catchup.plan..",
                 "io.flotilla.raftlog.compaction..",
-                "io.flotilla.metadata.core..",
-                "io.flotilla.cluster.history..");
+                "io.flotilla.metadata.core..");
     }
 
     @ParameterizedTest(name = "{0}")

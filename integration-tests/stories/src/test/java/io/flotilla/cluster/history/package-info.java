@@ -1,4 +1,0 @@
-@NullMarked
-package io.flotilla.cluster.history;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.flotilla.cluster.traffic;
-
-import org.jspecify.annotations.NullMarked;
