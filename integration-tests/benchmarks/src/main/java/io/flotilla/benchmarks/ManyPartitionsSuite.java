@@ -74,7 +74,8 @@ public final class ManyPartitionsSuite implements Callable<Integer> {
             Pauses.of(IDLE);
             List<BrokerWork> after = workOfEach(cluster.processes());
             List<String> cores = IntStream.range(0, after.size())
-                    .mapToObj(i -> Figures.decimal(after.get(i).since(before.get(i)).cores(IDLE), 2))
+                    .mapToObj(i ->
+                            Figures.decimal(after.get(i).since(before.get(i)).cores(IDLE), 2))
                     .toList();
             bench.tell("idle cores " + cores);
 

@@ -38,7 +38,8 @@ class FiguresTest {
     @Test
     void shouldKeepTheShapeOfACellHoweverManyRepetitionsItHas() {
         ours.addRanged("RECORDS/S", 0, 1_500).add("P50 MS", 2, 1_234.5);
-        List.of(3.0, 1.0, 8.0).forEach(value -> peers.addRanged("RECORDS/S", 0, value).add("P50 MS", 2, value));
+        List.of(3.0, 1.0, 8.0)
+                .forEach(value -> peers.addRanged("RECORDS/S", 0, value).add("P50 MS", 2, value));
 
         assertThat(figures.lines())
                 .containsExactly(

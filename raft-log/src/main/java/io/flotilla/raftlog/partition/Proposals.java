@@ -91,13 +91,14 @@ final class Proposals {
             return CompletableFuture.failedFuture(new OffsetOutOfRange(offset, applied.startOffset(), end));
         }
         CompletableFuture<Long> result = new CompletableFuture<>();
-        var unused = propose(entries.advanceLogStart(clock.millis(), offset), Long.class).whenComplete((answer, failure) -> {
-            if (answer != null) {
-                result.complete(answer);
-            } else {
-                result.completeExceptionally(asLogException(failure));
-            }
-        });
+        var unused = propose(entries.advanceLogStart(clock.millis(), offset), Long.class)
+                .whenComplete((answer, failure) -> {
+                    if (answer != null) {
+                        result.complete(answer);
+                    } else {
+                        result.completeExceptionally(asLogException(failure));
+                    }
+                });
         return result;
     }
 

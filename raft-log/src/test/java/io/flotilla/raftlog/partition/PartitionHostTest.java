@@ -461,7 +461,8 @@ class PartitionHostTest {
         assertThat(data.resolve("partitions")).isEmptyDirectory();
         Partition again = host.create(ID, SETTINGS, List.of());
         assertThat(again.highWatermark()).isZero();
-        assertThat(again.append(ValidBatches.of(1_000, "b")).join().baseOffset()).isZero();
+        assertThat(again.append(ValidBatches.of(1_000, "b")).join().baseOffset())
+                .isZero();
     }
 
     @Test

@@ -210,8 +210,7 @@ class PartitionStatePropertyTest {
             if (random.nextInt(12) == 0) {
                 boolean all = index < ENTRIES / 2 && random.nextInt(5) == 0;
                 long target = all ? offsetsMax : random.nextLong(offsetsMax / 3 + 1);
-                entries.add(
-                        ID.entries().advanceLogStart(5_000 + index, target).asReadOnlyBuffer());
+                entries.add(ID.entries().advanceLogStart(5_000 + index, target).asReadOnlyBuffer());
                 continue;
             }
             List<ByteBuffer> batches = new ArrayList<>();
@@ -231,7 +230,8 @@ class PartitionStatePropertyTest {
             }
             assertThat(batches).allSatisfy(batch -> RecordBatch.at(batch, 0).checkCrc());
             int featureLevel = index < ENTRIES / 3 ? 1 : EntryFormat.LEVEL_COUNTING_TIME;
-            entries.add(ID.entries().append(featureLevel, 5_000 + index, batches).asReadOnlyBuffer());
+            entries.add(
+                    ID.entries().append(featureLevel, 5_000 + index, batches).asReadOnlyBuffer());
         }
         return entries;
     }

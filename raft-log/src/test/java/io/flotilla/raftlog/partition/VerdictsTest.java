@@ -17,8 +17,7 @@ class VerdictsTest {
 
     @Test
     void shouldTellWhereABatchStands() {
-        assertThat(resultOf(new Verdict.Accepted(10, 12)))
-                .isEqualTo(new AppendResult(10, 12, 4, false, 1_000));
+        assertThat(resultOf(new Verdict.Accepted(10, 12))).isEqualTo(new AppendResult(10, 12, 4, false, 1_000));
         assertThat(resultOf(new Verdict.Duplicate(new AppendedBatch(0, 3, 5, 2, 500))))
                 .isEqualTo(new AppendResult(5, 7, 2, true, 500));
     }

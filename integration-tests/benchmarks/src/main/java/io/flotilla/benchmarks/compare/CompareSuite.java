@@ -175,7 +175,9 @@ public final class CompareSuite implements Callable<Integer> {
         System.out.println(BROKERS + " brokers and replicas, records of " + recordBytes + " bytes, " + records
                 + " in each of " + repetitions + " repetitions of writing; median (min-max) × Kafka's median");
         if (json != null) {
-            Files.writeString(json, Json.pretty(Map.of("environment", environment, "figures", figures.json(Measure.fields(), KAFKA))));
+            Files.writeString(
+                    json,
+                    Json.pretty(Map.of("environment", environment, "figures", figures.json(Measure.fields(), KAFKA))));
         }
     }
 

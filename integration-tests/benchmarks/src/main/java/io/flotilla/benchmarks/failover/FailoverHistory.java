@@ -87,7 +87,8 @@ final class FailoverHistory implements AutoCloseable {
     Judgement judge(String bootstrap, long acknowledgedMin, List<String> complaints) {
         recorder.write(nanos -> new Event.PhaseBegan(nanos, "final"));
         try (ClientThreads threads = new ClientThreads(recorder)) {
-            var scene = new Scene(recorder, values, new GrpcPorts(), bootstrap, threads, WorkloadSettings.defaults(seed));
+            var scene =
+                    new Scene(recorder, values, new GrpcPorts(), bootstrap, threads, WorkloadSettings.defaults(seed));
             new LeaderReads(scene, List.of(topic), READ_TIMEOUT, complaints).throughLeaders();
         }
         recorder.write(nanos -> new Event.PhaseBegan(nanos, "ended"));

@@ -81,7 +81,8 @@ final class FailoverRun {
     Result run(@Nullable BrokerNetworks networks) throws IOException {
         Placement placement = networks == null ? Placement.LOOPBACK : networks;
         Topic topic = new Topic(TOPIC, plan.partitions(), BROKERS, Map.of());
-        try (var history = new FailoverHistory(Files.createDirectory(directory.resolve("history")), topic, plan.seed());
+        try (var history =
+                        new FailoverHistory(Files.createDirectory(directory.resolve("history")), topic, plan.seed());
                 ProcessCluster cluster = ProcessCluster.start(ClusterSettings.of(BROKERS, directory), placement)) {
             cluster.client().admin().createTopic(NewTopic.of(TOPIC, plan.partitions(), BROKERS));
             cluster.leaders().await(TOPIC, plan.partitions(), TIMEOUT);

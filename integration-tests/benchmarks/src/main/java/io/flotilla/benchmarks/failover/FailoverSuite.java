@@ -116,7 +116,8 @@ public final class FailoverSuite implements Callable<Integer> {
         }
     }
 
-    private void run(Bench bench, Trouble trouble, FailoverRun.Plan plan, @Nullable BrokerNetworks networks) throws IOException {
+    private void run(Bench bench, Trouble trouble, FailoverRun.Plan plan, @Nullable BrokerNetworks networks)
+            throws IOException {
         Path runDirectory = bench.folder(trouble.toString());
         try {
             FailoverRun.Result result = new FailoverRun(trouble, plan, runDirectory, bench::tell).run(networks);

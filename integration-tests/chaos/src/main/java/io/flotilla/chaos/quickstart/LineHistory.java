@@ -133,8 +133,9 @@ final class LineHistory implements AutoCloseable {
         byte[] name = headers.size() == 1 && headers.get(0).key().equals(HEADER)
                 ? headers.get(0).value()
                 : null;
-        long number =
-                name == null || name.length != Long.BYTES ? -1 : ByteBuffer.wrap(name).getLong();
+        long number = name == null || name.length != Long.BYTES
+                ? -1
+                : ByteBuffer.wrap(name).getLong();
         return number >= 0 && number < sent() ? (int) number : -1;
     }
 

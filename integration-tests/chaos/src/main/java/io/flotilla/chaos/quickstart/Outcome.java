@@ -21,9 +21,7 @@ record Outcome(
 
     /** Everything acknowledged and stored as it was sent, and alike on all replicas. */
     boolean passed() {
-        return lines.passed()
-                && digests.stream().allMatch(PartitionDigests::identical)
-                && segmentBytes() > 0;
+        return lines.passed() && digests.stream().allMatch(PartitionDigests::identical) && segmentBytes() > 0;
     }
 
     private long segmentBytes() {

@@ -48,9 +48,7 @@ final class Report {
                 new Figure(
                         "longest time without an acknowledgement",
                         String.format(
-                                Locale.ROOT,
-                                "%.2f s",
-                                tally.longestSilence().toMillis() / 1000.0)));
+                                Locale.ROOT, "%.2f s", tally.longestSilence().toMillis() / 1000.0)));
         return Table.lines(
                 List.of(Column.text("RECORDS", Figure::name), new Column<>("", true, Figure::value)), figures);
     }

@@ -32,7 +32,8 @@ final class Chart {
      * @param seconds since the run began; null if there is one value for each second
      * @param values  less than 0 where there is none
      */
-    record Curve(String label, String color, Pen pen, @Nullable List<Double> seconds, List<Long> values) {}
+    record Curve(
+            String label, String color, Pen pen, @Nullable List<Double> seconds, List<Long> values) {}
 
     private record Plot(double lastSecond, int height, Unit unit, List<Curve> curves) {}
 

@@ -63,7 +63,11 @@ final class CurveCharts {
         List<Second> seconds = figures.seconds();
         int whole = Math.max(1, seconds.size() - 1);
         return new Curve(
-                label, color, pen, null, seconds.stream().limit(whole).map(value).toList());
+                label,
+                color,
+                pen,
+                null,
+                seconds.stream().limit(whole).map(value).toList());
     }
 
     private Chart shaded() {

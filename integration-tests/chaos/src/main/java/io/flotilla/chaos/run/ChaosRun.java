@@ -66,7 +66,8 @@ public final class ChaosRun {
     }
 
     /** Runs a story in place of the plan and the workloads of the settings. */
-    public static RunSummary run(RunSettings settings, Backend backend, Path directory, Story story) throws IOException {
+    public static RunSummary run(RunSettings settings, Backend backend, Path directory, Story story)
+            throws IOException {
         if (settings.client() == ClientKind.KAFKA && backend.bootstrapServers().isEmpty()) {
             throw new IllegalArgumentException(
                     "it is not known where Kafka's clients reach the brokers; have the file of"
@@ -142,8 +143,9 @@ public final class ChaosRun {
         SortedMap<String, Long> steps;
         try (Observers observers = new Observers()) {
             Recorder recorder = scene.recorder();
-            LeaderObserver leaders = new LeaderObserver(
-                    recorder, backend, view, name -> used.stream().map(Topic::name).anyMatch(name::equals));
+            LeaderObserver leaders = new LeaderObserver(recorder, backend, view, name -> used.stream()
+                    .map(Topic::name)
+                    .anyMatch(name::equals));
             LogObserver logs = new LogObserver(recorder, backend, groups::of, story);
             ResourceObserver resources = new ResourceObserver(recorder, backend);
             observers.start("observe-leaders", LEADERS_MILLIS, leaders);

@@ -15,7 +15,8 @@ final class PlannedStory implements Story {
     PlannedStory(RunSettings settings, Backend backend) {
         this.settings = settings;
         this.backend = backend;
-        this.topics = Topics.of(settings.workload().partitions(), backend.nodes().size());
+        this.topics =
+                Topics.of(settings.workload().partitions(), backend.nodes().size());
     }
 
     @Override

@@ -149,11 +149,9 @@ public final class Stage {
      */
     public void awaitAcknowledged(long more, Duration timeout) {
         long wanted = acknowledged() + more;
-        Site.await(
-                timeout,
-                wanted + " acknowledged records",
-                () -> acknowledged() >= wanted,
-                () -> scene.recorder().counts().toString());
+        Site.await(timeout, wanted + " acknowledged records", () -> acknowledged() >= wanted, () -> scene.recorder()
+                .counts()
+                .toString());
     }
 
     /** Lets the clients work for some time. */

@@ -71,8 +71,8 @@ final class SimHistory implements AutoCloseable {
     /** Begins a history in a folder, which is made if it is missing. */
     static SimHistory open(Path directory, SimPlan plan) {
         Recorder recorder = Recorder.open(directory, "sim", new RunClock());
-        recorder.write(nanos ->
-                new Event.RunStarted(nanos, Event.RunStarted.FORMAT, plan.seed(), "sim", plan.nodes(), new TreeMap<>()));
+        recorder.write(nanos -> new Event.RunStarted(
+                nanos, Event.RunStarted.FORMAT, plan.seed(), "sim", plan.nodes(), new TreeMap<>()));
         return new SimHistory(directory, recorder);
     }
 

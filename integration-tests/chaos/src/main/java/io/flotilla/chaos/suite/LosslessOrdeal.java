@@ -56,7 +56,17 @@ public abstract class LosslessOrdeal implements Ordeal {
     protected static WorkloadSettings steady(long seed, int recordsPerSecond, int producers, int payloadBytesMax) {
         Duration second = Duration.ofSeconds(1);
         return new WorkloadSettings(
-                seed, 1, recordsPerSecond, producers, 20, payloadBytesMax, 1, second, second, CALL_TIMEOUT, DELIVERY_TIMEOUT);
+                seed,
+                1,
+                recordsPerSecond,
+                producers,
+                20,
+                payloadBytesMax,
+                1,
+                second,
+                second,
+                CALL_TIMEOUT,
+                DELIVERY_TIMEOUT);
     }
 
     /** Strikes the cluster, and returns once it is healed. */

@@ -37,7 +37,8 @@ public final class Ordeals {
     @Option(
             names = "--plant",
             paramLabel = "BUG",
-            description = "Starts brokers with a bug of chaos selftest, to see the suite fail: ${COMPLETION-CANDIDATES}.")
+            description =
+                    "Starts brokers with a bug of chaos selftest, to see the suite fail: ${COMPLETION-CANDIDATES}.")
     private @Nullable Plant plant;
 
     /** Returns the folder in which runs make theirs. */
@@ -51,7 +52,8 @@ public final class Ordeals {
      * @param name of the suite, fit for a folder's name
      */
     public Finding run(String name, long seed, Ordeal ordeal) throws IOException {
-        Path directory = Files.createTempDirectory(Files.createDirectories(parent), "flotilla-" + name + "-" + seed + "-");
+        Path directory =
+                Files.createTempDirectory(Files.createDirectories(parent), "flotilla-" + name + "-" + seed + "-");
         System.out.println("seed " + seed + ": data, logs and history in " + directory);
         Finding finding;
         try {
@@ -105,7 +107,8 @@ public final class Ordeals {
         if (!judgement.passes()) {
             complaints.add(judgement.toText(EXAMPLES_SHOWN));
         }
-        return new Finding(judgement.violated(), List.copyOf(complaints), SendFigures.of(history), judgement.counters());
+        return new Finding(
+                judgement.violated(), List.copyOf(complaints), SendFigures.of(history), judgement.counters());
     }
 
     /**

@@ -51,7 +51,8 @@ public final class AdminWorkload implements Workload {
      *
      * @param timing makes a client's step of one that makes a single call at once
      */
-    public static AdminWorkload start(Scene scene, int replicas, int clients, UnaryOperator<ClientThreads.Step> timing) {
+    public static AdminWorkload start(
+            Scene scene, int replicas, int clients, UnaryOperator<ClientThreads.Step> timing) {
         AdminWorkload workload = new AdminWorkload(scene.recorder(), replicas);
         for (int i = 0; i < clients; i++) {
             String name = "W7-" + i;

@@ -28,7 +28,12 @@ public final class Bursts implements AutoCloseable {
         this.scene = scene;
         client = scene.connect();
         port = client.producer(new ProducerOptions(
-                true, IN_FLIGHT, BATCH_BYTES, LINGER, Compression.NONE, scene.settings().deliveryTimeout()));
+                true,
+                IN_FLIGHT,
+                BATCH_BYTES,
+                LINGER,
+                Compression.NONE,
+                scene.settings().deliveryTimeout()));
         sizes = new SendSettings(1, 1, WorkloadSettings.KEYS, payloadBytes, WorkloadSettings.UNANSWERED_MAX);
     }
 

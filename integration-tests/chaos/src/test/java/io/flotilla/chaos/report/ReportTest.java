@@ -122,7 +122,9 @@ class ReportTest {
         assertThat(document.getElementsByTagName("h1").item(0).getTextContent()).contains("INVALID");
         assertThat(page).contains("flotilla chaos replay " + run.getFileName() + " --backend netns --brokers 5");
         assertThat(page).contains("alert(&#39;x&#39;)").doesNotContain("alert('x')");
-        assertThat(page.split("</script", -1)).as("a browser ends a script at the first such text").hasSize(3);
+        assertThat(page.split("</script", -1))
+                .as("a browser ends a script at the first such text")
+                .hasSize(3);
     }
 
     @Test

@@ -48,8 +48,12 @@ final class KeyedHistory {
     void grow(long activeBase) {
         int action = random.nextInt(20);
         if (action < 9) {
-            entries.add(PARTITION.entries().append(
-                    EntryFormat.LEVEL_COUNTING_TIME, MILLIS, List.of(batch(true).buffer())));
+            entries.add(PARTITION
+                    .entries()
+                    .append(
+                            EntryFormat.LEVEL_COUNTING_TIME,
+                            MILLIS,
+                            List.of(batch(true).buffer())));
         } else if (action < 12) {
             boolean whole = random.nextInt(3) > 0;
             RecordBatch batch = batch(whole);
@@ -57,8 +61,8 @@ final class KeyedHistory {
             int lost = whole ? -1 : random.nextInt(3);
             IntStream.range(0, 3)
                     .filter(part -> part != lost)
-                    .forEach(part -> entries.add(
-                            PARTITION.entries().batchPart(MILLIS, batch, part * partBytes, partBytes)));
+                    .forEach(part ->
+                            entries.add(PARTITION.entries().batchPart(MILLIS, batch, part * partBytes, partBytes)));
         } else if (action < 15) {
             entries.add(PARTITION.entries().rollSegment(MILLIS, activeBase));
         } else if (action < 19 && activeBase > start) {

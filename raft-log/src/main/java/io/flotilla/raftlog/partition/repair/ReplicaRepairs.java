@@ -139,7 +139,8 @@ public final class ReplicaRepairs<K> implements AutoCloseable {
 
     private boolean needsRepair(Repairable<K> replica) {
         Stage stage = rejoining.get(replica.id());
-        if (stage == Stage.LEAVING || (stage == Stage.JOINING && replica.failure().isEmpty())) {
+        if (stage == Stage.LEAVING
+                || (stage == Stage.JOINING && replica.failure().isEmpty())) {
             return true;
         }
         return switch (Damage.of(replica.failure())) {
@@ -252,7 +253,8 @@ public final class ReplicaRepairs<K> implements AutoCloseable {
         try {
             return replica.durablePosition();
         } catch (IOException unreadable) {
-            log.error("the checkpoint of a damaged replica cannot be read either partition={}", replica.id(), unreadable);
+            log.error(
+                    "the checkpoint of a damaged replica cannot be read either partition={}", replica.id(), unreadable);
             return LogPosition.NONE;
         }
     }

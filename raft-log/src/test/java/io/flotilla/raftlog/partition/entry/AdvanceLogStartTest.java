@@ -30,9 +30,7 @@ class AdvanceLogStartTest {
             ByteBuffer damaged = entry();
             damaged.put(bit / 8, (byte) (damaged.get(bit / 8) ^ (1 << bit % 8)));
 
-            assertThatThrownBy(() -> FORMAT.decode(damaged))
-                    .as("bit %d", bit)
-                    .isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> FORMAT.decode(damaged)).as("bit %d", bit).isInstanceOf(IOException.class);
         }
     }
 

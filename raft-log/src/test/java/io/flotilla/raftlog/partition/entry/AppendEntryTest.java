@@ -76,9 +76,7 @@ class AppendEntryTest {
                 continue;
             }
 
-            assertThatThrownBy(() -> FORMAT.decode(damaged))
-                    .as("byte %d", at)
-                    .isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> FORMAT.decode(damaged)).as("byte %d", at).isInstanceOf(IOException.class);
         }
     }
 

@@ -47,7 +47,8 @@ public final class BrokerUnits {
                 metadata.add(group);
             }
         }
-        units.add(ownUnit("metadata", metadata, metadata.stream().map(Unit::nameOf).toList()));
+        units.add(ownUnit(
+                "metadata", metadata, metadata.stream().map(Unit::nameOf).toList()));
         return units;
     }
 

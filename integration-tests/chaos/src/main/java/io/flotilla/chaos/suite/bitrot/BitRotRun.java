@@ -115,7 +115,8 @@ final class BitRotRun implements Ordeal {
     /** Demands that every record was taken, which the judge does not while a fault acts. */
     @Override
     public List<String> inspect(LocalBackend stopped) {
-        long lacking = SendFigures.of(stopped.site().directory().resolve(ChaosRun.HISTORY)).unacknowledged();
+        long lacking = SendFigures.of(stopped.site().directory().resolve(ChaosRun.HISTORY))
+                .unacknowledged();
         return lacking == 0
                 ? List.of()
                 : List.of(lacking + " records were not acknowledged, though a majority was there all the time");
@@ -203,7 +204,8 @@ final class BitRotRun implements Ordeal {
         /** Damages the stopped victim. Copies of its undamaged files are the earlier states for the round after the next. */
         private List<Damage> damage(int round, List<Unit> units) throws IOException {
             Path folder = Files.createDirectories(copies.resolve(Integer.toString(round % 2)));
-            UnaryOperator<Path> copyOf = file -> folder.resolve(cluster.dataDirectory(VICTIM).relativize(file));
+            UnaryOperator<Path> copyOf =
+                    file -> folder.resolve(cluster.dataDirectory(VICTIM).relativize(file));
             List<Damage> damages = new DamagePlan(seed, mutations, copyOf).draw(round, units, places - tally.places());
             DirectoryTree.clear(folder);
             for (Unit unit : units) {
@@ -221,7 +223,8 @@ final class BitRotRun implements Ordeal {
         private static List<Place> withDamagedOpenSegment(List<Damage> damages) {
             return damages.stream()
                     .filter(damage -> Unit.isOpenSegment(damage.kind()))
-                    .map(damage -> new Place(TOPIC.name(), damage.unit().partition().orElseThrow()))
+                    .map(damage ->
+                            new Place(TOPIC.name(), damage.unit().partition().orElseThrow()))
                     .toList();
         }
 

@@ -65,7 +65,8 @@ public final class BitRotSuite implements Callable<Integer> {
                         + " violations=" + finding.complaints().size()
                         + " acknowledged=" + finding.sends().acknowledged()
                         + " ledByVictim=" + run.ledByVictim() + " leftOut=" + run.leftOut()
-                        + " seconds=" + Duration.ofNanos(System.nanoTime() - startNanos).toSeconds()
+                        + " seconds="
+                        + Duration.ofNanos(System.nanoTime() - startNanos).toSeconds()
                         + (passed || run.directory() == null ? "" : " data=" + run.directory()));
     }
 

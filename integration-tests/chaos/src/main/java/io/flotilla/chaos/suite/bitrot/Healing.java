@@ -40,7 +40,9 @@ final class Healing {
     Healing(ProcessCluster cluster, int victim, Replicas replicas) throws IOException {
         this.replicas = replicas;
         this.data = cluster.dataDirectory(victim);
-        this.logs = cluster.brokerIds().stream().map(id -> cluster.log(id).tailFromNow()).toList();
+        this.logs = cluster.brokerIds().stream()
+                .map(id -> cluster.log(id).tailFromNow())
+                .toList();
         this.quarantinedBefore = quarantined();
     }
 
@@ -99,7 +101,8 @@ final class Healing {
 
     /** Returns what the brokers have said of a unit in this round, and what of it has come into the victim's quarantine. */
     List<String> evidence(Unit unit) throws IOException {
-        logs.forEach(log -> log.newLines().stream().filter(LOUD.asMatchPredicate()).forEach(said::add));
+        logs.forEach(
+                log -> log.newLines().stream().filter(LOUD.asMatchPredicate()).forEach(said::add));
         Set<String> found = quarantined();
         found.removeAll(quarantinedBefore);
         found.addAll(said);

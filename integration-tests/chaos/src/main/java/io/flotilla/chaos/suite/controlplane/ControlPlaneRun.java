@@ -162,7 +162,8 @@ final class ControlPlaneRun implements Ordeal, AutoCloseable {
             FaultId how = kind % 2 == 0 ? FaultId.KILL : FaultId.TERMINATE;
             boolean leader = kind % KINDS < 2;
             Target target = Target.of(leader ? Target.Role.CONTROLLER : Target.Role.ANY);
-            long seed = leader ? 0 : seedOfFollower(roles, target, stage.backend().nodes());
+            long seed =
+                    leader ? 0 : seedOfFollower(roles, target, stage.backend().nodes());
             turns.giveAndAwaitHalf(callsPerHalf);
             stage.hold(new PlannedFault(new FaultSpec(how, target, new TreeMap<>()), seed, 0, 0), struck -> {
                 restarted.addAll(struck);

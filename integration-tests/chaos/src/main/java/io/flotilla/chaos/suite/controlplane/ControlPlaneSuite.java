@@ -55,8 +55,8 @@ public final class ControlPlaneSuite implements Callable<Integer> {
                 failed += Ordeals.verdict(
                         NAME,
                         finding.passed(),
-                        "seed=" + seed + " " + run.details() + " complaints=" + finding.complaints().size()
-                                + finding.cause());
+                        "seed=" + seed + " " + run.details() + " complaints="
+                                + finding.complaints().size() + finding.cause());
             }
         }
         return seeds == 1 ? failed : Ordeals.verdict(NAME, failed == 0, "seeds=" + seeds + " failed=" + failed);

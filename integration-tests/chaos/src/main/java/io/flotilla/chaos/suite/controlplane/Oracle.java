@@ -45,7 +45,11 @@ record Oracle(Figures figures, List<String> complaints) {
      * @throws IOException           if a file is damaged, or an entry is no command
      */
     static Oracle of(
-            String clusterId, List<List<Entry>> logs, List<Path> dataFolders, List<OwnedName> names, Predicate<String> shared)
+            String clusterId,
+            List<List<Entry>> logs,
+            List<Path> dataFolders,
+            List<OwnedName> names,
+            Predicate<String> shared)
             throws IOException {
         Map<Path, Snapshot> snapshots = new TreeMap<>();
         for (Path folder : dataFolders) {

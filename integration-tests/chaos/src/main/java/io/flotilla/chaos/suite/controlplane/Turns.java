@@ -42,7 +42,8 @@ final class Turns {
         int added = Math.min(more, total - given);
         given += added;
         free.release(added);
-        Site.await(TIMEOUT, "half of " + more + " calls to begin", () -> free.availablePermits() <= more / 2, this::state);
+        Site.await(
+                TIMEOUT, "half of " + more + " calls to begin", () -> free.availablePermits() <= more / 2, this::state);
     }
 
     /** Gives all turns that are left, and waits until their calls have ended. */

@@ -103,7 +103,8 @@ public final class GroupsSuite implements Callable<Integer> {
         var run = new GroupsRun(settings, disturbance);
         Finding finding = ordeals.run("groups-" + disturbance, seed, run);
         System.out.println("RESULT " + disturbance + (finding.passed() ? " PASS" : " FAIL")
-                + " records=" + finding.sends().acknowledged() + " failed=" + finding.sends().unacknowledged()
+                + " records=" + finding.sends().acknowledged() + " failed="
+                + finding.sends().unacknowledged()
                 + " " + run.figures() + " complaints=" + finding.complaints().size()
                 + finding.cause().lines().findFirst().orElse(""));
         return finding.passed();

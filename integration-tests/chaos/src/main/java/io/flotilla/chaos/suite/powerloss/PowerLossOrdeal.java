@@ -37,7 +37,8 @@ final class PowerLossOrdeal extends PowerOrdeal {
             narrator.tell("trial " + number + " writes to " + clients.topic().name());
             stage.awaitAcknowledged(PROOF + random.nextLong(PROOF), TIMEOUT);
             stage.hold(new PlannedFault(loss, random.nextLong(), 0, 0, Trigger.ACK), victims -> {
-                narrator.tell("power cut for brokers " + victims + ", " + stage.acknowledged() + " records acknowledged");
+                narrator.tell(
+                        "power cut for brokers " + victims + ", " + stage.acknowledged() + " records acknowledged");
                 if (count == 1) {
                     stage.awaitAcknowledged(PROOF, TIMEOUT);
                 }

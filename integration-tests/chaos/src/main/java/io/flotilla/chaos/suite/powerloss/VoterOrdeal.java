@@ -130,8 +130,9 @@ final class VoterOrdeal extends PowerOrdeal {
                     ElectionLines.reignIn(line).ifPresent(begun::add);
                 }
             }
-            Optional<Vote> vote =
-                    votes.stream().filter(given -> begun.contains(given.reign())).findFirst();
+            Optional<Vote> vote = votes.stream()
+                    .filter(given -> begun.contains(given.reign()))
+                    .findFirst();
             if (vote.isPresent()) {
                 return vote;
             }
@@ -166,7 +167,8 @@ final class VoterOrdeal extends PowerOrdeal {
     @Override
     public List<String> inspect(LocalBackend backend) throws IOException {
         for (int id : backend.nodes()) {
-            backend.cluster().log(id).lines().forEach(line -> ElectionLines.reignIn(line).ifPresent(reigns::add));
+            backend.cluster().log(id).lines().forEach(line -> ElectionLines.reignIn(line)
+                    .ifPresent(reigns::add));
         }
         List<String> complaints = new ArrayList<>(DoubleLeaders.of(reigns));
         complaints.addAll(super.inspect(backend));

@@ -32,7 +32,8 @@ public final class VoterPowerLossSuite implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         List<VoterOrdeal> rounds = trials.run(NAME, VoterOrdeal::new);
-        List<Duration> ages = rounds.stream().flatMap(round -> round.voteAges().stream()).toList();
+        List<Duration> ages =
+                rounds.stream().flatMap(round -> round.voteAges().stream()).toList();
         long fresh = ages.stream().filter(age -> age.toMillis() < 10).count();
         int terms = 0;
         int doubles = 0;
@@ -42,6 +43,7 @@ public final class VoterPowerLossSuite implements Callable<Integer> {
         }
         return trials.verdict(
                 NAME,
-                " votes=" + ages.size() + " within_10_ms=" + fresh + " terms_led=" + terms + " double_leaders=" + doubles);
+                " votes=" + ages.size() + " within_10_ms=" + fresh + " terms_led=" + terms + " double_leaders="
+                        + doubles);
     }
 }

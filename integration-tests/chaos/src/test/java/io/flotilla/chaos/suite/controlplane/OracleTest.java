@@ -166,7 +166,8 @@ final class OracleTest {
                     ? new TopicDescription(name, Topic.idText(id), 1, Map.of(), List.of(), Map.of())
                     : null;
         };
-        Admin admin = (Admin) Proxy.newProxyInstance(Admin.class.getClassLoader(), new Class<?>[] {Admin.class}, answering);
+        Admin admin =
+                (Admin) Proxy.newProxyInstance(Admin.class.getClassLoader(), new Class<?>[] {Admin.class}, answering);
         OwnedName owned = new OwnedName(admin, NewTopic.of(name, 1, 1));
         while (script.hasNext()) {
             owned.make((OwnedName.Call) script.next());
