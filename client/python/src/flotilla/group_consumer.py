@@ -119,7 +119,8 @@ class GroupConsumer:
             self._thread.run(self._consumer.commit(offsets))
 
     def commit_async(self, offsets: Mapping[TopicPartition, CommittedOffset | int] | None = None) -> Future[None]:
-        """`commit` without waiting. Commits take effect in the order in which they are asked for."""
+        """`commit` without waiting. Commits take effect in the order in which they are asked for, and the consumer waits
+        for them before it hands partitions over or closes."""
         committed: Future[None] = Answer(self._thread)
 
         def done(task: asyncio.Future[None]) -> None:

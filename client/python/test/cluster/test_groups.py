@@ -118,6 +118,26 @@ def test_commits_by_hand_have_an_order_and_metadata_and_outlive_members(
     assert offsets(client, topic) == {0: 21}
 
 
+def test_commits_under_way_are_waited_for_before_a_hand_over_and_at_the_end(
+    client: FlotillaClient, new_topic: Callable[..., str]
+) -> None:
+    topic, later = new_topic(), new_topic()
+    first, second = TopicPartition(topic, 0), TopicPartition(later, 0)
+
+    class Committing(Member):
+        def on_revoked(self, partitions: frozenset[TopicPartition]) -> None:
+            for offset in range(COUNT + 1):
+                self.consumer.commit_async(dict.fromkeys(partitions, offset))
+
+    with Committing(client, GroupSettings(f"group-{topic}", topic, auto_commit_interval=0)) as member:
+        poll_until("it has the first", lambda: member.consumer.assignment == {first}, member)
+        member.consumer.subscribe([later])
+        poll_until("it has the second", lambda: member.consumer.assignment == {second}, member)
+
+    committed = client.admin().groups().committed(f"group-{topic}")
+    assert {partition: at.offset for partition, at in committed.items()} == {first: COUNT, second: COUNT}
+
+
 def test_a_member_seeks_pauses_and_knows_where_it_is(client: FlotillaClient, new_topic: Callable[..., str]) -> None:
     topic = new_topic()
     partition = TopicPartition(topic, 0)
@@ -338,18 +358,20 @@ def test_a_python_member_and_a_java_member_share_a_group(
         arguments = ("consume", topic, "-g", f"group-{topic}", "-n", str(COUNT), "-f", "%p %o\\n")
         printed.extend(flotilla(brokers.bootstrap, *arguments).decode().splitlines())
 
-    with Member(client, settings(topic)) as python:
+    # The start of a JVM can outlast the short session of the other tests, and a member that is lost leaves records to read again.
+    with Member(client, GroupSettings(f"group-{topic}", topic)) as python:
         poll_until("it reads all", lambda: len(python.processed) == 2 * COUNT, python)
         other = threading.Thread(target=java)
         other.start()
         poll_until("they share", lambda: len(python.consumer.assignment) == 1, python)
         fill(client, topic, 2, COUNT)
         poll_until("Java has read its share", lambda: not other.is_alive(), python)
-        poll_until("all is read", lambda: len(python.processed) + len(printed) == 4 * COUNT, python)
+        poll_until("all is read", lambda: len(python.processed) + len(printed) >= 4 * COUNT, python)
 
     theirs = [(TopicPartition(topic, int(line.split()[0])), int(line.split()[1])) for line in printed]
     assert len(theirs) == COUNT
-    assert len(python.processed.keys() | set(theirs)) == 4 * COUNT, "none came twice"
+    assert len(python.processed.keys() | set(theirs)) == 4 * COUNT
+    assert python.processed.keys().isdisjoint(theirs), f"none came twice; Python's member heard {python.heard}"
     await_condition("both have committed", lambda: offsets(client, topic) == {0: 2 * COUNT, 1: 2 * COUNT})
 
 

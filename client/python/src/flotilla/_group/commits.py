@@ -21,17 +21,25 @@ class Commits:
         self.progress = progress
         self._committer = committer
         self._own: asyncio.Task[None] | None = None
+        self._unanswered: set[asyncio.Task[None]] = set()
 
     def send(self, by: Committer, offsets: Mapping[TopicPartition, CommittedOffset]) -> asyncio.Task[None]:
         """Fails as `OffsetCommitter.commit`."""
         sent = self._committer.commit(by, offsets)
+        self._unanswered.add(sent)
 
         def done(task: asyncio.Task[None]) -> None:
+            self._unanswered.discard(task)
             if not task.cancelled() and task.exception() is None:
                 self.progress.committed(by.held, offsets)
 
         sent.add_done_callback(done)
         return sent
+
+    async def answered(self) -> None:
+        """Waits until all commits so far have an answer, good or bad. They go on if the wait is given up."""
+        if self._unanswered:
+            await asyncio.wait(self._unanswered)
 
     def send_processed(self, by: Committer, partitions: Collection[TopicPartition]) -> asyncio.Task[None]:
         """What is processed of these partitions and not committed yet."""

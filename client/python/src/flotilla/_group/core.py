@@ -203,12 +203,17 @@ class GroupCore:
             self._starting.add(following.given_beyond(self.held))
 
     async def _revoke(self, partitions: frozenset[TopicPartition], by: float) -> None:
+        """Waits for commits that are under way, the listener's too: once the partitions are given up, they are refused."""
         if not partitions:
             return
         if self._progress.commits_itself:
-            left = min(self._client.request_timeout, by - lease_time())
-            await self._last_commit(partitions, left)
-        await self._listener.on_revoked(partitions)
+            await self._last_commit(self._commits.send_processed(self._committer(), partitions), by)
+        try:
+            await self._listener.on_revoked(partitions)
+        except Exception:
+            await self._last_commit(self._commits.answered(), by)
+            raise
+        await self._last_commit(self._commits.answered(), by)
 
     async def _lose(self, partitions: frozenset[TopicPartition]) -> None:
         if partitions:
@@ -266,10 +271,10 @@ class GroupCore:
     def _committer(self) -> Committer:
         return Committer(self._life.member_id, self._applied.member_epoch, dict(self.held))
 
-    async def _last_commit(self, partitions: Collection[TopicPartition], timeout: float) -> None:
+    async def _last_commit(self, commit: Awaitable[None], by: float) -> None:
         await self._await(
-            self._commits.send_processed(self._committer(), partitions),
-            timeout,
+            commit,
+            min(self._client.request_timeout, by - lease_time()),
             "records will be processed again, since their offsets could not be committed",
         )
 
@@ -334,10 +339,7 @@ class GroupCore:
         try:
             if self._settling is not None:  # of a poll that was given up
                 await self._await(self._settle(), deadline - self._loop.time(), "gave up what a poll had begun")
-            if self._progress.commits_itself:
-                await self._last_commit(self.held, deadline - self._loop.time())
-            if self.held:
-                await self._listener.on_revoked(frozenset(self.held))
+            await self._revoke(frozenset(self.held), lease_time() + deadline - self._loop.time())
         finally:
             self._closed = True
             left = deadline - self._loop.time()

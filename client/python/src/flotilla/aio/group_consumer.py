@@ -95,7 +95,8 @@ class GroupConsumer:
         await asyncio.shield(self.commit_async(offsets))
 
     def commit_async(self, offsets: Mapping[TopicPartition, CommittedOffset | int] | None = None) -> asyncio.Future[None]:
-        """`commit` without waiting. Commits take effect in the order in which they are asked for."""
+        """`commit` without waiting. Commits take effect in the order in which they are asked for, and the consumer waits
+        for them before it hands partitions over or closes."""
         return self._core.commit(None if offsets is None else _to_commit(offsets))
 
     async def committed(self, partitions: Collection[TopicPartition]) -> dict[TopicPartition, CommittedOffset]:

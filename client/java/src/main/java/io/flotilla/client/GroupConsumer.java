@@ -61,7 +61,10 @@ public interface GroupConsumer extends AutoCloseable {
      */
     void commit();
 
-    /** {@link #commit()} without waiting. Commits take effect in the order in which they are asked for. */
+    /**
+     * {@link #commit()} without waiting. Commits take effect in the order in which they are asked for, and the consumer waits
+     * for them before it hands partitions over or closes.
+     */
     CompletableFuture<Void> commitAsync();
 
     /**

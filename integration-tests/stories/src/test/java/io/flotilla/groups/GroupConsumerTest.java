@@ -1,5 +1,6 @@
 package io.flotilla.groups;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -33,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -337,5 +339,36 @@ class GroupConsumerTest {
             assertThat(consumer.committed(Set.of(first, second)))
                     .isEqualTo(Map.of(first, CommittedOffset.of(commits), second, CommittedOffset.of(commits - 1)));
         }
+    }
+
+    @Test
+    void shouldWaitForCommitsUnderWayBeforeItHandsOverOrCloses() {
+        AtomicReference<GroupConsumer> self = new AtomicReference<>();
+        List<CompletableFuture<Void>> asked = new ArrayList<>();
+        RebalanceListener listener = new RebalanceListener() {
+            @Override
+            public void onRevoked(Set<TopicPartition> partitions) {
+                for (TopicPartition partition : partitions) {
+                    for (int offset = 0; offset <= 1; offset++) { // the second waits for the answer to the first
+                        asked.add(
+                                requireNonNull(self.get()).commitAsync(Map.of(partition, CommittedOffset.of(offset))));
+                    }
+                }
+            }
+        };
+        TopicPartition other = new TopicPartition(name + "-other", 0);
+        client.admin().createTopic(NewTopic.of(other.topic(), 1, 1));
+        try (GroupConsumer consumer = client.groupConsumer(
+                settings().withAutoCommitInterval(Duration.ZERO).withListener(listener))) {
+            self.set(consumer);
+            pollUntilAssigned(consumer, Set.of(first, second));
+
+            consumer.subscribe(Set.of(other.topic()));
+            pollUntilAssigned(consumer, Set.of(other));
+        }
+
+        CommittedOffset last = CommittedOffset.of(1);
+        assertThat(client.admin().groups().committed(name)).isEqualTo(Map.of(first, last, second, last, other, last));
+        assertThat(asked).hasSize(6).allSatisfy(commit -> assertThat(commit).succeedsWithin(PATIENCE));
     }
 }

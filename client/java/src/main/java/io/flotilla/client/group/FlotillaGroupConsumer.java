@@ -199,15 +199,19 @@ public final class FlotillaGroupConsumer implements GroupConsumer {
         }
     }
 
+    /** Waits for commits that are under way, the listener's too: once the partitions are given up, they are refused. */
     private void revoke(Set<TopicPartition> partitions, long byNanos) {
         if (partitions.isEmpty()) {
             return;
         }
         if (progress.commitsItself()) {
-            long left = Math.min(client.requestTimeout().toNanos(), byNanos - System.nanoTime());
-            awaitLastCommit(progress.commit(committer(), partitions), left);
+            awaitLastCommit(progress.commit(committer(), partitions), byNanos);
         }
-        settings.listener().onRevoked(Set.copyOf(partitions));
+        try {
+            settings.listener().onRevoked(Set.copyOf(partitions));
+        } finally {
+            awaitLastCommit(progress.answered(), byNanos);
+        }
     }
 
     private void lose(Set<TopicPartition> partitions) {
@@ -354,12 +358,7 @@ public final class FlotillaGroupConsumer implements GroupConsumer {
 
     private void leave(long deadlineNanos) {
         try {
-            if (progress.commitsItself()) {
-                awaitLastCommit(progress.commit(committer(), held.keySet()), deadlineNanos - System.nanoTime());
-            }
-            if (!held.isEmpty()) {
-                settings.listener().onRevoked(Set.copyOf(held.keySet()));
-            }
+            revoke(held.keySet(), deadlineNanos);
         } finally {
             closed = true;
             await(membership.leave(), deadlineNanos - System.nanoTime(), "could not leave the group in time");
@@ -375,7 +374,8 @@ public final class FlotillaGroupConsumer implements GroupConsumer {
         reader.abandon();
     }
 
-    private void awaitLastCommit(CompletableFuture<Void> commit, long nanos) {
+    private void awaitLastCommit(CompletableFuture<Void> commit, long byNanos) {
+        long nanos = Math.min(client.requestTimeout().toNanos(), byNanos - System.nanoTime());
         await(commit, nanos, "records will be processed again, since their offsets could not be committed");
     }
 

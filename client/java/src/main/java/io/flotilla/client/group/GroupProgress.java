@@ -94,6 +94,11 @@ final class GroupProgress {
         return commit(as, offsets);
     }
 
+    /** Completes once all commits so far have an answer, good or bad. */
+    CompletableFuture<Void> answered() {
+        return committer.answered();
+    }
+
     CompletableFuture<Void> commit(OffsetCommitter.Committer as, Map<TopicPartition, CommittedOffset> offsets) {
         return committer
                 .commit(as, offsets)

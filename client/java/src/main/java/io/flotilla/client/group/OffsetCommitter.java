@@ -48,6 +48,9 @@ final class OffsetCommitter {
     @GuardedBy("this")
     private boolean underWay;
 
+    @GuardedBy("this")
+    private CompletableFuture<Void> newest = CompletableFuture.completedFuture(null);
+
     /**
      * Who commits.
      *
@@ -101,9 +104,15 @@ final class OffsetCommitter {
                 return done;
             }
             waiting.add(new Commit(committer, Map.copyOf(offsets), done));
+            newest = done;
         }
         next();
         return done;
+    }
+
+    /** Completes once all commits so far have an answer. It never fails, since each commit tells its own failure. */
+    synchronized CompletableFuture<Void> answered() {
+        return newest.exceptionally(failure -> null);
     }
 
     private void next() {
