@@ -68,6 +68,7 @@ final class RecoveredPartitionTest {
             assertThat(known.get(0).highWatermark()).isEqualTo(RECORDS);
             assertThat(known.subList(1, 3))
                     .noneMatch(RecoverableReplica::isKnown)
+                    .noneMatch(replica -> replica.unknownBecause().contains("CompletionException"))
                     .allMatch(replica -> replica.fencedSince().isPresent());
             assertThatThrownBy(() -> admin.recoverPartition(ORDERS, SURVIVOR, "orders-1"))
                     .hasMessageContaining("'orders-1'")

@@ -11,6 +11,7 @@ import io.flotilla.metadata.Operation;
 import io.flotilla.metadata.PartitionAssignment;
 import io.flotilla.metadata.core.RecoveryRules;
 import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.v1.RecoverPartitionRequest;
 import io.flotilla.protocol.v1.RecoverPartitionResponse;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,7 +114,9 @@ final class PartitionRecovery {
                 .filter(BrokerStatus::isFenced)
                 .ifPresent(status -> replica.setFencedSince(WireTimes.timestamp(status.fencedAtMillis())));
         if (known == null) {
-            return replica.setUnknownBecause(String.valueOf(failure)).build();
+            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            Object reason = cause instanceof LogException refusal ? refusal.getMessage() : cause;
+            return replica.setUnknownBecause(String.valueOf(reason)).build();
         }
         return replica.setLogStartOffset(known.getLogStartOffset())
                 .setHighWatermark(known.getHighWatermark())
