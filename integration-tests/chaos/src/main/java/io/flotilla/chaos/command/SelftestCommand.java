@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
         footerHeading = "%nExamples:%n",
         footer = {
             "  flotilla chaos selftest --plants P1,P4 --seeds 3 --clean 2",
-            "  flotilla chaos selftest --parallel 3                # all of it: more than an hour"
+            "  flotilla chaos selftest --parallel 2                # all of it: three hours on two cores"
         })
 final class SelftestCommand implements Callable<Integer>, Task {
     private final Terminal terminal;
@@ -76,7 +76,7 @@ final class SelftestCommand implements Callable<Integer>, Task {
             defaultValue = "1",
             description = {
                 "Runs at a time, 1 to 8, each with a cluster of its own (default: ${DEFAULT-VALUE}). Brokers that get too"
-                        + " little of the processors are late: 3 is right for two cores."
+                        + " little of the processors are late: 2 is right for two cores."
             })
     private int parallel;
 

@@ -31,7 +31,11 @@ final class Agent {
         for (String script : scripts) {
             options.add("script:" + extract(script, folder));
         }
-        return List.of(agent.append(String.join(",", options)).toString(), "-Dflotilla.chaos.hits=" + hits(folder));
+        return List.of(
+                agent.append(String.join(",", options)).toString(),
+                // No rule is for the subclasses of a class, and looking for those slows every start down.
+                "-Dorg.jboss.byteman.skip.overriding.rules=true",
+                "-Dflotilla.chaos.hits=" + hits(folder));
     }
 
     /** Where the rules of such JVMs count. */

@@ -21,8 +21,7 @@ final class JvmHeap {
     /** Collects garbage there and returns what is left, in bytes; empty if the JVM does not answer soon. */
     static OptionalLong afterCollection(long pid) {
         try {
-            command(pid, "GC.run");
-            return usedBytes(command(pid, "GC.heap_info"));
+            return usedBytes(command(pid, "GC.run\nGC.heap_info")); // each jcmd is a JVM, so one takes both
         } catch (IOException silent) {
             return OptionalLong.empty();
         }
@@ -42,7 +41,8 @@ final class JvmHeap {
 
     private static String command(long pid, String what) throws IOException {
         String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-        Process process = new ProcessBuilder(List.of(jcmd, Long.toString(pid), what))
+        Process process = new ProcessBuilder(
+                        List.of(jcmd, "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", Long.toString(pid), what))
                 .redirectErrorStream(true)
                 .start();
         try {
