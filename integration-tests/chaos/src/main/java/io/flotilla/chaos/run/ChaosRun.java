@@ -146,7 +146,7 @@ public final class ChaosRun {
             LeaderObserver leaders = new LeaderObserver(recorder, backend, view, name -> used.stream()
                     .map(Topic::name)
                     .anyMatch(name::equals));
-            LogObserver logs = new LogObserver(recorder, backend, groups::of, story);
+            LogObserver logs = new LogObserver(recorder, backend, groups::of);
             ResourceObserver resources = new ResourceObserver(recorder, backend);
             observers.start("observe-leaders", LEADERS_MILLIS, leaders);
             observers.start("observe-logs", LOGS_MILLIS, () -> {

@@ -27,16 +27,14 @@ final class LogObserver implements Observer {
     private final Recorder recorder;
     private final Backend backend;
     private final Function<String, Place> groups;
-    private final Story story;
     private final Map<Integer, Long> positions = new HashMap<>();
     private final AtomicLong votes = new AtomicLong();
 
     /** @param groups names the partition of a Raft group by the last twelve digits of its id */
-    LogObserver(Recorder recorder, Backend backend, Function<String, Place> groups, Story story) {
+    LogObserver(Recorder recorder, Backend backend, Function<String, Place> groups) {
         this.recorder = recorder;
         this.backend = backend;
         this.groups = groups;
-        this.story = story;
     }
 
     /** How many votes were seen. */
@@ -52,7 +50,7 @@ final class LogObserver implements Observer {
     }
 
     private void read(int node, String line) {
-        if (Complaints.isOne(line) && !story.explains(node, line)) {
+        if (Complaints.isOne(line)) {
             recorder.write(nanos -> new Event.LogComplaint(nanos, node, line));
         }
         ElectionLines.voteIn(line).ifPresent(vote -> {

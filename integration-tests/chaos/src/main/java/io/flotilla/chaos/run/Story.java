@@ -16,9 +16,4 @@ public interface Story {
 
     /** Strikes the cluster while the clients work, and returns once it is healed. */
     void play(Stage stage) throws IOException;
-
-    /** Says whether the story has caused a line that a broker otherwise must never log. Any thread may ask. */
-    default boolean explains(int node, String line) {
-        return false;
-    }
 }

@@ -27,11 +27,6 @@ record StoryToItsEnd(Story story) implements Story {
     }
 
     @Override
-    public boolean explains(int node, String line) {
-        return story.explains(node, line);
-    }
-
-    @Override
     public void play(Stage stage) throws IOException {
         try {
             story.play(stage);

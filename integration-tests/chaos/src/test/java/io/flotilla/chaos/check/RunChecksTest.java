@@ -7,6 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.chaos.check.CheckResult.Status;
 import io.flotilla.chaos.history.Event;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 final class RunChecksTest {
@@ -28,6 +31,31 @@ final class RunChecksTest {
                         .judge()
                         .violated())
                 .containsExactly(CheckId.C10);
+    }
+
+    @Test
+    void shouldExcuseACorruptIndexOnlyWhereFilesHaveRottedBefore() {
+        String corrupt = "org.rocksdb.RocksDBException: Corruption: IO error: No such file or directory";
+
+        assertThat(violatedWithRotOfNodeOne(new Event.LogComplaint(Script.at(11), 1, corrupt)))
+                .doesNotContain(CheckId.C21);
+        assertThat(violatedWithRotOfNodeOne(new Event.LogComplaint(Script.at(9), 1, corrupt)))
+                .contains(CheckId.C21);
+        assertThat(violatedWithRotOfNodeOne(new Event.LogComplaint(Script.at(11), 2, corrupt)))
+                .contains(CheckId.C21);
+        assertThat(violatedWithRotOfNodeOne(new Event.LogComplaint(Script.at(11), 1, "Exception in thread main")))
+                .contains(CheckId.C21);
+    }
+
+    private static Set<CheckId> violatedWithRotOfNodeOne(Event.LogComplaint complaint) {
+        return new Script()
+                .add(new Event.FaultStep(Script.at(10), 1, "BIT_ROT", "arming", List.of(), new TreeMap<>(), ""))
+                .fault(12, 1, "BIT_ROT", "armed")
+                .fault(12, 1, "BIT_ROT", "verified")
+                .fault(13, 1, "BIT_ROT", "disarmed")
+                .add(complaint)
+                .judge()
+                .violated();
     }
 
     @Test

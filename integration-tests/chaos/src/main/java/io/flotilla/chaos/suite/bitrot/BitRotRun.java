@@ -98,12 +98,6 @@ final class BitRotRun implements Ordeal {
         return List.of(AppendWorkload.idempotent(scene, TOPIC, 1));
     }
 
-    /** RocksDB says so of an index that lacks a file, and the victim repeats it as it builds a new one. */
-    @Override
-    public boolean explains(int node, String line) {
-        return node == VICTIM && line.contains("RocksDBException: Corruption: ");
-    }
-
     @Override
     public void play(Stage stage) throws IOException {
         try (Bursts bursts = new Bursts(stage.scene(), PAYLOAD_BYTES)) {
