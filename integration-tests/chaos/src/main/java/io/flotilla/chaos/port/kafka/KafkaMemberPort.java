@@ -71,15 +71,16 @@ final class KafkaMemberPort implements MemberPort {
         try {
             return Answer.ok(consumer.use(one -> one.position(partition)));
         } catch (NoOffsetForPartitionException nothingCommitted) {
-            return positionAtStart(partition);
+            return positionAfterBeginning(nothingCommitted.partitions(), partition);
         } catch (KafkaException | IllegalStateException failure) {
             return KafkaErrors.ofCall(failure);
         }
     }
 
-    private Answer<Long> positionAtStart(TopicPartition partition) {
+    /** Kafka's consumer complains of all its partitions without a commit, whichever one it was asked about. */
+    private Answer<Long> positionAfterBeginning(Set<TopicPartition> uncommitted, TopicPartition partition) {
         try {
-            consumer.beginAtStart(Set.of(partition));
+            consumer.beginAtStart(uncommitted);
             return Answer.ok(consumer.use(one -> one.position(partition)));
         } catch (KafkaException | IllegalStateException failure) {
             return KafkaErrors.ofCall(failure);
