@@ -186,10 +186,12 @@ final class LogMutations {
     }
 
     private static boolean isLastInvoked(Draft draft, Draft.Acked send, long until) {
-        return draft.acked().stream()
-                .noneMatch(other -> other.invoked().producer() == send.invoked().producer()
-                        && other.invoked().sequence() > send.invoked().sequence()
-                        && other.invoked().nanos() < until);
+        return draft.all(
+                        SendInvoked.class,
+                        other -> other.producer() == send.invoked().producer()
+                                && other.sequence() > send.invoked().sequence()
+                                && other.nanos() < until)
+                .isEmpty();
     }
 
     /** Swaps two values of one producer everywhere, both in flight at once and acknowledged one right after the other. */

@@ -87,9 +87,8 @@ final class RunMutations {
 
     private static void zombieCommit(Draft draft) {
         CommitInvoked last = lastCommit(draft);
-        Assigned old = draft.first(
-                Assigned.class, 0, any -> any.places().contains(FIRST) && any.consumer() != last.consumer());
-        commit(draft, draft.phase("final") - 1, old.consumer(), old.generation(), last.offset());
+        handOver(draft, last.offset());
+        commit(draft, draft.phase("final") - 1, last.consumer(), last.generation(), last.offset());
     }
 
     private static void commitGoesBack(Draft draft) {
@@ -129,16 +128,17 @@ final class RunMutations {
         }
         for (int i = 0; i + 1 < polls.size(); i++) {
             Polled poll = polls.get(i);
+            long next = poll.records().offset(poll.records().size() - 1) + 1;
             boolean isRead = polls.stream()
                     .anyMatch(later -> later.consumer() == poll.consumer()
                             && later.nanos() > poll.nanos()
-                            && later.records().offset(0)
-                                    == poll.records().offset(poll.records().size() - 1) + 1);
+                            && later.records().offset(0) == next);
             boolean isWithin = draft.all(
                             PositionSet.class,
                             set -> set.consumer() == poll.consumer()
                                     && set.place().equals(FIRST)
-                                    && set.offset() == poll.records().offset(0))
+                                    && set.offset() >= poll.records().offset(0)
+                                    && set.offset() <= next)
                     .isEmpty();
             if (isRead && isWithin && offsetsOf(poll).stream().allMatch(offset -> times.getOrDefault(offset, 0) == 1)) {
                 draft.remove(poll);
@@ -161,16 +161,21 @@ final class RunMutations {
         return all.get(all.size() - 1);
     }
 
-    private static void skipOnRebalance(Draft draft) {
-        // A generation of its own at the end: it begins behind the commit, reads on from there, and commits.
+    /** A newcomer takes the first partition over at the end, in a generation of its own, which is returned. */
+    private static int handOver(Draft draft, long position) {
         Assigned last = lastAssigned(draft);
-        CommitInvoked commit = lastCommit(draft);
         long end = draft.phase("final");
         draft.add(
                 new Event.Revoked(end - 9, "group", last.consumer(), last.generation(), List.of(FIRST), false),
                 new Assigned(end - 8, "group", NEWCOMER, last.generation() + 1, List.of(FIRST)),
-                new PositionSet(end - 7, NEWCOMER, FIRST, commit.offset() + 1));
-        commit(draft, end - 1, NEWCOMER, last.generation() + 1, commit.offset() + 1);
+                new PositionSet(end - 7, NEWCOMER, FIRST, position));
+        return last.generation() + 1;
+    }
+
+    private static void skipOnRebalance(Draft draft) {
+        long beyondCommit = lastCommit(draft).offset() + 1;
+        int generation = handOver(draft, beyondCommit);
+        commit(draft, draft.phase("final") - 1, NEWCOMER, generation, beyondCommit);
     }
 
     private static void twoOwners(Draft draft) {
@@ -179,12 +184,7 @@ final class RunMutations {
     }
 
     private static void redelivery(Draft draft) {
-        Assigned last = lastAssigned(draft);
-        long end = draft.phase("final");
-        draft.add(
-                new Event.Revoked(end - 3, "group", last.consumer(), last.generation(), List.of(FIRST), false),
-                new Assigned(end - 2, "group", NEWCOMER, last.generation() + 1, List.of(FIRST)),
-                new PositionSet(end - 1, NEWCOMER, FIRST, 0));
+        handOver(draft, 0);
     }
 
     private static void staleCommit(Draft draft) {
@@ -242,17 +242,15 @@ final class RunMutations {
                 new AdminCompleted(end - 2 * SECOND, OP, 70, Outcome.OK, "", ""));
     }
 
+    /** The broker that is never killed is read each second, so that no calm time between episodes goes without a reading. */
     private static void leak(Draft draft) {
-        for (ResourcesRead read : draft.all(ResourcesRead.class, any -> any.node() == SyntheticHistory.NODES)) {
-            draft.replace(
-                    read,
-                    new ResourcesRead(
-                            read.nanos(),
-                            read.node(),
-                            read.descriptors() + 2 * read.nanos() / SECOND,
-                            read.threads(),
-                            read.heapBytes(),
-                            read.diskBytes()));
+        int node = SyntheticHistory.NODES;
+        ResourcesRead usual = draft.first(ResourcesRead.class, 0, any -> any.node() == node);
+        draft.events().removeIf(event -> event instanceof ResourcesRead read && read.node() == node);
+        for (int second = 1; second < SyntheticHistory.SECONDS; second++) {
+            long descriptors = usual.descriptors() + 2L * second;
+            draft.add(new ResourcesRead(
+                    second * SECOND, node, descriptors, usual.threads(), usual.heapBytes(), usual.diskBytes()));
         }
     }
 
@@ -291,14 +289,15 @@ final class RunMutations {
         draft.events().removeIf(event -> event instanceof LeaderSeen seen && seen.term() > 1);
     }
 
+    /** Two sends are refused beside each that succeeds. No acknowledgement is taken away, as that could make a silence. */
     private static void nothingSucceeded(Draft draft) {
-        Map<Place, Integer> counts = new HashMap<>();
+        long op = OP;
         for (Draft.Acked send : draft.acked()) {
-            SendCompleted sent = send.completed();
-            int count = counts.merge(send.place(), 1, Integer::sum) % 9;
-            if (count % 2 == 0) { // four of nine stay, so that no partition is silent for long
-                draft.replace(
-                        sent, new SendCompleted(sent.nanos(), sent.op(), sent.process(), Outcome.INFO, -1, "TIMEOUT"));
+            long nanos = send.invoked().nanos();
+            for (int i = 0; i < 2; i++, op++) {
+                draft.add(
+                        new SendInvoked(nanos, op, 70, send.place(), NEWCOMER, op - OP, 1),
+                        new SendCompleted(nanos, op, 70, Outcome.FAIL, -1, "THROTTLED"));
             }
         }
     }
