@@ -42,6 +42,10 @@ public final class NetnsBackend {
      * @throws IOException if that is not possible here, and why; it takes root
      */
     public static LocalBackend open(NetnsSettings settings) throws IOException {
+        Optional<String> obstacle = obstacle();
+        if (obstacle.isPresent()) {
+            throw new IOException("brokers cannot have network namespaces here: " + obstacle.get());
+        }
         LocalSettings processes = settings.processes();
         Map<String, String> overrides = new TreeMap<>(DEFAULTS);
         overrides.putAll(processes.overrides());
