@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * An index that goes on after a failure, on new files. RocksDB takes no more writes after one that failed, and all logs of
  * the broker share it; but nothing in it is the only copy. So whoever meets a failure begins the index anew, and each log
  * adds its points again while it is read and appended to ({@link LogIndex#refill}). There is a bound to how often. After
- * a write for which the disk had no room RocksDB goes on by itself.
+ * a write for which the disk had no room nothing is begun anew: {@link RocksIndexStore} goes on once there is room.
  *
  * <p>Threading: safe for all threads. Whoever uses the index while it is begun anew waits for that.
  */

@@ -3,36 +3,20 @@ package io.flotilla.raftlog.index;
 import io.flotilla.raftlog.raft.GroupId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
-import org.jspecify.annotations.Nullable;
-import org.rocksdb.BlockBasedTableConfig;
-import org.rocksdb.ColumnFamilyDescriptor;
-import org.rocksdb.ColumnFamilyHandle;
-import org.rocksdb.ColumnFamilyOptions;
-import org.rocksdb.CompressionType;
-import org.rocksdb.DBOptions;
-import org.rocksdb.LRUCache;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
-import org.rocksdb.RocksObject;
 import org.rocksdb.Status;
-import org.rocksdb.WriteBufferManager;
-import org.rocksdb.WriteOptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,65 +39,31 @@ import org.slf4j.LoggerFactory;
  * <p>RocksDB checksums its own blocks. Its write-ahead log is synced by {@link LogIndex#mark} only: what a crash takes
  * is built again. A database that is corrupt or of another format version is deleted and built again too.
  *
- * <p>Threading: safe for all threads. Calls hold the lock shared and {@link #close} holds it alone, since using a
- * closed RocksDB would crash the process.
+ * <p>After a full disk RocksDB may refuse writes for good: it tries to resume by itself, and gives up if it cannot make a
+ * new write-ahead log at that moment. So a call that fails for want of room, on a disk that has room again, opens the
+ * same files anew and is repeated once.
+ *
+ * <p>Threading: safe for all threads. Calls hold the lock shared; {@link #close} and {@link #reopen} hold it alone, since
+ * using a closed RocksDB would crash the process.
  */
 public final class RocksIndexStore implements IndexStore {
     private static final Logger log = LoggerFactory.getLogger(RocksIndexStore.class);
 
-    private static final int FORMAT_VERSION = 1;
-    private static final byte[] FORMAT_KEY = "format".getBytes(StandardCharsets.US_ASCII);
-    private static final int BACKGROUND_JOBS_MAX = 2;
+    static final String PROBE_FILE = "room-probe";
+    private static final int PROBE_BYTES = 4 << 10;
 
     /** What RocksDB passes on of the system's errors ENOENT and EIO. */
     private static final List<String> SYSTEM_ERRORS_OF_DAMAGE =
             List.of("No such file or directory", "Input/output error");
 
     private final ReentrantReadWriteLock lifetime = new ReentrantReadWriteLock();
-    private final Deque<RocksObject> owned;
-    final RocksDB db;
-    final ColumnFamilyHandle offsets;
-    final ColumnFamilyHandle times;
-    final ColumnFamilyHandle marks;
-    final WriteOptions unsynced;
-    final WriteOptions synced;
-    final ColumnFamilyHandle plain;
+    private final RocksDatabase.Settings settings;
+    private volatile RocksDatabase rocks;
     private boolean closed;
 
-    private RocksIndexStore(
-            Path folder, long cacheBytes, long writeBufferBytes, int openFilesMax, Deque<RocksObject> owned)
-            throws RocksDBException {
-        this.owned = owned;
-        LRUCache cache = own(new LRUCache(cacheBytes));
-        DBOptions options = own(new DBOptions())
-                .setCreateIfMissing(true)
-                .setCreateMissingColumnFamilies(true)
-                .setMaxOpenFiles(openFilesMax)
-                .setMaxBackgroundJobs(BACKGROUND_JOBS_MAX)
-                .setWriteBufferManager(own(new WriteBufferManager(writeBufferBytes, cache)));
-        ColumnFamilyOptions rows = own(new ColumnFamilyOptions())
-                .setCompressionType(CompressionType.LZ4_COMPRESSION)
-                .setTableFormatConfig(new BlockBasedTableConfig()
-                        .setBlockCache(cache)
-                        .setCacheIndexAndFilterBlocks(true)); // else they would grow outside the bound
-        List<ColumnFamilyDescriptor> families = new ArrayList<>();
-        for (String name : List.of("default", "offsets", "times", "marks")) {
-            families.add(new ColumnFamilyDescriptor(name.getBytes(StandardCharsets.US_ASCII), rows));
-        }
-        List<ColumnFamilyHandle> handles = new ArrayList<>();
-        this.db = own(RocksDB.open(options, folder.toString(), families, handles));
-        handles.forEach(this::own);
-        this.plain = handles.get(0);
-        this.offsets = handles.get(1);
-        this.times = handles.get(2);
-        this.marks = handles.get(3);
-        this.unsynced = own(new WriteOptions());
-        this.synced = own(new WriteOptions()).setSync(true);
-    }
-
-    private <T extends RocksObject> T own(T object) {
-        owned.push(object);
-        return object;
+    private RocksIndexStore(RocksDatabase.Settings settings) throws RocksDBException {
+        this.settings = settings;
+        this.rocks = RocksDatabase.open(settings);
     }
 
     /**
@@ -126,8 +76,9 @@ public final class RocksIndexStore implements IndexStore {
             throws IOException {
         loadLibrary();
         Files.createDirectories(folder);
+        var settings = new RocksDatabase.Settings(folder, cacheBytes, writeBufferBytes, openFilesMax);
         try {
-            return tryOpen(folder, cacheBytes, writeBufferBytes, openFilesMax);
+            return new RocksIndexStore(settings);
         } catch (RocksDBException failure) {
             if (!isDamage(failure)) {
                 throw new IOException("cannot open the index in " + folder + ": " + failure.getMessage(), failure);
@@ -136,7 +87,7 @@ public final class RocksIndexStore implements IndexStore {
         }
         delete(folder);
         try {
-            return tryOpen(folder, cacheBytes, writeBufferBytes, openFilesMax);
+            return new RocksIndexStore(settings);
         } catch (RocksDBException failure) {
             throw new IOException("cannot make a new index in " + folder + ": " + failure.getMessage(), failure);
         }
@@ -172,37 +123,11 @@ public final class RocksIndexStore implements IndexStore {
                         && SYSTEM_ERRORS_OF_DAMAGE.stream().anyMatch(String.valueOf(failure.getMessage())::contains));
     }
 
-    /** After such a failure RocksDB looks for room every few seconds, and then takes writes again. */
+    /** Such a failure is no reason to begin the index anew: a later call tries its files again. */
     static boolean isForWantOfSpace(IOException failure) {
         return failure.getCause() instanceof RocksDBException ofRocks
                 && ofRocks.getStatus() != null
                 && ofRocks.getStatus().getSubCode() == Status.SubCode.NoSpace;
-    }
-
-    private static RocksIndexStore tryOpen(Path folder, long cacheBytes, long writeBufferBytes, int openFilesMax)
-            throws RocksDBException {
-        Deque<RocksObject> owned = new ArrayDeque<>();
-        try {
-            RocksIndexStore store = new RocksIndexStore(folder, cacheBytes, writeBufferBytes, openFilesMax, owned);
-            store.checkFormat();
-            return store;
-        } catch (Throwable failure) {
-            owned.forEach(RocksObject::close);
-            throw failure;
-        }
-    }
-
-    private void checkFormat() throws RocksDBException {
-        byte[] expected =
-                ByteBuffer.allocate(Integer.BYTES).putInt(FORMAT_VERSION).array();
-        byte @Nullable [] found = db.get(plain, FORMAT_KEY);
-        if (found == null) {
-            db.put(plain, synced, FORMAT_KEY, expected);
-        } else if (!Arrays.equals(found, expected)) {
-            throw new RocksDBException(
-                    "index has another format than version " + FORMAT_VERSION,
-                    new Status(Status.Code.Corruption, Status.SubCode.None, null));
-        }
     }
 
     /** Deletes an index that is not open; all of it can be built again. */
@@ -223,9 +148,9 @@ public final class RocksIndexStore implements IndexStore {
 
     @Override
     public Set<GroupId> logs() throws IOException {
-        return call(() -> {
+        return call(open -> {
             Set<GroupId> found = new HashSet<>();
-            try (RocksIterator rows = db.newIterator(marks)) {
+            try (RocksIterator rows = open.db.newIterator(open.marks)) {
                 for (rows.seekToFirst(); rows.isValid(); rows.next()) {
                     ByteBuffer key = ByteBuffer.wrap(rows.key());
                     found.add(new GroupId(new UUID(key.getLong(), key.getLong())));
@@ -236,34 +161,108 @@ public final class RocksIndexStore implements IndexStore {
         });
     }
 
-    /** A use of the database. */
+    /** This is a use of the database, which may be repeated after it has failed half way. */
     interface Call<T> {
-        T run() throws RocksDBException;
+        T run(RocksDatabase rocks) throws RocksDBException;
     }
 
-    /** A use of the database without a result. */
+    /** This is such a use without a result. */
     interface Action {
-        void run() throws RocksDBException;
+        void run(RocksDatabase rocks) throws RocksDBException;
     }
 
     void run(Action action) throws IOException {
-        call(() -> {
-            action.run();
-            return closed;
+        call(open -> {
+            action.run(open);
+            return open;
         });
     }
 
     <T> T call(Call<T> call) throws IOException {
+        RocksDatabase used = rocks;
+        try {
+            return callOnce(call);
+        } catch (IOException failure) {
+            if (!isForWantOfSpace(failure) || !reopen(used)) {
+                throw failure;
+            }
+        }
+        return callOnce(call);
+    }
+
+    private <T> T callOnce(Call<T> call) throws IOException {
         lifetime.readLock().lock();
         try {
             if (closed) {
                 throw new IOException("the index is closed");
             }
-            return call.run();
+            return call.run(rocks);
         } catch (RocksDBException failure) {
             throw new IOException("the index failed: " + failure.getMessage(), failure);
         } finally {
             lifetime.readLock().unlock();
+        }
+    }
+
+    /**
+     * Replaces a database by a new opening of its files, unless another thread has done so.
+     *
+     * @return false if the disk has no room yet; nothing has changed then
+     * @throws IOException if the files do not give back all that was written; the index is closed then
+     */
+    boolean reopen(RocksDatabase failed) throws IOException {
+        lifetime.writeLock().lock();
+        try {
+            if (closed || rocks != failed) {
+                return true;
+            }
+            if (!hasRoom()) {
+                return false;
+            }
+            long written = failed.db.getLatestSequenceNumber();
+            closed = true;
+            failed.close();
+            rocks = openWith(written);
+            closed = false;
+            log.warn("opened the index again, its disk has room folder={}", settings.folder());
+            return true;
+        } finally {
+            lifetime.writeLock().unlock();
+        }
+    }
+
+    /** An opening writes all write buffers out. A file is tried too, since a disk with free bytes may be out of inodes. */
+    private boolean hasRoom() {
+        Path probe = settings.folder().resolve(PROBE_FILE);
+        try {
+            if (Files.getFileStore(settings.folder()).getUsableSpace() < settings.writeBufferBytes()) {
+                return false;
+            }
+            try {
+                Files.write(probe, new byte[PROBE_BYTES]);
+            } finally {
+                Files.deleteIfExists(probe);
+            }
+            return true;
+        } catch (IOException refused) {
+            log.debug("the disk of the index takes no file yet folder={}", settings.folder(), refused);
+            return false;
+        }
+    }
+
+    /** Open logs rely on rows that were never synced, so an opening that lacks any of the writes before is refused. */
+    private RocksDatabase openWith(long written) throws IOException {
+        try {
+            RocksDatabase opened = RocksDatabase.open(settings);
+            long found = opened.db.getLatestSequenceNumber();
+            if (found < written) {
+                opened.close();
+                throw new IOException("its files hold " + found + " of " + written + " writes");
+            }
+            return opened;
+        } catch (RocksDBException | IOException failure) {
+            throw new IOException(
+                    "the index in " + settings.folder() + " cannot be opened again: " + failure.getMessage(), failure);
         }
     }
 
@@ -273,11 +272,11 @@ public final class RocksIndexStore implements IndexStore {
         try {
             if (!closed) {
                 closed = true;
-                db.syncWal();
-                owned.forEach(RocksObject::close);
+                try (RocksDatabase last = rocks) {
+                    last.db.syncWal();
+                }
             }
         } catch (RocksDBException failure) {
-            owned.forEach(RocksObject::close);
             throw new IOException("cannot sync the index: " + failure.getMessage(), failure);
         } finally {
             lifetime.writeLock().unlock();

@@ -20,36 +20,37 @@ final class RocksKeyIndex implements KeyIndex {
 
     @Override
     public Found find(KeyPrint key) throws IOException {
-        return store.call(() -> new Found(numberAt(prefix, 0), numberAt(rowOf(key), ABSENT)));
+        return store.call(rocks -> new Found(numberAt(rocks, prefix, 0), numberAt(rocks, rowOf(key), ABSENT)));
     }
 
     @Override
     public void extend(long from, long upTo, Map<KeyPrint, Long> newest) throws IOException {
-        store.run(() -> {
-            if (numberAt(prefix, 0) != from) {
+        store.run(rocks -> {
+            if (numberAt(rocks, prefix, 0) != from) {
                 return;
             }
             try (WriteBatch rows = new WriteBatch()) {
                 for (Map.Entry<KeyPrint, Long> key : newest.entrySet()) {
                     if (key.getValue() == ABSENT) {
-                        rows.delete(store.plain, rowOf(key.getKey()));
+                        rows.delete(rocks.plain, rowOf(key.getKey()));
                     } else {
-                        rows.put(store.plain, rowOf(key.getKey()), bytesOf(key.getValue()));
+                        rows.put(rocks.plain, rowOf(key.getKey()), bytesOf(key.getValue()));
                     }
                 }
-                rows.put(store.plain, prefix, bytesOf(upTo));
-                store.db.write(store.unsynced, rows);
+                rows.put(rocks.plain, prefix, bytesOf(upTo));
+                rocks.db.write(rocks.unsynced, rows);
             }
         });
     }
 
     @Override
     public void forget() throws IOException {
-        store.run(() -> store.db.deleteRange(store.plain, store.unsynced, prefix, RocksLogIndex.behindAllKeys(prefix)));
+        store.run(rocks ->
+                rocks.db.deleteRange(rocks.plain, rocks.unsynced, prefix, RocksLogIndex.behindAllKeys(prefix)));
     }
 
-    private long numberAt(byte[] row, long otherwise) throws RocksDBException {
-        byte @Nullable [] value = store.db.get(store.plain, row);
+    private static long numberAt(RocksDatabase rocks, byte[] row, long otherwise) throws RocksDBException {
+        byte @Nullable [] value = rocks.db.get(rocks.plain, row);
         return value == null ? otherwise : ByteBuffer.wrap(value).getLong();
     }
 

@@ -39,21 +39,22 @@ final class RocksLogIndex implements LogIndex {
         if (points.isEmpty()) {
             return;
         }
-        store.run(() -> {
+        store.run(rocks -> {
             try (WriteBatch rows = new WriteBatch()) {
                 for (IndexPoint point : points) {
-                    rows.put(store.offsets, offsetKey(point.offset()), offsetRow(point));
-                    rows.put(store.times, timeKey(point.maxTimestampBefore(), point.offset()), EMPTY);
+                    rows.put(rocks.offsets, offsetKey(point.offset()), offsetRow(point));
+                    rows.put(rocks.times, timeKey(point.maxTimestampBefore(), point.offset()), EMPTY);
                 }
-                store.db.write(store.unsynced, rows);
+                rocks.db.write(rocks.unsynced, rows);
             }
         });
     }
 
     @Override
     public Optional<IndexPoint> atOrBefore(long offset) throws IOException {
-        return store.call(() -> find(
-                store.offsets,
+        return store.call(rocks -> find(
+                rocks,
+                rocks.offsets,
                 rows -> rows.seekForPrev(offsetKey(offset)),
                 rows -> pointOf(ByteBuffer.wrap(rows.key()), ByteBuffer.wrap(rows.value()))));
     }
@@ -61,8 +62,9 @@ final class RocksLogIndex implements LogIndex {
     @Override
     public OptionalLong lastBeforeTime(long timestampMillis) throws IOException {
         // Offset 0 is never behind an older record, so this key lies behind all points of smaller timestamps.
-        return store.call(() -> find(
-                        store.times,
+        return store.call(rocks -> find(
+                        rocks,
+                        rocks.times,
                         rows -> rows.seekForPrev(timeKey(timestampMillis, 0)),
                         rows -> OptionalLong.of(ByteBuffer.wrap(rows.key()).getLong(PREFIX_BYTES + Long.BYTES)))
                 .orElse(OptionalLong.empty()));
@@ -70,13 +72,16 @@ final class RocksLogIndex implements LogIndex {
 
     /** Reads the row of this log at which a seek ends. Without bounds a seek would step over all deleted rows of other logs. */
     private <T> Optional<T> find(
-            ColumnFamilyHandle family, Consumer<RocksIterator> seek, Function<RocksIterator, T> read)
+            RocksDatabase rocks,
+            ColumnFamilyHandle family,
+            Consumer<RocksIterator> seek,
+            Function<RocksIterator, T> read)
             throws RocksDBException {
         try (Slice lower = new Slice(prefix);
                 Slice upper = new Slice(behindAllKeys(prefix));
                 ReadOptions bounds =
                         new ReadOptions().setIterateLowerBound(lower).setIterateUpperBound(upper);
-                RocksIterator rows = store.db.newIterator(family, bounds)) {
+                RocksIterator rows = rocks.db.newIterator(family, bounds)) {
             seek.accept(rows);
             rows.status();
             return rows.isValid() ? Optional.of(read.apply(rows)) : Optional.empty();
@@ -91,53 +96,53 @@ final class RocksLogIndex implements LogIndex {
 
     @Override
     public void cutTo(long endOffset, long maxTimestampBefore) throws IOException {
-        store.run(() -> {
-            deleteFrom(store.offsets, offsetKey(endOffset));
-            deleteFrom(store.times, timeKey(maxTimestampBefore, endOffset));
+        store.run(rocks -> {
+            deleteFrom(rocks, rocks.offsets, offsetKey(endOffset));
+            deleteFrom(rocks, rocks.times, timeKey(maxTimestampBefore, endOffset));
         });
     }
 
     /** Deletes this log's rows from a key on, leaving no tombstone where there is none. */
-    private void deleteFrom(ColumnFamilyHandle family, byte[] from) throws RocksDBException {
-        if (find(family, rows -> rows.seek(from), RocksIterator::key).isPresent()) {
-            store.db.deleteRange(family, store.unsynced, from, behindAllKeys(prefix));
+    private void deleteFrom(RocksDatabase rocks, ColumnFamilyHandle family, byte[] from) throws RocksDBException {
+        if (find(rocks, family, rows -> rows.seek(from), RocksIterator::key).isPresent()) {
+            rocks.db.deleteRange(family, rocks.unsynced, from, behindAllKeys(prefix));
         }
     }
 
     @Override
     public void dropBefore(long startOffset) throws IOException {
-        store.run(() -> {
+        store.run(rocks -> {
             byte[] firstKept = offsetKey(startOffset);
-            byte @Nullable [] row = store.db.get(store.offsets, firstKept);
-            deleteBefore(store.offsets, firstKept);
+            byte @Nullable [] row = rocks.db.get(rocks.offsets, firstKept);
+            deleteBefore(rocks, rocks.offsets, firstKept);
             if (row != null) { // a segment without a batch has none; the times before it go with the next one
                 long maxTimestampBefore = pointOf(ByteBuffer.wrap(firstKept), ByteBuffer.wrap(row))
                         .maxTimestampBefore();
-                deleteBefore(store.times, timeKey(maxTimestampBefore, startOffset));
+                deleteBefore(rocks, rocks.times, timeKey(maxTimestampBefore, startOffset));
             }
         });
     }
 
     /** Deletes this log's rows before a key, leaving no tombstone where there is none. */
-    private void deleteBefore(ColumnFamilyHandle family, byte[] to) throws RocksDBException {
-        Optional<byte[]> first = find(family, rows -> rows.seek(prefix), RocksIterator::key);
+    private void deleteBefore(RocksDatabase rocks, ColumnFamilyHandle family, byte[] to) throws RocksDBException {
+        Optional<byte[]> first = find(rocks, family, rows -> rows.seek(prefix), RocksIterator::key);
         if (first.isPresent() && Arrays.compareUnsigned(first.get(), to) < 0) {
-            store.db.deleteRange(family, store.unsynced, prefix, to);
+            rocks.db.deleteRange(family, rocks.unsynced, prefix, to);
         }
     }
 
     @Override
     public void mark(long endOffset) throws IOException {
         byte[] row = ByteBuffer.allocate(Long.BYTES).putLong(endOffset).array();
-        store.run(() -> {
-            store.db.put(store.marks, store.synced, prefix, row); // syncs all that was written before it, too
+        store.run(rocks -> {
+            rocks.db.put(rocks.marks, rocks.synced, prefix, row); // syncs all that was written before it, too
         });
     }
 
     @Override
     public OptionalLong marked() throws IOException {
-        return store.call(() -> {
-            byte @Nullable [] row = store.db.get(store.marks, prefix);
+        return store.call(rocks -> {
+            byte @Nullable [] row = rocks.db.get(rocks.marks, prefix);
             return row == null
                     ? OptionalLong.empty()
                     : OptionalLong.of(ByteBuffer.wrap(row).getLong());
@@ -146,13 +151,13 @@ final class RocksLogIndex implements LogIndex {
 
     @Override
     public void clear() throws IOException {
-        store.run(() -> {
-            deleteFrom(store.plain, prefix);
-            if (store.db.get(store.marks, prefix) != null) { // a new log has none, and needs no sync
-                store.db.delete(store.marks, store.synced, prefix); // first: rows without a mark are not trusted
+        store.run(rocks -> {
+            deleteFrom(rocks, rocks.plain, prefix);
+            if (rocks.db.get(rocks.marks, prefix) != null) { // a new log has none, and needs no sync
+                rocks.db.delete(rocks.marks, rocks.synced, prefix); // first: rows without a mark are not trusted
             }
-            deleteFrom(store.offsets, prefix);
-            deleteFrom(store.times, prefix);
+            deleteFrom(rocks, rocks.offsets, prefix);
+            deleteFrom(rocks, rocks.times, prefix);
         });
     }
 

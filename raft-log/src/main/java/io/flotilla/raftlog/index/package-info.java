@@ -5,7 +5,8 @@
  *
  * <p>{@code RenewableIndexStore} deletes the index and opens an empty one at any failure but want of room. Reads then find their
  * place by walking the segment, until the background flusher has added the replica's points again. After five times within five
- * minutes the replicas that use the index stop instead ({@code FailedIndex}).
+ * minutes the replicas that use the index stop instead ({@code FailedIndex}). After want of room {@code RocksIndexStore} opens the
+ * same files again, once the disk takes a file; only if that fails is the index begun anew.
  */
 @NullMarked
 package io.flotilla.raftlog.index;

@@ -28,7 +28,7 @@ public final class FailingIndex {
 
     /** Has one write fail; the disk is sound again when this returns. */
     public void failOnce() throws IOException {
-        RocksIndexStore rocks = (RocksIndexStore) store.current();
+        RocksDatabase rocks = ((RocksIndexStore) store.current()).call(open -> open);
         Path aside = folder.resolveSibling("aside");
         Files.move(folder, aside);
         Files.createFile(folder);

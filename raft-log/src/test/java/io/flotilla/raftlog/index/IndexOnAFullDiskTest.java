@@ -1,0 +1,120 @@
+package io.flotilla.raftlog.index;
+
+import static io.flotilla.raftlog.index.IndexStoreContract.LOG;
+import static io.flotilla.raftlog.index.IndexStoreContract.point;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.RocksDBException;
+
+/** The disk is full where the names of RocksDB's next tables lead to {@code /dev/full}. */
+@EnabledOnOs(OS.LINUX)
+class IndexOnAFullDiskTest {
+    private static final Path FULL = Path.of("/dev/full");
+    private static final int TABLES = 200;
+
+    private final Path folder;
+    private final RenewableIndexStore store;
+    private final RocksIndexStore rocks;
+    private final LogIndex index;
+    private final List<Path> links = new ArrayList<>();
+
+    IndexOnAFullDiskTest(@TempDir Path folder) throws IOException {
+        this.folder = folder;
+        this.store = RenewableIndexStore.open(folder, 4 << 20, 4 << 20, 64);
+        this.rocks = (RocksIndexStore) store.current();
+        this.index = store.of(LOG);
+        index.add(List.of(point(10, 1)));
+        index.mark(15);
+        index.add(List.of(point(20, 2)));
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        store.close();
+    }
+
+    @Test
+    void shouldTakeWritesAsSoonAsThereIsRoomAndKeepWhatItHad() throws Exception {
+        fill();
+        makeRoom();
+
+        index.add(List.of(point(30, 3)));
+
+        assertThat(index.marked()).hasValue(15);
+        assertThat(index.atOrBefore(25)).contains(point(20, 2));
+        assertThat(index.atOrBefore(35)).contains(point(30, 3));
+        assertThat(store.current()).isSameAs(rocks);
+    }
+
+    @Test
+    void shouldRefuseWritesAndServeReadsWhileThereIsNoRoom() throws Exception {
+        fill();
+        Files.createSymbolicLink(folder.resolve(RocksIndexStore.PROBE_FILE), FULL);
+
+        assertThatThrownBy(() -> index.add(List.of(point(30, 3)))).hasMessageContaining("No space left on device");
+
+        assertThat(index.atOrBefore(35)).contains(point(20, 2));
+        makeRoom();
+        index.mark(25);
+        assertThat(index.marked()).hasValue(25);
+    }
+
+    @Test
+    void shouldBeBegunAnewIfItsFilesCannotBeOpenedAgain() throws IOException {
+        Files.writeString(folder.resolve("CURRENT"), "MANIFEST-000099\n");
+
+        assertThatThrownBy(() -> rocks.reopen(rocks.call(open -> open))).hasMessageContaining("cannot be opened again");
+
+        index.add(List.of(point(30, 3)));
+        assertThat(index.atOrBefore(35)).contains(point(30, 3));
+        assertThat(store.of(LOG).marked()).isEmpty();
+    }
+
+    @Test
+    void shouldBeBegunAnewIfItsFilesHaveLostAWrite() throws IOException {
+        try (DirectoryStream<Path> writtenAhead = Files.newDirectoryStream(folder, "*.log")) {
+            for (Path file : writtenAhead) {
+                byte[] bytes = Files.readAllBytes(file);
+                Files.write(file, Arrays.copyOf(bytes, bytes.length - Long.BYTES));
+            }
+        }
+
+        assertThatThrownBy(() -> rocks.reopen(rocks.call(open -> open))).hasMessageContaining("4 of 6 writes");
+
+        assertThat(store.of(LOG).marked()).isEmpty();
+    }
+
+    private void fill() throws IOException, RocksDBException {
+        RocksDatabase open = rocks.call(database -> database);
+        open.db.disableFileDeletions(); // or it would take the links for tables that it needs no more
+        for (int number = 1; number <= TABLES; number++) {
+            links.add(Files.createSymbolicLink(folder.resolve(String.format(Locale.ROOT, "%06d.sst", number)), FULL));
+        }
+        try (FlushOptions wait = new FlushOptions()) {
+            assertThatThrownBy(() -> open.db.flush(wait, open.offsets)).hasMessageContaining("No space left on device");
+        }
+    }
+
+    private void makeRoom() throws IOException {
+        for (Path link : links) {
+            if (Files.isSymbolicLink(link)) {
+                Files.deleteIfExists(link);
+            }
+        }
+    }
+}
