@@ -1,23 +1,17 @@
 package io.flotilla.chaos.backend.disk;
 
+import io.flotilla.chaos.fault.Comeback;
 import io.flotilla.chaos.fault.FaultException;
 import io.flotilla.chaos.fault.FaultSpec;
 import io.flotilla.chaos.fault.LingeringFault;
 import io.flotilla.chaos.fault.Parameters;
 import io.flotilla.chaos.fault.Site;
-import io.flotilla.client.ReplicaDescription;
-import io.flotilla.client.ReplicaRole;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * N13: the targets' disks have no more than {@code leave.kib}, 0 to 65,536, KiB left. A broker whose replica of the metadata
@@ -28,9 +22,6 @@ final class FullDisk implements LingeringFault {
     private static final int PROBE_BYTES = 1 << 20;
     private static final String PROBE = "probe";
     private static final int FILLS_MAX = 10;
-    private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(60);
-    private static final Duration STEADY = Duration.ofSeconds(3);
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final Site site;
     private final Disks disks;
@@ -119,32 +110,6 @@ final class FullDisk implements LingeringFault {
 
     @Override
     public void settle() {
-        Map<Integer, Long> servingSinceNanos = new HashMap<>();
-        long deadlineNanos = System.nanoTime() + RECOVERY_TIMEOUT.toNanos();
-        while (!steady(servingSinceNanos) && System.nanoTime() - deadlineNanos < 0) {
-            site.launch(victims);
-            for (int id : victims) {
-                if (serves(id)) {
-                    servingSinceNanos.putIfAbsent(id, System.nanoTime());
-                } else {
-                    servingSinceNanos.remove(id);
-                }
-            }
-            LockSupport.parkNanos(LOOK_NANOS);
-        }
-        victims.forEach(site::demand);
-        site.launch(victims);
-        site.awaitReady(victims);
-    }
-
-    /** Whether all replicas of a broker are open. */
-    private boolean serves(int id) {
-        List<ReplicaDescription> replicas = site.roles().replicas(id);
-        return !replicas.isEmpty() && replicas.stream().noneMatch(replica -> replica.role() == ReplicaRole.FAILED);
-    }
-
-    private boolean steady(Map<Integer, Long> servingSinceNanos) {
-        long now = System.nanoTime();
-        return victims.stream().allMatch(id -> now - servingSinceNanos.getOrDefault(id, now) >= STEADY.toNanos());
+        Comeback.await(site, victims);
     }
 }

@@ -1,5 +1,6 @@
 package io.flotilla.chaos.fault.shim;
 
+import io.flotilla.chaos.fault.Comeback;
 import io.flotilla.chaos.fault.FaultSpec;
 import io.flotilla.chaos.fault.LingeringFault;
 import io.flotilla.chaos.fault.Site;
@@ -22,7 +23,7 @@ final class ShimFault implements LingeringFault {
     enum Effect {
         /** It goes on. */
         GOES_ON,
-        /** It may end by itself, and is started again then. */
+        /** It may end by itself, even when the rules are gone, and is started again then. */
         MAY_END,
         /** Replicas of it stop, or it ends; at the end it is killed and started, as after a disk was replaced. */
         FAILS,
@@ -113,7 +114,7 @@ final class ShimFault implements LingeringFault {
         if (effect == Effect.FAILS) {
             site.kill(slots.keySet());
         }
-        if (effect != Effect.GOES_ON) {
+        if (effect == Effect.FAILS || effect == Effect.DIES) {
             slots.keySet().forEach(site::demand);
         }
         site.launch(slots.keySet());
@@ -121,6 +122,10 @@ final class ShimFault implements LingeringFault {
 
     @Override
     public void settle() {
-        site.awaitReady(slots.keySet());
+        if (effect == Effect.MAY_END) {
+            Comeback.await(site, slots.keySet());
+        } else {
+            site.awaitReady(slots.keySet());
+        }
     }
 }

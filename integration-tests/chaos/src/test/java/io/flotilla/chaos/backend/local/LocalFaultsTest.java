@@ -22,6 +22,8 @@ import io.flotilla.chaos.workload.Values;
 import io.flotilla.chaos.workload.Workload;
 import io.flotilla.chaos.workload.WorkloadSettings;
 import io.flotilla.client.NewTopic;
+import io.flotilla.client.ReplicaDescription;
+import io.flotilla.client.ReplicaRole;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,17 +32,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each kind of fault in turn strikes one cluster, proves itself, and leaves all brokers running. */
 @Tag("long")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LocalFaultsTest {
     private static final int BROKERS = 3;
     private static final int PARTITIONS = 6;
@@ -145,6 +152,31 @@ class LocalFaultsTest {
                 "one more acknowledged record",
                 () -> recorder.count("send ok") > before,
                 () -> recorder.counts().toString());
+    }
+
+    /** The disk tells of free bytes all the while, as one that is out of inodes does. RocksDB gives up resuming on such a disk. */
+    @Test
+    @Order(1) // other faults move and damage replicas
+    void shouldOpenAllReplicasAgainWhenAFullDiskHasRoom() {
+        var spec = new FaultSpec(
+                FaultId.FULL_DISK, Target.of(Target.Role.FOLLOWER), new TreeMap<>(Map.of("room.kib", "1048576")));
+        LingeringFault fault = (LingeringFault) backend.fault(spec, SEED);
+        int victim = fault.arm().get(0);
+        Supplier<List<ReplicaRole>> roles = () -> backend.site().roles().replicas(victim).stream()
+                .map(ReplicaDescription::role)
+                .toList();
+        try {
+            Site.await(
+                    SERVICE_TIMEOUT,
+                    "broker " + victim + " to end, or a replica of it to fail",
+                    () -> backend.pid(victim).isEmpty() || roles.get().contains(ReplicaRole.FAILED),
+                    () -> roles.get().toString());
+        } finally {
+            fault.disarm();
+            fault.settle();
+        }
+
+        assertThat(roles.get()).hasSize(PARTITIONS).doesNotContain(ReplicaRole.FAILED);
     }
 
     @Test

@@ -1,0 +1,79 @@
+package io.flotilla.chaos.fault;
+
+import io.flotilla.client.ReplicaDescription;
+import io.flotilla.client.ReplicaRole;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * This waits for excused brokers whose disks have room again. They open their replicas by themselves a little later, or end
+ * a little later, and then are started anew.
+ */
+public final class Comeback {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration STEADY = Duration.ofSeconds(3);
+    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final int PAGE_TIMEOUT_MILLIS = 2_000;
+
+    private Comeback() {}
+
+    /**
+     * Waits until the brokers have served for some seconds, and takes their excuse back. Replicas that stay closed are the
+     * judge's to find.
+     */
+    public static void await(Site site, Collection<Integer> victims) {
+        Map<Integer, Long> servingSinceNanos = new HashMap<>();
+        long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
+        while (!steady(victims, servingSinceNanos) && System.nanoTime() - deadlineNanos < 0) {
+            site.launch(victims);
+            for (int id : victims) {
+                if (hasOpenReplicas(site, id) && knowsMetadataLeader(site, id)) {
+                    servingSinceNanos.putIfAbsent(id, System.nanoTime());
+                } else {
+                    servingSinceNanos.remove(id);
+                }
+            }
+            LockSupport.parkNanos(LOOK_NANOS);
+        }
+        victims.forEach(site::demand);
+        site.launch(victims);
+        site.awaitReady(victims);
+    }
+
+    private static boolean hasOpenReplicas(Site site, int id) {
+        List<ReplicaDescription> replicas = site.roles().replicas(id);
+        return !replicas.isEmpty() && replicas.stream().noneMatch(replica -> replica.role() == ReplicaRole.FAILED);
+    }
+
+    /** A broker whose replica of the metadata has stopped knows none. It serves partitions for up to ten seconds more, then ends. */
+    private static boolean knowsMetadataLeader(Site site, int id) {
+        try {
+            URLConnection page = URI.create("http://" + site.cluster().httpAddress(id) + "/metrics")
+                    .toURL()
+                    .openConnection();
+            page.setConnectTimeout(PAGE_TIMEOUT_MILLIS);
+            page.setReadTimeout(PAGE_TIMEOUT_MILLIS);
+            try (InputStream metrics = page.getInputStream()) {
+                return new String(metrics.readAllBytes(), StandardCharsets.UTF_8)
+                        .contains("\nflotilla_metadata_leader_known 1");
+            }
+        } catch (IOException silent) {
+            return false;
+        }
+    }
+
+    private static boolean steady(Collection<Integer> victims, Map<Integer, Long> servingSinceNanos) {
+        long now = System.nanoTime();
+        return victims.stream().allMatch(id -> now - servingSinceNanos.getOrDefault(id, now) >= STEADY.toNanos());
+    }
+}
