@@ -38,6 +38,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -154,8 +155,11 @@ class LocalFaultsTest {
                 () -> recorder.counts().toString());
     }
 
-    /** The disk tells of free bytes all the while, as one that is out of inodes does. RocksDB gives up resuming on such a disk. */
-    @Test
+    /**
+     * The disk tells of free bytes all the while, as one that is out of inodes does; RocksDB gives up resuming on such a disk.
+     * It is full several times, since a broker that was writing metadata ends, and its start opens everything anyway.
+     */
+    @RepeatedTest(value = 4, failureThreshold = 1)
     @Order(1) // other faults move and damage replicas
     void shouldOpenAllReplicasAgainWhenAFullDiskHasRoom() {
         var spec = new FaultSpec(
