@@ -123,7 +123,7 @@ public final class RocksIndexStore implements IndexStore {
                         && SYSTEM_ERRORS_OF_DAMAGE.stream().anyMatch(String.valueOf(failure.getMessage())::contains));
     }
 
-    /** Such a failure is no reason to begin the index anew: a later call tries its files again. */
+    /** A failure for want of room is no reason to begin the index anew, unless a failed {@link #reopen} has left it closed. */
     static boolean isForWantOfSpace(IOException failure) {
         return failure.getCause() instanceof RocksDBException ofRocks
                 && ofRocks.getStatus() != null

@@ -99,6 +99,27 @@ class IndexOnAFullDiskTest {
         assertThat(store.of(LOG).marked()).isEmpty();
     }
 
+    @Test
+    void shouldBeOpenedAgainOnceForAllWhoMetTheSameFailure() throws IOException {
+        RocksDatabase failed = rocks.call(open -> open);
+        rocks.reopen(failed);
+        RocksDatabase next = rocks.call(open -> open);
+
+        assertThat(rocks.reopen(failed)).isTrue();
+
+        assertThat(rocks.<RocksDatabase>call(open -> open)).isSameAs(next).isNotSameAs(failed);
+    }
+
+    @Test
+    void shouldStayOpenWhileTheDiskCannotTakeItsWriteBuffers(@TempDir Path other) throws IOException {
+        long writeBufferBytes = 2 * Files.getFileStore(other).getUsableSpace();
+        try (RocksIndexStore large = RocksIndexStore.open(other, 4 << 20, writeBufferBytes, 64)) {
+            assertThat(large.reopen(large.call(open -> open))).isFalse();
+
+            assertThat(large.logs()).isEmpty();
+        }
+    }
+
     private void fill() throws IOException, RocksDBException {
         RocksDatabase open = rocks.call(database -> database);
         open.db.disableFileDeletions(); // or it would take the links for tables that it needs no more

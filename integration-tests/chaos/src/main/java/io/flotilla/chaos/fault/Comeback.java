@@ -3,10 +3,6 @@ package io.flotilla.chaos.fault;
 import io.flotilla.client.ReplicaDescription;
 import io.flotilla.client.ReplicaRole;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
-import java.net.URLConnection;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -23,7 +19,7 @@ public final class Comeback {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration STEADY = Duration.ofSeconds(3);
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
-    private static final int PAGE_TIMEOUT_MILLIS = 2_000;
+    private static final Duration PAGE_TIMEOUT = Duration.ofSeconds(2);
 
     private Comeback() {}
 
@@ -58,15 +54,8 @@ public final class Comeback {
     /** A broker whose replica of the metadata has stopped knows none. It serves partitions for up to ten seconds more, then ends. */
     private static boolean knowsMetadataLeader(Site site, int id) {
         try {
-            URLConnection page = URI.create("http://" + site.cluster().httpAddress(id) + "/metrics")
-                    .toURL()
-                    .openConnection();
-            page.setConnectTimeout(PAGE_TIMEOUT_MILLIS);
-            page.setReadTimeout(PAGE_TIMEOUT_MILLIS);
-            try (InputStream metrics = page.getInputStream()) {
-                return new String(metrics.readAllBytes(), StandardCharsets.UTF_8)
-                        .contains("\nflotilla_metadata_leader_known 1");
-            }
+            return MetricsPage.read(site.cluster().httpAddress(id), PAGE_TIMEOUT)
+                    .contains("\nflotilla_metadata_leader_known 1");
         } catch (IOException silent) {
             return false;
         }

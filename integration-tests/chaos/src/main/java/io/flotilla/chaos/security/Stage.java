@@ -1,16 +1,12 @@
 package io.flotilla.chaos.security;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.flotilla.chaos.fault.MetricsPage;
 import io.flotilla.chaos.workload.Topic;
 import io.flotilla.client.ClientSecurity;
 import io.flotilla.client.ClientSettings;
 import io.flotilla.cluster.ClusterSettings;
 import io.flotilla.cluster.ProcessCluster;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
-import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -125,15 +121,8 @@ final class Stage implements AutoCloseable {
     long metric(String name) throws IOException {
         List<String> lines = new ArrayList<>();
         for (int id : cluster.runningIds()) {
-            URLConnection page = URI.create("http://" + cluster.httpAddress(id) + "/metrics")
-                    .toURL()
-                    .openConnection();
-            page.setReadTimeout((int) PATIENCE.toMillis());
-            try (InputStream in = page.getInputStream()) {
-                lines.addAll(commands.keep(new String(in.readAllBytes(), UTF_8))
-                        .lines()
-                        .toList());
-            }
+            String page = MetricsPage.read(cluster.httpAddress(id), PATIENCE);
+            lines.addAll(commands.keep(page).lines().toList());
         }
         return lines.stream()
                 .filter(line -> line.startsWith(name))
