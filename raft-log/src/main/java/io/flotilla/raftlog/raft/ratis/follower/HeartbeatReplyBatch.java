@@ -6,33 +6,33 @@ import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 
 /**
- * The answers to the heartbeats of one message. They go back together; when time is up, those that are there, and each
- * later one by itself.
+ * Collects the responses to the heartbeats of one message and sends them as one batch. After a timeout it sends the
+ * responses that are ready, and each later one separately.
  *
- * <p>Threading: safe for all threads.
+ * <p>Threading: thread-safe.
  */
-public final class HeartbeatReplyBatch {
+final class HeartbeatReplyBatch {
     private final Consumer<List<AppendEntriesReplyProto>> send;
     private final List<AppendEntriesReplyProto> ready = new ArrayList<>();
     private int open;
     private boolean late;
 
-    /** @param count heartbeats in the message */
-    public HeartbeatReplyBatch(int count, Consumer<List<AppendEntriesReplyProto>> send) {
+    /** @param count the number of heartbeats in the message */
+    HeartbeatReplyBatch(int count, Consumer<List<AppendEntriesReplyProto>> send) {
         this.open = count;
         this.send = send;
     }
 
-    public void add(AppendEntriesReplyProto reply) {
+    void add(AppendEntriesReplyProto reply) {
         send(next(reply));
     }
 
-    /** One of them has no answer. */
-    public void skip() {
+    /** Records that one heartbeat gets no response. */
+    void skip() {
         send(last());
     }
 
-    public void onTimeout() {
+    void onTimeout() {
         send(allReady());
     }
 

@@ -7,22 +7,23 @@ import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests with entries that are on their way to one follower, in the order sent. Until the follower has answered
- * one, only one goes out at a time: it may be away, or lack what precedes.
+ * The pipeline of AppendEntries requests to one follower that have no response yet, in send order (Raft dissertation,
+ * §10.2.2). Until the follower has accepted a request, only one is sent at a time, because the follower may be down or
+ * lack earlier entries.
  *
- * <p>Their bytes are taken from the follower's budget as long as they are here, and are given back in whatever way they go:
- * a byte that was not would be missing to all groups until the process ends.
+ * <p>A request holds its bytes of the {@link PeerBudget} while it is in flight. Every path that removes it must release
+ * them: leaked bytes would be unavailable to all groups until the process ends.
  *
- * <p>Threading: confined to the appender's turn.
+ * <p>Threading: confined to the appender's serial task.
  */
-public final class InFlightAppends {
+final class InFlightAppends {
     /**
-     * A request on its way.
+     * A request in flight.
      *
-     * @param previousIndex index before its first entry
-     * @param sentAt        taken before it left
+     * @param previousIndex the index before its first entry
+     * @param sentAt taken before it was sent
      */
-    public record Sent(long previousIndex, long lastIndex, long bytes, Timestamp sentAt) {
+    record Sent(long previousIndex, long lastIndex, long bytes, Timestamp sentAt) {
         long firstIndex() {
             return previousIndex + 1;
         }
@@ -35,13 +36,13 @@ public final class InFlightAppends {
     private long bytes;
     private boolean acknowledged;
 
-    public InFlightAppends(int requestsMax, long bytesMax, PeerBudget budget) {
+    InFlightAppends(int requestsMax, long bytesMax, PeerBudget budget) {
         this.requestsMax = requestsMax;
         this.bytesMax = bytesMax;
         this.budget = budget;
     }
 
-    public boolean hasCapacity() {
+    boolean hasCapacity() {
         return byCall.isEmpty() || (acknowledged && byCall.size() < requestsMax && bytes < bytesMax);
     }
 
@@ -57,20 +58,20 @@ public final class InFlightAppends {
         return bytes;
     }
 
-    public void add(long call, Sent sent) {
+    void add(long call, Sent sent) {
         byCall.put(call, sent);
         bytes += sent.bytes();
         budget.acquire(sent.bytes());
     }
 
-    /** The follower is there and takes entries. */
-    public void acknowledged() {
+    /** Enables pipelining, because the follower has accepted a request. */
+    void acknowledged() {
         acknowledged = true;
     }
 
-    /** Takes out the request that was answered, if it is still known. */
+    /** Removes and returns a request; null if it is no longer tracked. */
     @Nullable
-    public Sent remove(long call) {
+    Sent remove(long call) {
         Sent sent = byCall.remove(call);
         if (sent != null) {
             bytes -= sent.bytes();
@@ -83,7 +84,7 @@ public final class InFlightAppends {
         return byCall.values().stream().findFirst();
     }
 
-    /** Forgets all, since none of it may have arrived. */
+    /** Drops all requests, any of which may have been lost. */
     void clear() {
         long forgotten = bytes;
         byCall.clear();
