@@ -88,7 +88,7 @@ final class StartingPartitions {
                 if (waiting.remove(
                         partition,
                         ownership)) { // otherwise it was revoked in the meantime, and another member may have committed
-                                      // it
+                    // it
                     found.put(partition, new Start(ownership, Optional.ofNullable(committed.get(partition))));
                 }
             });
