@@ -212,11 +212,10 @@ public final class RequiredPermissions {
     }
 
     private static void addAccess(PermissionTable permissionTable) {
-        // A list needs Describe on the cluster, unless it has a row below.
-        AccessServiceGrpc.getServiceDescriptor().getMethods().stream()
-                .filter(method -> String.valueOf(method.getBareMethodName()).startsWith("List"))
-                .forEach(method -> permissionTable.of(method, administers(DESCRIBE)));
         permissionTable
+                .of(AccessServiceGrpc.getListUsersMethod(), administers(DESCRIBE))
+                .of(AccessServiceGrpc.getListRulesMethod(), administers(DESCRIBE))
+                .of(AccessServiceGrpc.getListClientsMethod(), administers(DESCRIBE))
                 .of(AccessServiceGrpc.getSetUserMethod(), administers(ALTER))
                 .of(AccessServiceGrpc.getDeleteUserMethod(), administers(ALTER))
                 .of(AccessServiceGrpc.getAddRulesMethod(), administers(ALTER))
