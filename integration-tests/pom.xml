@@ -19,6 +19,6 @@
     <module>benchmarks</module>
     <module>chaos</module>
     <module>suites</module>
-    <module>stories</module>
+    <module>scenarios</module>
   </modules>
 </project>

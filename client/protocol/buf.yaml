@@ -1,4 +1,4 @@
-# What `client/protocol/lint` checks, in the folder that it makes.
+# What `client/protocol/lint` checks, in the directory that it makes.
 version: v2
 modules:
   # What clients and tools of other makers use: every message and field says what it means.

@@ -67,7 +67,7 @@ class FlotillaTest {
     }
 
     @Test
-    void shouldRefuseToChangeTheNumberOfBrokersOfAFolder(@TempDir Path data) throws IOException {
+    void shouldRefuseToChangeTheNumberOfBrokersOfADirectory(@TempDir Path data) throws IOException {
         DevDirectory.open(data).rememberBrokers(3);
 
         int exitCode = root.execute("dev", "--data", data.toString(), "--brokers", "1");
@@ -77,7 +77,7 @@ class FlotillaTest {
     }
 
     @Test
-    void shouldFindTheClusterInAFolderThatAnEarlierReleaseNamed(@TempDir Path directory) throws IOException {
+    void shouldFindTheClusterInADirectoryThatAnEarlierReleaseNamed(@TempDir Path directory) throws IOException {
         Path data = directory.resolve("$HOME");
         DevDirectory.open(data).rememberBrokers(3);
         Files.createDirectory(data.resolve("broker-1"));

@@ -41,6 +41,8 @@ class PagesTest {
                                             "README.md",
                                             "ARCHITECTURE.md",
                                             "CHANGELOG.md",
+                                            "CONTRIBUTING.md",
+                                            "SECURITY.md",
                                             "client/java/README.md",
                                             "client/python/README.md")
                                     .map(ROOT::resolve))
@@ -91,7 +93,7 @@ class PagesTest {
                             .containsAll(block.group(2).lines().toList());
                 case "kubernetes", "kubernetes-closed" ->
                     assertThat(read("deploy/test/install/containers")).contains("\"sh " + block.group(1) + "\"");
-                // These take a quiet machine and many minutes; the next test looks at their names.
+                // These need an idle machine and many minutes. The next test checks their names.
                 case "suite" ->
                     assertThat(block.group(2).lines()).allMatch(line -> line.startsWith("integration-tests/run "));
                 // The page says that no test has a container engine.

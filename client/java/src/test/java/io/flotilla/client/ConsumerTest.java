@@ -258,13 +258,13 @@ class ConsumerTest {
 
     @ParameterizedTest
     @EnumSource(names = {"EARLIEST", "LATEST"})
-    void shouldReadATopicThatWasMadeAnewFromItsFirstRecord(OutOfRangePolicy policy) {
+    void shouldReadATopicThatWasRecreatedFromItsFirstRecord(OutOfRangePolicy policy) {
         produce(P0, 30);
 
         try (Consumer consumer = client.consumer(QUICK.withOutOfRange(policy))) {
             consumer.assign(List.of(P0));
             assertThat(read(consumer, 30)).isEqualTo(offsets(0, 30));
-            cluster.makeAnew("orders", 3);
+            cluster.recreate("orders", 3);
             produce(P0, 50);
 
             assertThat(read(consumer, 50)).isEqualTo(offsets(0, 50));
@@ -272,13 +272,13 @@ class ConsumerTest {
     }
 
     @Test
-    void shouldFailLoudlyWhenItsTopicWasMadeAnew() {
+    void shouldFailLoudlyWhenItsTopicWasRecreated() {
         produce(P0, 30);
 
         try (Consumer consumer = client.consumer(QUICK)) {
             consumer.assign(List.of(P0));
             read(consumer, 30);
-            cluster.makeAnew("orders", 3);
+            cluster.recreate("orders", 3);
             produce(P0, 50);
 
             assertThatThrownBy(() -> readRecords(consumer, 1))

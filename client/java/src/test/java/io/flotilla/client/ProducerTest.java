@@ -133,7 +133,7 @@ class ProducerTest {
     }
 
     @Test
-    void shouldAskAnewForAPartitionItDoesNotKnow() {
+    void shouldAskAgainForAPartitionItDoesNotKnow() {
         TopicPartition added = new TopicPartition("orders", 3);
         try (Producer producer = client.producer(ProducerSettings.DEFAULT)) {
             producer.send(ProducerRecord.of(P0, null, new byte[1])).join();
@@ -268,7 +268,7 @@ class ProducerTest {
     }
 
     @Test
-    void shouldBeginAnewWhenThePartitionForgotTheProducer() throws Exception {
+    void shouldRestartWhenThePartitionForgotTheProducer() throws Exception {
         try (Producer producer = client.producer()) {
             producer.send(record(P0, 0)).get();
 
@@ -365,7 +365,7 @@ class ProducerTest {
     }
 
     @Test
-    void shouldSendWhatWaitsToATopicThatWasMadeAnew() {
+    void shouldSendWhatWaitsToATopicThatWasRecreated() {
         try (Producer producer = client.producer(ProducerSettings.DEFAULT.withBatchBytes(1_024))) {
             producer.send(record(P0, 0)).join();
             cluster.script.then(new Script.AppendThenTimeOut());
@@ -374,7 +374,7 @@ class ProducerTest {
             cluster.script.rejectEverything(ErrorCode.OVERLOADED);
             sent.addAll(sendNumbered(producer, P0, 2, 300));
 
-            cluster.makeAnew("orders", 2);
+            cluster.recreate("orders", 2);
             cluster.script.serveAgain();
             sent.addAll(sendNumbered(producer, P0, 302, 10));
             producer.flush();
@@ -392,7 +392,7 @@ class ProducerTest {
         try (Producer producer = client.producer()) {
             producer.send(record(P0, 0)).join();
 
-            cluster.beginAnew("orders", 3);
+            cluster.resetCluster("orders", 3);
 
             await().until(() -> producer.send(record(P0, 1))
                     .handle((stored, failure) -> failure == null)

@@ -46,7 +46,7 @@ final class BenchmarkRunnerTest {
     }
 
     @Test
-    void shouldKeepTheFolderOfASuiteThatFails(@TempDir Path directory) {
+    void shouldKeepTheDirectoryOfASuiteThatFails(@TempDir Path directory) {
         int exitCode = new CommandLine(new Sample(true)).execute("--directory", directory.toString());
 
         assertThat(exitCode).isOne();

@@ -83,7 +83,7 @@ class ConfigRulesTest {
     }
 
     @Test
-    void shouldJudgeTheSettingsAsTheyAreTogether() {
+    void shouldCheckTheSettingsAsTheyAreTogether() {
         MetadataImage small = imageAfter(
                 broker(1),
                 new CreateTopic(

@@ -103,7 +103,7 @@ class DeletionRulesTest {
      * held, is applied after the topic has come and gone.
      */
     @Test
-    void shouldNotMakeAPurgedTopicAnewWhenItsCreationComesLate() {
+    void shouldNotMakeAPurgedTopicAgainWhenItsCreationComesLate() {
         CreateTopic late = topic("t", 2, 2);
         MetadataImage atOnce = imageAfter(before, new DeleteTopic("t"));
         MetadataImage later = imageAfter(deleted, new PurgeTopic(topic.id(), NOW + HOUR));

@@ -382,7 +382,7 @@ class StoredFormatTest {
     }
 
     @Test
-    void shouldFindNoSnapshotInANewFolderAndIgnoreAnUnfinishedOne(@TempDir Path parent) throws IOException {
+    void shouldFindNoSnapshotInANewDirectoryAndIgnoreAnUnfinishedOne(@TempDir Path parent) throws IOException {
         Path directory = parent.resolve("metadata");
         SnapshotFile file = SnapshotFile.in(directory);
         Files.write(directory.resolve("metadata.snapshot.tmp"), new byte[] {1, 2, 3});

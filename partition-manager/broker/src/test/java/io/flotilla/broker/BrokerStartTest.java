@@ -110,7 +110,7 @@ class BrokerStartTest {
     }
 
     @Test
-    void shouldNameTheOwnerOfADataFolder() throws IOException {
+    void shouldNameTheOwnerOfADataDirectory() throws IOException {
         DataDirectory.open(directory.resolve("data"), 7).close();
 
         assertThat(execute("start", "--config", good("broker.rack", "r1").toString()))
@@ -132,7 +132,7 @@ class BrokerStartTest {
     }
 
     @Test
-    void shouldNameAFolderThatCannotBe() throws IOException {
+    void shouldNameADirectoryThatCannotBe() throws IOException {
         Path file = Files.createFile(directory.resolve("file"));
 
         assertThat(execute(

@@ -65,9 +65,9 @@ public final class FlotillaExtension
     public static final class Builder {
         private int brokers = 1;
         private final Map<String, String> settings = new LinkedHashMap<>();
-        private final List<TopicWish> topics = new ArrayList<>();
+        private final List<RequestedTopic> topics = new ArrayList<>();
 
-        private record TopicWish(String name, int partitions) {}
+        private record RequestedTopic(String name, int partitions) {}
 
         private final List<NewTopic> completeTopics = new ArrayList<>();
 
@@ -87,7 +87,7 @@ public final class FlotillaExtension
 
         /** Adds a topic that is created before the first test, with three replicas or one on each broker if there are fewer. */
         public Builder topic(String name, int partitions) {
-            topics.add(new TopicWish(name, partitions));
+            topics.add(new RequestedTopic(name, partitions));
             return this;
         }
 

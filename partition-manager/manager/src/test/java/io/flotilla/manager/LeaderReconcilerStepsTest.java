@@ -64,7 +64,7 @@ class LeaderReconcilerStepsTest {
     }
 
     @Test
-    void shouldBeginTheWaitAnewWhenTheFollowerFallsBehind() {
+    void shouldBeginTheWaitAgainWhenTheFollowerFallsBehind() {
         replicas.inStep.add(SECOND);
         step(0);
         replicas.inStep.clear();

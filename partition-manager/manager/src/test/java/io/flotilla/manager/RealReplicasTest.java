@@ -26,7 +26,7 @@ class RealReplicasTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final PeerId SELF = new PeerId("1-d1");
 
-    private static List<Path> replicaFolders(Path data) throws IOException {
+    private static List<Path> replicaDirectories(Path data) throws IOException {
         try (Stream<Path> directories = Files.list(data.resolve("partitions"))) {
             return directories.toList();
         }
@@ -53,12 +53,12 @@ class RealReplicasTest {
                         .allSatisfy(partition -> assertThat(partition.leader()).isEqualTo(Optional.of(1))));
                 assertThat(replicas.present()).containsExactlyInAnyOrder(topic.partitionId(0), topic.partitionId(1));
                 assertThat(replicas.led().keySet()).isEqualTo(replicas.present());
-                assertThat(replicaFolders(data)).hasSize(2);
+                assertThat(replicaDirectories(data)).hasSize(2);
 
                 metadata.delete("t");
 
-                await().atMost(PATIENCE)
-                        .untilAsserted(() -> assertThat(replicaFolders(data)).isEmpty());
+                await().atMost(PATIENCE).untilAsserted(() -> assertThat(replicaDirectories(data))
+                        .isEmpty());
                 assertThat(replicas.present()).isEmpty();
             }
         }

@@ -70,7 +70,7 @@ class StagedReplicaTest {
     }
 
     @BeforeEach
-    void makeFolder(@TempDir Path root) throws IOException {
+    void makeDirectory(@TempDir Path root) throws IOException {
         directory = Files.createDirectory(root.resolve("replica"));
         Files.writeString(directory.resolve(CHECKPOINT), "old");
         staged = new StagedReplica(directory, CHECKPOINT);
@@ -228,7 +228,7 @@ class StagedReplicaTest {
     void shouldFinishAnInstallationThatACrashCutShortAnywhere(@TempDir Path root) throws IOException {
         List<String> moved = List.of(SegmentVerifier.nameOf(0), SegmentVerifier.nameOf(10), SegmentVerifier.nameOf(20));
         for (int done = 0; done <= moved.size() + 2; done++) {
-            makeFolder(Files.createDirectory(root.resolve("crash-" + done)));
+            makeDirectory(Files.createDirectory(root.resolve("crash-" + done)));
             have(10, Arrays.copyOf(SECOND, 100));
             have(77, THIRD);
             fetch();

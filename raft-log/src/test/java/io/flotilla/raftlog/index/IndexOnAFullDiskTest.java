@@ -75,7 +75,7 @@ class IndexOnAFullDiskTest {
     }
 
     @Test
-    void shouldBeBegunAnewIfItsFilesCannotBeOpenedAgain() throws IOException {
+    void shouldBeRebuiltIfItsFilesCannotBeOpenedAgain() throws IOException {
         Files.writeString(directory.resolve("CURRENT"), "MANIFEST-000099\n");
 
         assertThatThrownBy(() -> rocks.reopen(rocks.call(open -> open))).hasMessageContaining("cannot be opened again");
@@ -86,7 +86,7 @@ class IndexOnAFullDiskTest {
     }
 
     @Test
-    void shouldBeBegunAnewIfItsFilesHaveLostAWrite() throws IOException {
+    void shouldBeRebuiltIfItsFilesHaveLostAWrite() throws IOException {
         try (DirectoryStream<Path> writtenAhead = Files.newDirectoryStream(directory, "*.log")) {
             for (Path file : writtenAhead) {
                 byte[] bytes = Files.readAllBytes(file);

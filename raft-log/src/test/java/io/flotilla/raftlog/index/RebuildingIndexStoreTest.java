@@ -67,7 +67,7 @@ class RebuildingIndexStoreTest extends IndexStoreContract {
     }
 
     @Test
-    void shouldFailWhenItWouldHaveToBeBegunAnewTooOften() throws IOException {
+    void shouldFailWhenItWouldHaveToBeRebuiltTooOften() throws IOException {
         LogIndex index = store.of(LOG);
         for (int renewal = 0; renewal < RebuildLimit.REBUILDS_MAX; renewal++) {
             index.add(List.of(point(10, 1)));

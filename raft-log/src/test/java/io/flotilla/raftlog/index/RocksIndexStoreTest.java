@@ -112,7 +112,7 @@ class RocksIndexStoreTest extends IndexStoreContract {
     }
 
     @Test
-    void shouldRefuseAFolderInUseAndLeaveItAlone() throws IOException {
+    void shouldRefuseADirectoryInUseAndLeaveItAlone() throws IOException {
         store.of(LOG).mark(20);
 
         assertThatThrownBy(this::openStore).isInstanceOf(IOException.class).hasMessageContaining("lock");

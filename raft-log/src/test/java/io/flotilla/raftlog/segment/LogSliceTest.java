@@ -59,7 +59,7 @@ class LogSliceTest {
         return ByteBuffer.wrap(taken.toByteArray());
     }
 
-    private long openInFolder() throws IOException {
+    private long openInDirectory() throws IOException {
         try (Stream<Path> descriptors = Files.list(Path.of("/proc/self/fd"))) {
             return descriptors
                     .filter(descriptor -> {
@@ -105,7 +105,7 @@ class LogSliceTest {
         assertThat(contentOf(span)).isEqualTo(content);
         span.close();
         span.close();
-        assertThat(openInFolder()).isZero();
+        assertThat(openInDirectory()).isZero();
     }
 
     @Test

@@ -53,7 +53,7 @@ class SegmentFileCacheTest {
     }
 
     /** What this process has open in the directory, as the system tells it. */
-    private long openInFolder() throws IOException {
+    private long openInDirectory() throws IOException {
         try (Stream<Path> descriptors = Files.list(Path.of("/proc/self/fd"))) {
             return descriptors
                     .filter(descriptor -> {
@@ -72,9 +72,9 @@ class SegmentFileCacheTest {
         LogEnd end;
         try (SegmentedLog log = openFull(index)) {
             end = log.end();
-            assertThat(openInFolder()).isLessThanOrEqualTo(OPEN_MAX + 1);
+            assertThat(openInDirectory()).isLessThanOrEqualTo(OPEN_MAX + 1);
         }
-        assertThat(openInFolder()).isZero();
+        assertThat(openInDirectory()).isZero();
         ExecutorService readers = Executors.newFixedThreadPool(OPEN_MAX);
         try (SegmentedLog log = SegmentedLog.open(directory, SEGMENT_BYTES_MAX, index, 0, end, files)) {
             List<Future<?>> reads = new ArrayList<>();
@@ -94,11 +94,11 @@ class SegmentFileCacheTest {
                 read.get();
             }
 
-            assertThat(openInFolder()).isBetween(1L, OPEN_MAX + 1L); // one is being written
+            assertThat(openInDirectory()).isBetween(1L, OPEN_MAX + 1L); // one is being written
         } finally {
             readers.shutdown();
         }
-        assertThat(openInFolder()).isZero();
+        assertThat(openInDirectory()).isZero();
     }
 
     private SegmentFile file(int number) throws IOException {
@@ -118,7 +118,7 @@ class SegmentFileCacheTest {
             used.add(file(number));
             used.get(number).retain();
         }
-        assertThat(openInFolder()).isEqualTo(3 * OPEN_MAX);
+        assertThat(openInDirectory()).isEqualTo(3 * OPEN_MAX);
         SegmentFile deleted = used.get(5);
         deleted.retain();
 
@@ -133,11 +133,11 @@ class SegmentFileCacheTest {
         used.forEach(SegmentFile::release);
         SegmentFile oneMore = file(100);
         oneMore.retain();
-        assertThat(openInFolder()).isEqualTo(OPEN_MAX);
+        assertThat(openInDirectory()).isEqualTo(OPEN_MAX);
         oneMore.release();
         oneMore.end();
         used.forEach(SegmentFile::end);
-        assertThat(openInFolder()).isZero();
+        assertThat(openInDirectory()).isZero();
     }
 
     @Test

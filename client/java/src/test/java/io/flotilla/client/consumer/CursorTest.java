@@ -166,7 +166,7 @@ class CursorTest {
     }
 
     @Test
-    void shouldBeginItsRetriesAnewAfterAWordFromABroker() {
+    void shouldBeginItsRetriesAgainAfterAWordFromABroker() {
         Cursor cursor = cursor(P0, Position.offset(0));
         assertThat(cursor.retryState.backOff(false, 0)).isEqualTo(FetchFixtures.RETRY_NANOS);
         assertThat(cursor.retryState.backOff(false, 0)).isEqualTo(2 * FetchFixtures.RETRY_NANOS);

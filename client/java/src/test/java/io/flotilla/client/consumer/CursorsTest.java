@@ -27,7 +27,7 @@ class CursorsTest {
     }
 
     @Test
-    void shouldBeginAnewWithAPartitionOfAnotherTopic() {
+    void shouldRestartWithAPartitionOfAnotherTopic() {
         cursors.assign(Map.of(P0, new StartPosition(Position.offset(3), "0a")), 0);
 
         cursors.assign(Map.of(P0, new StartPosition(Position.offset(8), "0b")), 0);

@@ -96,7 +96,7 @@ class FetchErrorHandlerTest {
     }
 
     @Test
-    void shouldCountTheGraceAnewAfterABrokerKnewTheTopic() {
+    void shouldCountTheGraceAgainAfterABrokerKnewTheTopic() {
         FetchErrorHandler failures = failures(OutOfRangePolicy.FAIL);
         Failure unknown = Failure.of(ErrorCode.UNKNOWN_TOPIC, "never heard of it");
         failures.notFound(cursor, unknown.cause());

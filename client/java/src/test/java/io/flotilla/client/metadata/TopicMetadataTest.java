@@ -40,7 +40,7 @@ class TopicMetadataTest {
     }
 
     @Test
-    void shouldReplaceATopicThatWasCreatedAnew() {
+    void shouldReplaceATopicThatWasRecreated() {
         assertThat(view("old", 50, ONE).merge(view("new", 1, TWO)).leaderOf(0)).contains(TWO);
     }
 

@@ -27,7 +27,7 @@ class BatchLimitTest {
     }
 
     @Test
-    void shouldBelieveTheLeaderUntilTheTopicIsDescribedAnew() {
+    void shouldBelieveTheLeaderUntilTheTopicIsDescribedAgain() {
         limit.setLeaderLimit(20_000);
         limit.described(topic(1, Map.of(BatchLimit.SETTING, "50000")));
         assertThat(limit.batchBytesMax()).isEqualTo(20_000);

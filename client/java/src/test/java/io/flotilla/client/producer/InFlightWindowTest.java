@@ -125,7 +125,7 @@ class InFlightWindowTest {
     }
 
     @Test
-    void shouldNotNumberAnewWhatMayBeAppended() {
+    void shouldNotRenumberWhatMayBeAppended() {
         window.add("a", 1);
         window.add("b", 1);
         sendAll();
@@ -142,7 +142,7 @@ class InFlightWindowTest {
     }
 
     @Test
-    void shouldNumberAnewWhenThePartitionForgotTheProducer() {
+    void shouldRenumberWhenThePartitionForgotTheProducer() {
         window.add("a", 1);
         window.add("b", 1);
         sendAll();
@@ -168,7 +168,7 @@ class InFlightWindowTest {
     }
 
     @Test
-    void shouldSendEverythingToAPartitionMadeAnew() {
+    void shouldSendEverythingToAPartitionRecreated() {
         window.add("a", 1);
         window.add("b", 1);
         window.add("c", 1);

@@ -82,7 +82,7 @@ class RecordAccumulatorTest {
     }
 
     @Test
-    void shouldKeepRecordsWhenABatchIsNumberedAnew() {
+    void shouldKeepRecordsWhenABatchIsRenumbered() {
         add(100, 0);
         add(50, 0);
         ProducerBatch batch = recordAccumulator.pollReady(5 * MILLI).orElseThrow();

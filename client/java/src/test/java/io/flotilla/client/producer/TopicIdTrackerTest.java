@@ -12,7 +12,7 @@ class TopicIdTrackerTest {
     private final TopicIdTracker topic = new TopicIdTracker(view(5, "first"), 100);
 
     @Test
-    void shouldFollowToATopicThatWasMadeAnewAndNeverBack() {
+    void shouldFollowToATopicThatWasRecreatedAndNeverBack() {
         assertThat(topic.follow(view(6, "first"))).isFalse();
         assertThat(topic.follow(view(7, "second"))).isTrue();
         assertThat(topic.follow(view(6, "first")))

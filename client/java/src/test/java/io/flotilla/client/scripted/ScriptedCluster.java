@@ -82,7 +82,7 @@ public final class ScriptedCluster implements AutoCloseable {
     }
 
     /** Deletes the topic and makes one of the same name. */
-    public void makeAnew(String name, int partitionCount) {
+    public void recreate(String name, int partitionCount) {
         int before = Optional.ofNullable(topics.remove(name)).orElse(0);
         deleted.merge(name, 1, Integer::sum);
         for (int p = 0; p < before; p++) {
@@ -92,8 +92,8 @@ public final class ScriptedCluster implements AutoCloseable {
     }
 
     /** As if the cluster was wiped and set up again: its metadata begins anew. */
-    public void beginAnew(String name, int partitionCount) {
-        makeAnew(name, partitionCount);
+    public void resetCluster(String name, int partitionCount) {
+        recreate(name, partitionCount);
         metadataVersion.set(1);
     }
 

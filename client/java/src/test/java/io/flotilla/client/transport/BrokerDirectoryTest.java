@@ -25,7 +25,7 @@ class BrokerDirectoryTest {
     }
 
     @Test
-    void shouldTakeAnyListOnceTheMetadataHasBegunAnew() {
+    void shouldTakeAnyListOnceTheMetadataHasRebuilt() {
         brokers.update(8, List.of(FIRST, RETIRED));
         brokers.resetVersion();
 

@@ -82,7 +82,7 @@ final class BrokerResolverTest {
     }
 
     @Test
-    void shouldLookUpAnewWhenAskedTo() {
+    void shouldLookUpAgainWhenAskedTo() {
         List<InetAddress> moves = new ArrayList<>(List.of(InetAddress.getLoopbackAddress()));
         BrokerResolver resolver = started(host -> moves.toArray(InetAddress[]::new));
         moves.add(InetAddress.getLoopbackAddress());

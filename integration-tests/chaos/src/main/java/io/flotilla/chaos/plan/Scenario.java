@@ -374,11 +374,11 @@ public enum Scenario {
     private final List<String> checks;
     private final Consumer<PlanBuilder> steps;
 
-    Scenario(String bug, Set<FaultId> needs, List<String> checks, Consumer<PlanBuilder> story) {
+    Scenario(String bug, Set<FaultId> needs, List<String> checks, Consumer<PlanBuilder> planSteps) {
         this.bug = bug;
         this.requiredFaults = needs.isEmpty() ? Set.of() : Collections.unmodifiableSet(EnumSet.copyOf(needs));
         this.checks = List.copyOf(checks);
-        this.steps = story;
+        this.steps = planSteps;
     }
 
     /** Describes the bug that it targets. */

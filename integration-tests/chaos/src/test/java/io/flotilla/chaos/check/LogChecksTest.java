@@ -24,7 +24,7 @@ final class LogChecksTest {
     }
 
     @Test
-    void shouldTellTheStoryOfALostWrite() {
+    void shouldExplainALostWrite() {
         CheckReport report = new HistoryBuilder()
                 .fault(0.5, 1, "N1", "armed")
                 .fault(0.6, 1, "N1", "verified")
@@ -113,7 +113,7 @@ final class LogChecksTest {
     }
 
     @Test
-    void shouldJudgeByAFinalReadThatBrokeOffAsFarAsItCame() {
+    void shouldCheckByAFinalReadThatBrokeOffAsFarAsItCame() {
         var historyBuilder = brokenOff()
                 .poll(7, 100, 0, 0, 0, 1, 0, 1, 2, 0, 2)
                 .add(new Event.FinalRead(
@@ -154,7 +154,7 @@ final class LogChecksTest {
     }
 
     @Test
-    void shouldJudgeAResentValueByItsFirstAttempt() {
+    void shouldCheckAResentValueByItsFirstAttempt() {
         var historyBuilder = new HistoryBuilder()
                 .send(1, 2, 0, 0, INFO, -1) // stored at 0
                 .ok(3, 4, 1, 0, 1)
@@ -276,7 +276,7 @@ final class LogChecksTest {
     }
 
     @Test
-    void shouldJudgeRetentionByTheTimeASendBegan() {
+    void shouldCheckRetentionByTheTimeASendBegan() {
         var historyBuilder = new HistoryBuilder()
                 .topic(Map.of("retention.ms", "10000"))
                 .ok(1, 2, 0, 0, 0)

@@ -41,7 +41,7 @@ final class RunChecksTest {
     }
 
     @Test
-    void shouldExcuseACorruptIndexOnlyWhereFilesHaveRottedBefore() {
+    void shouldExpectACorruptIndexOnlyWhereFilesHaveRottedBefore() {
         String corrupt = "org.rocksdb.RocksDBException: Corruption: IO error: No such file or directory";
 
         assertThat(violatedWithRotOfNodeOne(new Event.LogComplaint(HistoryBuilder.at(11), 1, corrupt)))

@@ -136,7 +136,7 @@ final class HistoryTest {
     }
 
     @Test
-    void shouldRefuseAHistoryOfALaterFormatAndAFolderWithoutOne() throws IOException {
+    void shouldRefuseAHistoryOfALaterFormatAndADirectoryWithoutOne() throws IOException {
         assertThatThrownBy(() -> HistoryReader.read(directory, event -> {})).hasMessageContaining("no history");
         Files.writeString(
                 directory.resolve("client.jsonl"),

@@ -20,7 +20,7 @@ class BitFlipsTest {
     }
 
     @Test
-    void shouldStrikeTheSamePlacesHoweverTheStreamIsCut() {
+    void shouldInjectIntoTheSamePlacesHoweverTheStreamIsCut() {
         byte[] whole = new byte[BYTES];
         byte[] pieces = new byte[BYTES];
         var flips = new BitFlips(50, 7);

@@ -83,7 +83,7 @@ class PlanGeneratorTest {
     }
 
     @Test
-    void shouldStrikeAFailpointOnlyWhereNothingElseKeepsItFromBeingReached() {
+    void shouldTriggerAFailpointOnlyWhereNothingElseKeepsItFromBeingReached() {
         List<Episode> failing = LongStream.range(0, 300)
                 .boxed()
                 .flatMap(seed -> PlanGenerator.random(seed, DURATION, 3, ALL).episodes().stream())

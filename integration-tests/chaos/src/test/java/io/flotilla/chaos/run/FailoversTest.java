@@ -15,7 +15,7 @@ class FailoversTest {
     private static final PartitionName OTHER = new PartitionName("orders", 1);
 
     @Test
-    void shouldMeasureFromTheStrikeToTheFirstAcknowledgementOfALaterSend() {
+    void shouldMeasureFromTheInjectionToTheFirstAcknowledgementOfALaterSend() {
         List<Event> history = List.of(
                 leader(1, STRUCK, 1, 2),
                 leader(1, OTHER, 1, 3),
@@ -55,7 +55,7 @@ class FailoversTest {
     }
 
     @Test
-    void shouldMeasureTwoStrikesOfOneOutage() {
+    void shouldMeasureTwoInjectionsOfOneOutage() {
         List<Event> history = List.of(
                 leader(1, STRUCK, 1, 2),
                 struck(10, 2),

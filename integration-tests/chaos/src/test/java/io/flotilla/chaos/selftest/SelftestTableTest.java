@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 final class SelftestTableTest {
     @Test
-    void aPlantIsCaughtOnlyByTheChecksThatMustFindIt() {
+    void anInjectedBugIsCaughtOnlyByTheChecksThatMustFindIt() {
         SelftestTable table = SelftestTable.of(
                 List.of(
                         injected(1, Set.of(CheckId.C5), Set.of()),
@@ -27,7 +27,7 @@ final class SelftestTableTest {
     }
 
     @Test
-    void aPlantWhoseRulesWereNotMetIsNotCaughtWhateverWasFound() {
+    void anInjectedBugWhoseRulesWereNotMetIsNotCaughtWhateverWasFound() {
         SelftestTable table =
                 SelftestTable.of(List.of(injected(1, Set.of(CheckId.C5), Set.of("P6-answer"))), List.of());
 

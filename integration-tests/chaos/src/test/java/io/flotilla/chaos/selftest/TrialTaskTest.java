@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 final class TrialTaskTest {
     @Test
-    void triesEachSeedOfAllPlantsBeforeTheNextSeed() {
+    void triesEachSeedOfAllInjectedBugsBeforeTheNextSeed() {
         assertThat(names(Set.of(InjectedBug.P6, InjectedBug.P1), 2, 0)).containsExactly("P1-7", "P6-7", "P1-8", "P6-8");
     }
 
@@ -22,7 +22,7 @@ final class TrialTaskTest {
     }
 
     @Test
-    void thereAreNoneWithoutAPlant() {
+    void thereAreNoneWithoutAnInjectedBug() {
         assertThat(names(Set.of(), 5, 5)).isEmpty();
     }
 

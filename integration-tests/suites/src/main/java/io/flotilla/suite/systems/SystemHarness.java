@@ -61,10 +61,10 @@ final class SystemHarness implements AutoCloseable {
 
     private record Pipeline(String name, Input input, Output output) {}
 
-    SystemHarness(ProcessCluster cluster, Path examples, Path folder) throws IOException {
+    SystemHarness(ProcessCluster cluster, Path examples, Path directory) throws IOException {
         this.cluster = cluster;
         this.examples = examples.toAbsolutePath();
-        this.directory = Files.createDirectories(folder);
+        this.directory = Files.createDirectories(directory);
         this.client = new TextClient(cluster);
         Runtime.getRuntime().addShutdownHook(killer);
     }

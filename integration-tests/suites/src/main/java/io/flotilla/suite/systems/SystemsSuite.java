@@ -70,14 +70,14 @@ public final class SystemsSuite implements Callable<Integer> {
         return 0;
     }
 
-    private void attempt(Kind system, Path folder) throws IOException {
-        ClusterSettings compactingOften = ClusterSettings.of(3, folder)
+    private void attempt(Kind system, Path systemDirectory) throws IOException {
+        ClusterSettings compactingOften = ClusterSettings.of(3, systemDirectory)
                 .withKafka()
                 .with("log.roll.ms", "2000")
                 .with("log.cleaner.backoff.ms", "1000")
                 .with("log.cleaner.min.cleanable.ratio", "0");
         try (ProcessCluster cluster = ProcessCluster.start(compactingOften);
-                SystemHarness systemHarness = new SystemHarness(cluster, examples, folder)) {
+                SystemHarness systemHarness = new SystemHarness(cluster, examples, systemDirectory)) {
             switch (system) {
                 case STREAMS -> SystemScenarios.streams(systemHarness);
                 case CONNECT -> new ConnectScenario(systemHarness).run();

@@ -76,7 +76,7 @@ class SimulatedDiskTest {
     }
 
     @Test
-    void shouldKeepOrLoseANameWhoseFolderWasNotSynced() throws IOException {
+    void shouldKeepOrLoseANameWhoseDirectoryWasNotSynced() throws IOException {
         DurableFiles.createDirectory(directory);
         Files.createFile(file);
         write(file, 0, "abc", true);
@@ -157,8 +157,8 @@ class SimulatedDiskTest {
 
     @Test
     void shouldDropOrDelaySyncsAsItsRuleSays() throws IOException {
-        SimulatedDisk liar =
-                new SimulatedDisk((name, isFolder) -> isFolder ? SyncRule.Outcome.DONE : SyncRule.Outcome.DELAYED);
+        SimulatedDisk liar = new SimulatedDisk(
+                (name, isDirectory) -> isDirectory ? SyncRule.Outcome.DONE : SyncRule.Outcome.DELAYED);
         Path root = liar.fileSystem().getPath("/");
         Files.createFile(root.resolve("a"));
         write(root.resolve("a"), 0, "abc", true);

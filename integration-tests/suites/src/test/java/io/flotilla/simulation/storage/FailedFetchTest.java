@@ -71,7 +71,7 @@ class FailedFetchTest {
     }
 
     @Test
-    void shouldFetchASegmentAnewThatTheDiskHasLost() throws IOException {
+    void shouldFetchASegmentAgainThatTheDiskHasLost() throws IOException {
         Path directory = disk.fileSystem().getPath("/replica");
         DurableFiles.createDirectory(directory);
         Offer offer = Offer.ofOneBatch();

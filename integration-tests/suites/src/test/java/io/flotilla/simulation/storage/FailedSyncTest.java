@@ -94,7 +94,7 @@ class FailedSyncTest {
     }
 
     @Test
-    void shouldTellThatNamesInAFolderWereLost() throws IOException {
+    void shouldTellThatNamesInADirectoryWereLost() throws IOException {
         DurableFiles.createDirectory(directory);
         failing = "folder";
 

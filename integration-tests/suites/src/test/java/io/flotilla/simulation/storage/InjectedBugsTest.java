@@ -25,14 +25,14 @@ class InjectedBugsTest {
     private static final long SEEDS = 3;
 
     /** What a storage might do wrong, done to it from outside. */
-    enum Plant implements Machine {
+    enum Bug implements Machine {
         SEGMENTS_NOT_SYNCED {
             @Override
             public SyncRule syncRule() {
                 return (name, directory) -> isSegment(name) ? SyncRule.Outcome.DROPPED : SyncRule.Outcome.DONE;
             }
         },
-        FOLDERS_NOT_SYNCED {
+        DIRECTORYS_NOT_SYNCED {
             @Override
             public SyncRule syncRule() {
                 return (name, directory) -> directory ? SyncRule.Outcome.DROPPED : SyncRule.Outcome.DONE;
@@ -138,14 +138,14 @@ class InjectedBugsTest {
 
     @ParameterizedTest
     @EnumSource
-    void shouldFindEveryPlantedBug(Plant plant) {
-        assertThat(findingOf(plant)).isNotNull();
+    void shouldFindEveryInjectedBug(Bug bug) {
+        assertThat(findingOf(bug)).isNotNull();
     }
 
-    private static Violation findingOf(Plant plant) {
+    private static Violation findingOf(Bug bug) {
         for (long seed = 1; ; seed++) {
             long now = seed;
-            Violation found = catchThrowableOfType(Violation.class, () -> StorageSimulation.run(now, PLAN, plant));
+            Violation found = catchThrowableOfType(Violation.class, () -> StorageSimulation.run(now, PLAN, bug));
             if (found != null || seed == SEEDS) {
                 return found;
             }
@@ -154,14 +154,14 @@ class InjectedBugsTest {
 
     @Test
     void shouldFindTheSameBugAgainAtTheStepItNames() {
-        String message = findingOf(Plant.SEGMENTS_NOT_SYNCED).getMessage();
+        String message = findingOf(Bug.SEGMENTS_NOT_SYNCED).getMessage();
         Matcher named = Pattern.compile("--seed (\\d+) --step (\\d+)").matcher(message);
         assertThat(named.find()).as(message).isTrue();
 
         var once = new StorageSimulation.Plan(PLAN.commands(), PLAN.limits(), Long.parseLong(named.group(2)));
         Violation again = catchThrowableOfType(
                 Violation.class,
-                () -> StorageSimulation.run(Long.parseLong(named.group(1)), once, Plant.SEGMENTS_NOT_SYNCED));
+                () -> StorageSimulation.run(Long.parseLong(named.group(1)), once, Bug.SEGMENTS_NOT_SYNCED));
 
         assertThat(again).hasMessage(message);
     }

@@ -18,12 +18,12 @@ final class TemporaryDirectory {
      *
      * @throws UncheckedIOException if something cannot be deleted
      */
-    static void delete(Path folder) {
-        if (!Files.exists(folder)) {
+    static void delete(Path root) {
+        if (!Files.exists(root)) {
             return;
         }
         try {
-            Files.walkFileTree(folder, new SimpleFileVisitor<>() {
+            Files.walkFileTree(root, new SimpleFileVisitor<>() {
                 @Override
                 public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
                     Files.delete(file);
@@ -38,7 +38,7 @@ final class TemporaryDirectory {
                 }
             });
         } catch (IOException failure) {
-            throw new UncheckedIOException("cannot delete the cluster's temporary folder " + folder, failure);
+            throw new UncheckedIOException("cannot delete the cluster's temporary folder " + root, failure);
         }
     }
 }

@@ -40,14 +40,14 @@ class AuditLogTest {
         return log.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
     }
 
-    private Authorizer guard(SecurityMode mode) {
+    private Authorizer authorizerWith(SecurityMode mode) {
         return new Authorizer(mode, () -> AclAuthorizer.NONE, auditLog);
     }
 
     @Test
     void shouldTellEqualRefusalsOnceAndThenTheirCount() {
         for (int i = 0; i < 4; i++) {
-            assertThat(guard(SecurityMode.REQUIRED).authorize(ANN, Operation.READ, Resource.topic("orders")))
+            assertThat(authorizerWith(SecurityMode.REQUIRED).authorize(ANN, Operation.READ, Resource.topic("orders")))
                     .isPresent();
         }
         auditLog.logSummary();
@@ -61,7 +61,7 @@ class AuditLogTest {
 
     @Test
     void shouldLetPassAndTellWhatAClosedBrokerWouldRefuse() {
-        Authorizer optional = guard(SecurityMode.OPTIONAL);
+        Authorizer optional = authorizerWith(SecurityMode.OPTIONAL);
 
         assertThat(optional.authorize(ANN, Operation.READ, Resource.group("g"))).isEmpty();
         assertThat(optional.checkAuthenticated(new Requester(Principal.ANONYMOUS, "10.0.0.2", "app"), false))
@@ -92,7 +92,7 @@ class AuditLogTest {
 
     @Test
     void shouldKeepACallersTextOnItsLineAndOutOfTheShell() {
-        String message = guard(SecurityMode.REQUIRED)
+        String message = authorizerWith(SecurityMode.REQUIRED)
                 .authorize(ANN, Operation.READ, Resource.group("a'; rm x\n\u001b[2J"))
                 .orElseThrow()
                 .getMessage();

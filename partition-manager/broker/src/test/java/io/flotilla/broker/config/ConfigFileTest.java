@@ -159,7 +159,7 @@ class ConfigFileTest {
                 "da\\mp | damp",
                 "$NOWHERE | $NOWHERE",
             })
-    void shouldTellToMoveTheDataBeforeTheirFolderIsNamedAnew(String written, String earlier) throws IOException {
+    void shouldTellToMoveTheDataBeforeTheirDirectoryIsNamedAgain(String written, String earlier) throws IOException {
         Files.writeString(
                 file, GOOD.replace("/srv/flotilla", file.resolveSibling(written).toString()));
         String remedy = "first move '" + file.resolveSibling(earlier) + "'";

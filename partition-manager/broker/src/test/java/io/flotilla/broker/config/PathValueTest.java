@@ -52,16 +52,16 @@ class PathValueTest {
     }
 
     @Test
-    void shouldWarnOfADataFolderThatMovesOrVanishes() {
+    void shouldWarnOfADataDirectoryThatMovesOrVanishes() {
         assertThat(warningsFor("data")).singleElement().asString().contains("when the broker is started elsewhere");
         assertThat(warningsFor("/tmp/kafka-logs")).singleElement().asString().contains("empties /tmp");
         assertThat(warningsFor("~/data")).isEmpty();
     }
 
-    private static List<String> warningsFor(String dataFolder) {
+    private static List<String> warningsFor(String dataDir) {
         return load(Map.of(
                         "node.id", "1",
-                        "data.dir", dataFolder,
+                        "data.dir", dataDir,
                         "listeners", "GRPC://h:1,INTERNAL://h:2",
                         "cluster.seeds", "1@h:1"))
                 .warnings();

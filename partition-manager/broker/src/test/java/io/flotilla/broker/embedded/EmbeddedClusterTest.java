@@ -115,7 +115,7 @@ class EmbeddedClusterTest {
     }
 
     @Test
-    void shouldRefuseADataFolderInUse() throws IOException {
+    void shouldRefuseADataDirectoryInUse() throws IOException {
         try (EmbeddedCluster cluster = EmbeddedCluster.start(new EmbeddedSettings(1, directory, 0))) {
             BrokerConfig config = cluster.brokers().get(0).config();
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class EmbeddedPortsTest {
     @Test
-    void shouldKeepThePortsThatADataFolderRemembers(@TempDir Path directory) throws IOException {
+    void shouldKeepThePortsThatADataDirectoryRemembers(@TempDir Path directory) throws IOException {
         List<Integer> ports = FreePorts.ofProcess().find(2, Set.of());
         Files.write(
                 directory.resolve("ports"), ports.stream().map(String::valueOf).toList());

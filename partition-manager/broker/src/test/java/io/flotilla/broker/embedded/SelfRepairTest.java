@@ -36,7 +36,7 @@ class SelfRepairTest {
 
     /** What is done to the directory of each Raft group, of the partition's as of the metadata's. */
     enum Loss {
-        WHOLE_FOLDER {
+        WHOLE_DIRECTORY {
             @Override
             void happenTo(Path group) throws IOException {
                 delete(group);
@@ -100,7 +100,7 @@ class SelfRepairTest {
     }
 
     @Test
-    void shouldMakeAPartitionsReplicaAnewThatIsGone() throws IOException {
+    void shouldMakeAPartitionsReplicaAgainThatIsGone() throws IOException {
         try (EmbeddedCluster cluster = EmbeddedCluster.start(new EmbeddedSettings(3, directory, 0))) {
             TopicPartition partition = topicWithRecords(cluster);
             cluster.stop(DAMAGED);
@@ -155,8 +155,8 @@ class SelfRepairTest {
         boolean setAside = Files.exists(quarantine)
                 && filesIn(quarantine).stream().anyMatch(path -> String.valueOf(path.getFileName())
                         .startsWith(String.valueOf(group.getFileName())));
-        boolean anew = Files.exists(group.resolve("current").resolve("raft-meta"));
-        return anew && !Files.exists(group.resolve("rejoining")) && (setAside || !Files.exists(quarantine));
+        boolean recreated = Files.exists(group.resolve("current").resolve("raft-meta"));
+        return recreated && !Files.exists(group.resolve("rejoining")) && (setAside || !Files.exists(quarantine));
     }
 
     /** Of the one partition there is. */

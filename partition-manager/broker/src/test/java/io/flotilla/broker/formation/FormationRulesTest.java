@@ -37,7 +37,7 @@ class FormationRulesTest {
     }
 
     @Test
-    void shouldGiveOtherFoldersAnotherClusterId() {
+    void shouldGiveOtherDirectoriesAnotherClusterId() {
         Join first = (Join) FormationRules.decide(1, SEEDS, Map.of(1, empty(ONE), 2, empty(TWO), 3, empty(THREE)));
         Join second =
                 (Join) FormationRules.decide(1, SEEDS, Map.of(1, empty(ONE), 2, empty(TWO), 3, empty(peer(3, "d9"))));

@@ -61,7 +61,7 @@ class MemberTimeoutsTest {
     }
 
     @Test
-    void shouldBeginAnewForANextCoordinator() {
+    void shouldRestartForANextCoordinator() {
         join("a");
         clock.heartbeat(A, 0);
         clock.reset();

@@ -30,7 +30,7 @@ class RecordTimestampCacheTest {
     }
 
     @Test
-    void shouldAskAnewNowAndThenSinceRecordsAreTrimmed() {
+    void shouldAskAgainNowAndThenSinceRecordsAreTrimmed() {
         times.update(Map.of(at(3), OptionalLong.of(70)), Set.of(at(3)), 0);
         times.update(Map.of(at(3), OptionalLong.of(70)), Set.of(at(3)), KEPT / 2);
 

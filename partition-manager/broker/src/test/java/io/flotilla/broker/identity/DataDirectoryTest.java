@@ -31,7 +31,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void shouldFormatANewFolderAndKeepItsIdentity() throws IOException {
+    void shouldFormatANewDirectoryAndKeepItsIdentity() throws IOException {
         Identity made;
         try (DataDirectory directory = DataDirectory.open(path(), 1)) {
             made = directory.identity();
@@ -87,7 +87,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void shouldRefuseAFolderInUse() throws IOException {
+    void shouldRefuseADirectoryInUse() throws IOException {
         try (DataDirectory directory = DataDirectory.open(path(), 1)) {
             assertThatThrownBy(() -> DataDirectory.open(path(), 1))
                     .isInstanceOf(ConfigException.class)
@@ -105,7 +105,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void shouldSayOnceAFolderIsNotForTheFirstRelease() throws IOException {
+    void shouldSayOnceADirectoryIsNotForTheFirstRelease() throws IOException {
         try (DataDirectory directory = DataDirectory.open(path(), 1)) {
             directory.featureLevel(1);
             assertThat(path().resolve("meta.properties")).content().startsWith("format.version=1\n");
@@ -129,7 +129,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void shouldLeaveTheFolderOfALaterReleaseAlone() throws IOException {
+    void shouldLeaveTheDirectoryOfALaterReleaseAlone() throws IOException {
         byte[] later = MetaProperties.encode(new Identity(99, 1, "aa", Optional.empty(), false, false, List.of()));
         Files.createDirectories(path());
         Files.write(path().resolve("meta.properties"), later);
@@ -141,7 +141,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void shouldKnowTheFolderOfAKafkaBroker() throws IOException {
+    void shouldKnowTheDirectoryOfAKafkaBroker() throws IOException {
         Files.createDirectories(path());
         Files.writeString(path().resolve("meta.properties"), "#\n#today\ncluster.id=abc\nversion=1\nnode.id=1\n");
 
@@ -191,7 +191,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void shouldRefuseTheIdentityOfAnotherFolder() throws IOException {
+    void shouldRefuseTheIdentityOfAnotherDirectory() throws IOException {
         DataDirectory.open(path(), 1).close();
         Path foreign = temporary.resolve("foreign");
         DataDirectory.open(foreign, 1).close();

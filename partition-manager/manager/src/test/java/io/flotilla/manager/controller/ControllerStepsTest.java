@@ -110,7 +110,7 @@ class ControllerStepsTest {
     }
 
     @Test
-    void shouldHaveOneCommandUnderWayAndDecideAnewAfterAPauseWhenItFails() {
+    void shouldHaveOneCommandUnderWayAndDecideAgainAfterAPauseWhenItFails() {
         CompletableFuture<Outcome> answer = new CompletableFuture<>();
         stepAt(0);
         stepAt(4_500);

@@ -38,7 +38,7 @@ final class HostLog implements Closeable {
 
     private final RaftSettings settings;
     private final GroupDirectories directories;
-    private final Path folder;
+    private final Path walDirectory;
     private final RaftObserver observer;
     private final ThreadPoolExecutor writer;
     private final ThreadPoolExecutor recycler;
@@ -49,7 +49,7 @@ final class HostLog implements Closeable {
     HostLog(RaftSettings settings, PeerId self, GroupDirectories directories, RaftObserver observer) {
         this.settings = settings;
         this.directories = directories;
-        this.folder = directories.directory().resolve("shared");
+        this.walDirectory = directories.directory().resolve("shared");
         this.observer = observer;
         this.writer = thread(self + "-raft-log");
         this.recycler = thread(self + "-raft-recycler");
@@ -63,10 +63,11 @@ final class HostLog implements Closeable {
     void recover() throws IOException {
         try {
             SharedLog.recover(
-                    folder, directories.groups().stream().map(this::filesOf).toList());
+                    walDirectory,
+                    directories.groups().stream().map(this::filesOf).toList());
         } catch (IOException failure) {
             throw new IOException(
-                    "the shared Raft log in " + folder
+                    "the shared Raft log in " + walDirectory
                             + " cannot be replayed; keep it, look after its disk and start again: "
                             + failure.getMessage(),
                     failure);
@@ -100,7 +101,7 @@ final class HostLog implements Closeable {
                     settings.log().sharing().bytes(),
                     directories.directory().toFile().getTotalSpace() / DISK_PARTS);
             shared = Optional.of(new SharedLog(
-                    folder,
+                    walDirectory,
                     bytes,
                     RatisProfile.appendBytesMax(settings),
                     new SharedLog.Threads(writer, recycler),
@@ -156,7 +157,8 @@ final class HostLog implements Closeable {
         HostThreads.stop(recycler, "recycler");
         Optional<SharedLog> log = shared();
         if (log.isPresent() && !(writer.isTerminated() && recycler.isTerminated())) {
-            throw new IOException("the disk of " + folder + " does not answer; the next start replays what is there");
+            throw new IOException(
+                    "the disk of " + walDirectory + " does not answer; the next start replays what is there");
         }
         if (log.isPresent()) {
             log.get().close();

@@ -26,7 +26,7 @@ class ReopenBackoffTest {
     }
 
     @Test
-    void shouldBeginAnewForAReplicaThatWasOpenForLong() {
+    void shouldRestartForAReplicaThatWasOpenForLong() {
         ReopenBackoff reopenBackoff = new ReopenBackoff(ReopenBackoff.TRIES_MAX, 5);
         long later = 5 + Duration.ofHours(1).toNanos();
 

@@ -154,7 +154,7 @@ class MemberRepairTest {
     }
 
     @Test
-    void shouldComeBackWhenItsFolderIsGoneAndItsMemberIsNotTrusted() throws IOException {
+    void shouldComeBackWhenItsDirectoryIsGoneAndItsMemberIsNotTrusted() throws IOException {
         DurableFiles.deleteDirectory(data.resolve("partitions").resolve(ID.toString()));
         start();
         assertThat(host.find(ID)).isEmpty();

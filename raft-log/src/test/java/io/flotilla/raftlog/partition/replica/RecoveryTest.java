@@ -144,7 +144,7 @@ class RecoveryTest {
     }
 
     @Test
-    void shouldBeAStrangerToFormerMembersUntilTheyJoinAnew() throws IOException {
+    void shouldBeAStrangerToFormerMembersUntilTheyRejoin() throws IOException {
         recover();
         cluster.append(RECORDS, 5);
         for (int node : lost) {

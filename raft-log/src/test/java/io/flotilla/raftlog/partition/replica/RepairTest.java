@@ -218,8 +218,8 @@ class RepairTest {
     }
 
     @Test
-    void shouldRejoinWithoutARaftFolder() throws IOException {
-        DurableFiles.deleteDirectory(cluster.raftFolder(damaged));
+    void shouldRejoinWithoutARaftDirectory() throws IOException {
+        DurableFiles.deleteDirectory(cluster.raftDirectory(damaged));
 
         cluster.start(damaged);
         cluster.awaitRepaired(damaged);
@@ -254,7 +254,7 @@ class RepairTest {
 
     @Test
     void shouldRejoinWithNeitherReplicaNorRaftFiles() throws IOException {
-        DurableFiles.deleteDirectory(cluster.raftFolder(damaged));
+        DurableFiles.deleteDirectory(cluster.raftDirectory(damaged));
         corruptCheckpoint();
         for (Path segment : segments()) {
             Files.delete(segment);

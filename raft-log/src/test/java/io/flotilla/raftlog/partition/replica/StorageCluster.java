@@ -149,12 +149,12 @@ final class StorageCluster implements AutoCloseable {
         return data(node).resolve("partitions").resolve(ID.toString());
     }
 
-    Path raftFolder(int node) {
+    Path raftDirectory(int node) {
         return data(node).resolve("raft").resolve(ID.groupId().toString());
     }
 
     Path raftLog(int node) {
-        return raftFolder(node).resolve("current");
+        return raftDirectory(node).resolve("current");
     }
 
     static ConditionFactory waiting() {

@@ -50,7 +50,7 @@ class FaultTest {
                     .until(() -> hosts.state(follower, GROUP).entries().size() == 1);
 
             // The next file of the log can then not be made.
-            Path log = hosts.logFolder(follower, GROUP);
+            Path log = hosts.logDirectory(follower, GROUP);
             Files.move(log, log.resolveSibling("gone"));
             for (int i = 0; i < 100; i++) {
                 hosts.propose(leader, GROUP, "x".repeat(4096));

@@ -73,7 +73,7 @@ public final class Hosts implements AutoCloseable {
     public RatisHost start(int node) throws IOException {
         RaftSettings settings = adjust.adjust(
                 node,
-                RaftSettings.in(raftFolder(node))
+                RaftSettings.in(raftDirectory(node))
                         .withElectionTimeout(Duration.ofMillis(400), Duration.ofMillis(800))
                         .withAddress("127.0.0.1", "127.0.0.1", ports.getOrDefault(node, 0)));
         Map<GroupId, ListState> mine = new ConcurrentHashMap<>();
@@ -108,7 +108,7 @@ public final class Hosts implements AutoCloseable {
         return PeerId.of(node, "d" + node);
     }
 
-    public Path raftFolder(int node) {
+    public Path raftDirectory(int node) {
         return directory.resolve("raft-" + node);
     }
 
@@ -117,16 +117,16 @@ public final class Hosts implements AutoCloseable {
     }
 
     /** The group's log and vote on a node. */
-    public Path logFolder(int node, GroupId group) {
-        return raftFolder(node).resolve(group.toString()).resolve("current");
+    public Path logDirectory(int node, GroupId group) {
+        return raftDirectory(node).resolve(group.toString()).resolve("current");
     }
 
-    public Path guardFile(int node, GroupId group) {
-        return raftFolder(node).resolve(group.toString()).resolve("guard");
+    public Path watermarkFile(int node, GroupId group) {
+        return raftDirectory(node).resolve(group.toString()).resolve("guard");
     }
 
     public Path newestLogFile(int node, GroupId group) throws IOException {
-        List<LogFile> files = LogFile.in(logFolder(node, group));
+        List<LogFile> files = LogFile.in(logDirectory(node, group));
         return files.get(files.size() - 1).path();
     }
 
@@ -184,7 +184,7 @@ public final class Hosts implements AutoCloseable {
     }
 
     public boolean hasFiles(int node, GroupId group) {
-        return Files.exists(raftFolder(node).resolve(group.toString()));
+        return Files.exists(raftDirectory(node).resolve(group.toString()));
     }
 
     /** Closes all hosts side by side, since each waits up to a second for Ratis's log. */

@@ -74,7 +74,7 @@ class MemberLifecycleTest {
             hosts.host(1).suspend(GROUP);
 
             assertThat(hosts.host(1).group(GROUP)).isEmpty();
-            assertThat(hosts.logFolder(1, GROUP)).isNotEmptyDirectory();
+            assertThat(hosts.logDirectory(1, GROUP)).isNotEmptyDirectory();
             hosts.host(1).suspend(GROUP);
 
             ReplicatedGroup resumed = hosts.host(1).resume(GROUP);
@@ -206,7 +206,7 @@ class MemberLifecycleTest {
 
             hosts.start(1);
 
-            assertThat(LogFile.in(hosts.logFolder(1, GROUP))).isEmpty();
+            assertThat(LogFile.in(hosts.logDirectory(1, GROUP))).isEmpty();
             assertThat(hosts.group(1, GROUP).peers()).containsExactlyInAnyOrderElementsOf(peers);
         }
     }
@@ -304,7 +304,7 @@ class MemberLifecycleTest {
 
             assertThat(hosts.host(1).group(GROUP)).isEmpty();
             assertThat(hosts.hasFiles(1, GROUP)).isFalse();
-            assertThat(hosts.raftFolder(1).resolve("quarantine").resolve(GROUP.toString()))
+            assertThat(hosts.raftDirectory(1).resolve("quarantine").resolve(GROUP.toString()))
                     .isDirectory();
             assertThat(hosts.awaitLeader(OTHER)).isEqualTo(1);
             assertThatThrownBy(() -> hosts.create(GROUP))
@@ -323,7 +323,7 @@ class MemberLifecycleTest {
             hosts.host(1).announceRemoval(GROUP);
             hosts.host(1).announceRemoval(OTHER);
             hosts.stop(1);
-            Path folder = hosts.raftFolder(1);
+            Path folder = hosts.raftDirectory(1);
             Files.move(folder.resolve(OTHER.toString()), folder.resolve(OTHER + ".gone"));
             Files.delete(folder.resolve(OTHER + ".gone").resolve("guard"));
 
@@ -354,7 +354,7 @@ class MemberLifecycleTest {
             hosts.forget(GROUP);
             hosts.start(1);
 
-            assertThat(hosts.raftFolder(1).resolve("quarantine").resolve(GROUP.toString()))
+            assertThat(hosts.raftDirectory(1).resolve("quarantine").resolve(GROUP.toString()))
                     .as("what was announced before the last start counts no more")
                     .isDirectory();
         }

@@ -121,7 +121,7 @@ class MemberRejoinTest {
     }
 
     @Test
-    void shouldComeBackWithoutAFolder() throws IOException {
+    void shouldComeBackWithoutADirectory() throws IOException {
         try (Hosts hosts = Hosts.start(3, directory)) {
             hosts.create(GROUP);
             int leader = hosts.awaitLeader(GROUP);
@@ -130,7 +130,7 @@ class MemberRejoinTest {
             await().atMost(PATIENCE)
                     .until(() -> hosts.state(lost, GROUP).entries().size() == 1);
             hosts.stop(lost);
-            Files.move(hosts.raftFolder(lost).resolve(GROUP.toString()), directory.resolve("lost"));
+            Files.move(hosts.raftDirectory(lost).resolve(GROUP.toString()), directory.resolve("lost"));
             hosts.start(lost);
             assertThatThrownBy(() -> hosts.host(lost).create(GROUP, hosts.peers()))
                     .isInstanceOf(DamagedMember.class)
@@ -327,7 +327,7 @@ class MemberRejoinTest {
 
     private static void damageVote(Hosts hosts, int node) throws IOException {
         hosts.stop(node);
-        Path vote = hosts.logFolder(node, GROUP).resolve("raft-meta");
+        Path vote = hosts.logDirectory(node, GROUP).resolve("raft-meta");
         Files.writeString(vote, Files.readString(vote).replace("term=", "term=x"));
         hosts.start(node);
     }

@@ -48,7 +48,8 @@ class SharingHostsTest {
                     hosts.propose(1, GROUP, "x".repeat(bytes));
                     proposed.add("bytes:" + bytes);
                 }
-                assertThat(Files.exists(hosts.raftFolder(1).resolve("shared"))).isEqualTo(sharing);
+                assertThat(Files.exists(hosts.raftDirectory(1).resolve("shared")))
+                        .isEqualTo(sharing);
                 hosts.stop(1);
                 Files.deleteIfExists(hosts.stateFile(1, GROUP)); // so that the next life has to read the whole log
             }

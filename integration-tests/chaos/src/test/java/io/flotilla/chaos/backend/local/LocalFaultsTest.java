@@ -132,7 +132,7 @@ class LocalFaultsTest {
         "CLIENT_FAULT,     LEADER,      1, connections=80,                    others were answered",
         "FAILPOINT,        LEADER,      1, 'point=reply action=halt',         1 times at reply"
     })
-    void shouldStrikeProveItAndLeaveAllBrokersRunning(
+    void shouldInjectAndVerifyTheFaultAndLeaveAllBrokersRunning(
             FaultId id, Target.Role role, int count, String parameters, String proof) {
         Map<String, String> named = new TreeMap<>();
         for (String parameter : parameters.isEmpty() ? new String[0] : parameters.split(" ", -1)) {

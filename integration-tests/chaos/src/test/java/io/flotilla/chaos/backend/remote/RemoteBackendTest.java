@@ -118,7 +118,7 @@ class RemoteBackendTest {
     }
 
     @Test
-    void shouldStrikeByCommandsAndTakeThatBack() throws IOException {
+    void shouldInjectAndHealByCommands() throws IOException {
         try (RemoteBackend backend = open("strikes", Set.of(FaultId.FULL_DISK))) {
             // The killed one last: its process file names a process that is gone.
             assertThat(strike(backend, FaultId.PAUSE)).contains("does not answer");

@@ -76,7 +76,7 @@ class DamageTest {
     }
 
     @Test
-    void shouldGoWithItsFolder() throws IOException {
+    void shouldGoWithItsDirectory() throws IOException {
         Path log = Files.createDirectory(directory.resolve("current"));
         Files.writeString(log.resolve("log_0-6"), "abcdef");
         Files.writeString(log.resolve("log_7-9"), "ghi");

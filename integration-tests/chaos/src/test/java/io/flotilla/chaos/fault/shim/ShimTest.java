@@ -124,7 +124,7 @@ class ShimTest {
     }
 
     @Test
-    void shouldStrikeSomeCallsOnly() throws IOException {
+    void shouldInjectIntoSomeCallsOnly() throws IOException {
         int slot = control.add(new ShimRule(Call.SYNC, Action.FAIL, ShimRule.EIO, 0.5, Duration.ZERO, 0, logs()));
         for (int i = 0; i < 200; i++) {
             answerTo("sync");

@@ -149,7 +149,7 @@ class TopicChangesTest {
     }
 
     @Test
-    void shouldNotMakeATopicAnewByALateAttempt() {
+    void shouldNotMakeATopicAgainByALateAttempt() {
         CreateTopicRequest late = CreateTopicRequest.newBuilder()
                 .setName("t")
                 .setRequestId(REQUEST)

@@ -293,7 +293,7 @@ class LoggedInCallsTest {
     }
 
     @Test
-    void shouldKeepItsFolderToItself() throws IOException {
+    void shouldKeepItsDirectoryToItself() throws IOException {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve("data/broker-1"))))
                 .isEqualTo("rwx------");
     }

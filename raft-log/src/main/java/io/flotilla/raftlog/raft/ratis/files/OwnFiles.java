@@ -56,9 +56,9 @@ public final class OwnFiles {
     private final Map<Long, Path> names = new HashMap<>();
 
     /** @param fileBytes a file that has so many bytes takes no more entries */
-    public OwnFiles(GroupId group, Path folder, int fileBytes, int entryBytesMax) {
+    public OwnFiles(GroupId group, Path directory, int fileBytes, int entryBytesMax) {
         this.group = group;
-        this.directory = folder;
+        this.directory = directory;
         this.fileBytes = fileBytes;
         this.entryBytesMax = entryBytesMax;
     }

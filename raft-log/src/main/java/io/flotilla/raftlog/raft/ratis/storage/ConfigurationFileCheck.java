@@ -103,9 +103,9 @@ final class ConfigurationFileCheck {
      */
     private static boolean mayHaveMissed(HardStateWatermark watermark, LogPosition position, LogPosition durable) {
         LogPosition recorded = watermark.configuration();
-        boolean followsGuarded =
+        boolean followsWatermark =
                 recorded.term() == 0 || (position.index() > recorded.index() && position.term() >= recorded.term());
-        return watermark.flushed().index() < durable.index() && followsGuarded && position.term() <= durable.term();
+        return watermark.flushed().index() < durable.index() && followsWatermark && position.term() <= durable.term();
     }
 
     /**

@@ -68,8 +68,8 @@ public final class GroupDirectories {
     }
 
     /** Returns the directory that holds a group's log, term and vote. */
-    public static Path current(Path folder) {
-        return folder.resolve(CURRENT);
+    public static Path current(Path groupDirectory) {
+        return groupDirectory.resolve(CURRENT);
     }
 
     public boolean exists(GroupId group) {
@@ -108,13 +108,13 @@ public final class GroupDirectories {
     }
 
     /** Returns the file that holds a member's term and vote. */
-    public static Path metaFile(Path folder) {
-        return current(folder).resolve(META);
+    public static Path metaFile(Path groupDirectory) {
+        return current(groupDirectory).resolve(META);
     }
 
     /** Returns the file that holds a member's configuration, once it has one. */
-    static Path configurationFile(Path folder) {
-        return current(folder).resolve(CONFIGURATION);
+    static Path configurationFile(Path groupDirectory) {
+        return current(groupDirectory).resolve(CONFIGURATION);
     }
 
     public boolean isQuarantined(GroupId group) {
@@ -143,16 +143,16 @@ public final class GroupDirectories {
     public void setAside(GroupId group) throws IOException {
         Path target =
                 Objects.requireNonNull(directory.toAbsolutePath().getParent()).resolve(SET_ASIDE);
-        for (Path folder : List.of(of(group), quarantineOf(group))) {
-            if (Files.exists(folder)) {
+        for (Path groupDirectory : List.of(of(group), quarantineOf(group))) {
+            if (Files.exists(groupDirectory)) {
                 DurableFiles.createDirectory(target);
                 Path to = target.resolve(group + "-" + TIME.format(Instant.now()));
                 if (Files.exists(to)) { // both within one millisecond
                     to = to.resolveSibling(to.getFileName() + "-second");
                 }
-                Files.move(folder, to, StandardCopyOption.ATOMIC_MOVE);
+                Files.move(groupDirectory, to, StandardCopyOption.ATOMIC_MOVE);
                 DurableFiles.syncDirectory(target);
-                DurableFiles.syncDirectory(Objects.requireNonNull(folder.getParent()));
+                DurableFiles.syncDirectory(Objects.requireNonNull(groupDirectory.getParent()));
                 LOG.warn("Raft files that are not to be opened any more went to {} group={}", to, group);
             }
         }
@@ -192,18 +192,18 @@ public final class GroupDirectories {
     }
 
     /** Makes a new group's files durable. Ratis syncs files but not their directories. */
-    static void syncNew(Path folder) throws IOException {
-        DurableFiles.syncDirectory(current(folder));
-        DurableFiles.syncDirectory(folder);
-        DurableFiles.syncDirectory(folder.resolveSibling("."));
+    static void syncNew(Path groupDirectory) throws IOException {
+        DurableFiles.syncDirectory(current(groupDirectory));
+        DurableFiles.syncDirectory(groupDirectory);
+        DurableFiles.syncDirectory(groupDirectory.resolveSibling("."));
     }
 
     private Path quarantineOf(GroupId group) {
         return quarantine.resolve(group.toString());
     }
 
-    private static Optional<GroupId> idOf(Path folder) {
-        String name = folder.getFileName().toString();
+    private static Optional<GroupId> idOf(Path groupDirectory) {
+        String name = groupDirectory.getFileName().toString();
         try {
             UUID id = UUID.fromString(name);
             return id.toString().equals(name) ? Optional.of(new GroupId(id)) : Optional.empty();

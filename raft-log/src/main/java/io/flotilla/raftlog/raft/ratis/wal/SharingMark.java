@@ -23,20 +23,20 @@ record SharingMark(Path directory, long incarnation) {
     private static final String LOST = "shared-lost";
 
     /** Returns the mark in a directory, which need not exist. */
-    static Optional<SharingMark> in(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
+    static Optional<SharingMark> in(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
             return Optional.empty();
         }
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.map(file -> NAME.matcher(file.getFileName().toString()))
                     .filter(Matcher::matches)
-                    .map(name -> new SharingMark(folder, HexFormat.fromHexDigitsToLong(name.group(1))))
+                    .map(name -> new SharingMark(directory, HexFormat.fromHexDigitsToLong(name.group(1))))
                     .findAny();
         }
     }
 
-    static boolean isLostIn(Path folder) {
-        return Files.exists(folder.resolve(LOST));
+    static boolean isLostIn(Path directory) {
+        return Files.exists(directory.resolve(LOST));
     }
 
     void put() throws IOException {

@@ -35,7 +35,7 @@ class ConfigurationFileCheckTest {
     private Path directory;
 
     @Test
-    void shouldTakeThePeersThatItsGuardKnows() throws IOException {
+    void shouldTakeThePeersThatItsWatermarkKnows() throws IOException {
         ConfigurationFile file = peersOf(3, 50);
 
         assertThatCode(() -> check(new HardStateWatermark(3, "", END, file.position(), file.crc(), LogPosition.NONE)))
@@ -43,7 +43,7 @@ class ConfigurationFileCheckTest {
     }
 
     @Test
-    void shouldRefuseNewerPeersThanItsGuardKnows() throws IOException {
+    void shouldRefuseNewerPeersThanItsWatermarkKnows() throws IOException {
         ConfigurationFile file = peersOf(3, 50);
 
         assertThatThrownBy(() ->
@@ -53,15 +53,15 @@ class ConfigurationFileCheckTest {
     }
 
     @Test
-    void shouldAcceptAPurgedConfigurationThatIsNewerThanAStaleGuard() throws IOException {
-        HardStateWatermark stale = guardOf(peersOf(2, 20), new LogPosition(2, 49));
+    void shouldAcceptAPurgedConfigurationThatIsNewerThanAStaleWatermark() throws IOException {
+        HardStateWatermark stale = watermarkOf(peersOf(2, 20), new LogPosition(2, 49));
         peersOf(3, 50);
 
         assertThatCode(() -> check(stale)).doesNotThrowAnyException();
     }
 
     @Test
-    void shouldAcceptAPurgedConfigurationWithTheGuardThatTheGroupWasCreatedWith() throws IOException {
+    void shouldAcceptAPurgedConfigurationWithTheWatermarkThatTheGroupWasCreatedWith() throws IOException {
         peersOf(1, 0);
 
         assertThatCode(() -> check(HardStateWatermark.startingAt(LogPosition.NONE)))
@@ -70,35 +70,35 @@ class ConfigurationFileCheckTest {
 
     @ParameterizedTest(name = "term {0}, index {1}")
     @CsvSource({"4, 50", "1, 50", "3, 20", "3, 101", "2, 19"})
-    void shouldRefuseAConfigurationThatCannotHaveFollowedAStaleGuard(long term, long index) throws IOException {
-        HardStateWatermark stale = guardOf(peersOf(2, 20), new LogPosition(2, 49));
+    void shouldRefuseAConfigurationThatCannotHaveFollowedAStaleWatermark(long term, long index) throws IOException {
+        HardStateWatermark stale = watermarkOf(peersOf(2, 20), new LogPosition(2, 49));
         peersOf(term, index);
 
         assertThatThrownBy(() -> check(stale)).isInstanceOf(DamagedMember.class);
     }
 
     @Test
-    void shouldAcceptTheGuardedConfigurationAsInstallSnapshotRewritesIt() throws IOException {
-        HardStateWatermark guard = guardOf(peersOf(3, 50), END);
+    void shouldAcceptTheRecordedConfigurationAsInstallSnapshotRewritesIt() throws IOException {
+        HardStateWatermark watermark = watermarkOf(peersOf(3, 50), END);
         peersOf(0, 50);
 
-        assertThatCode(() -> check(guard)).doesNotThrowAnyException();
+        assertThatCode(() -> check(watermark)).doesNotThrowAnyException();
     }
 
     @Test
-    void shouldAcceptAnOlderConfigurationOnlyIfTheGuardedOneWillBeAppliedAgain() throws IOException {
+    void shouldAcceptAnOlderConfigurationOnlyIfTheRecordedOneWillBeAppliedAgain() throws IOException {
         LogPosition newest = new LogPosition(2, 1);
-        Optional<HardStateWatermark> guard = Optional.of(guardOf(peersOf(2, 1), newest));
+        Optional<HardStateWatermark> watermark = Optional.of(watermarkOf(peersOf(2, 1), newest));
         peersOf(1, 0);
         LogContent log = logOf(configuration(1, 0), configuration(2, 1));
-        ConfigurationFileCheck peers = ConfigurationFileCheck.read(GROUP, directory, guard);
+        ConfigurationFileCheck peers = ConfigurationFileCheck.read(GROUP, directory, watermark);
 
         assertThatCode(() -> peers.check(log, LogPosition.NONE)).doesNotThrowAnyException();
         assertThatThrownBy(() -> peers.check(log, newest)).hasMessageContaining("but the member had peers of");
     }
 
     @Test
-    void shouldDoWithoutAGuard() throws IOException {
+    void shouldDoWithoutAWatermark() throws IOException {
         peersOf(3, 50);
 
         assertThatCode(() -> ConfigurationFileCheck.read(GROUP, directory, Optional.empty())
@@ -127,7 +127,7 @@ class ConfigurationFileCheckTest {
                 .hasMessageContaining("is not what the log holds there");
     }
 
-    private static HardStateWatermark guardOf(ConfigurationFile peers, LogPosition flushed) {
+    private static HardStateWatermark watermarkOf(ConfigurationFile peers, LogPosition flushed) {
         return new HardStateWatermark(flushed.term(), "", flushed, peers.position(), peers.crc(), LogPosition.NONE);
     }
 
@@ -149,8 +149,8 @@ class ConfigurationFileCheckTest {
         return LogContent.read(GROUP, current, 1 << 20, Set.of(0L));
     }
 
-    private void check(HardStateWatermark guard) throws IOException {
-        ConfigurationFileCheck.read(GROUP, directory, Optional.of(guard)).check(LogContent.NONE, END);
+    private void check(HardStateWatermark watermark) throws IOException {
+        ConfigurationFileCheck.read(GROUP, directory, Optional.of(watermark)).check(LogContent.NONE, END);
     }
 
     private ConfigurationFile peersOf(long term, long index) throws IOException {

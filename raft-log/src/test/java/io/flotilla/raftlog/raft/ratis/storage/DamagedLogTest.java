@@ -84,7 +84,7 @@ class DamagedLogTest {
             fill(hosts, 10);
             hosts.stop(1);
 
-            Path vote = hosts.logFolder(1, GROUP).resolve("raft-meta");
+            Path vote = hosts.logDirectory(1, GROUP).resolve("raft-meta");
             Files.writeString(vote, Files.readString(vote).replace("term=1", "term=0"));
             hosts.start(1);
 
@@ -102,9 +102,9 @@ class DamagedLogTest {
             fill(hosts, 10);
             hosts.stop(1);
 
-            Path vote = hosts.logFolder(1, GROUP).resolve("raft-meta");
+            Path vote = hosts.logDirectory(1, GROUP).resolve("raft-meta");
             Files.writeString(vote, Files.readString(vote).replace("term=1", "term=x"));
-            Path peers = hosts.logFolder(1, HEALTHY).resolve("raft-meta.conf");
+            Path peers = hosts.logDirectory(1, HEALTHY).resolve("raft-meta.conf");
             truncate(peers, Files.size(peers) - 1);
             hosts.start(1);
 
@@ -139,7 +139,7 @@ class DamagedLogTest {
             hosts.create(GROUP);
             fill(hosts, 100);
             await().atMost(PATIENCE)
-                    .until(() -> LogFile.in(hosts.logFolder(1, GROUP)).get(0).first() > 0);
+                    .until(() -> LogFile.in(hosts.logDirectory(1, GROUP)).get(0).first() > 0);
             hosts.stop(1);
 
             Files.delete(hosts.stateFile(1, GROUP));
@@ -152,7 +152,7 @@ class DamagedLogTest {
     }
 
     @Test
-    void shouldNotBeMadeAnewBesideAStateThatOnceHadALog() throws IOException {
+    void shouldNotBeRecreatedBesideAStateThatOnceHadALog() throws IOException {
         try (Hosts hosts = Hosts.start(1, directory)) {
             hosts.create(GROUP);
             fill(hosts, 10);
@@ -176,14 +176,14 @@ class DamagedLogTest {
             Path state = hosts.stateFile(1, GROUP);
             byte[] checkpoint = Files.readAllBytes(state);
             hosts.stop(1);
-            byte[] guard = Files.readAllBytes(hosts.guardFile(1, GROUP));
+            byte[] watermark = Files.readAllBytes(hosts.watermarkFile(1, GROUP));
             hosts.start(1);
             hosts.awaitLeader(GROUP);
             hosts.propose(1, GROUP, "torn");
             hosts.stop(1);
 
             Files.write(state, checkpoint);
-            Files.write(hosts.guardFile(1, GROUP), guard);
+            Files.write(hosts.watermarkFile(1, GROUP), watermark);
             Path log = hosts.newestLogFile(1, GROUP);
             truncate(log, Files.size(log) - 3);
             hosts.start(1);
@@ -199,7 +199,7 @@ class DamagedLogTest {
             hosts.create(GROUP);
             fill(hosts, 100);
             await().atMost(PATIENCE)
-                    .until(() -> LogFile.in(hosts.logFolder(1, GROUP)).get(0).first() > 0);
+                    .until(() -> LogFile.in(hosts.logDirectory(1, GROUP)).get(0).first() > 0);
 
             hosts.stop(1);
             hosts.start(1);
@@ -218,7 +218,7 @@ class DamagedLogTest {
             int away = leader % 3 + 1;
             hosts.stop(away);
             fill(hosts, 100);
-            assertThat(LogFile.in(hosts.logFolder(leader, GROUP)).get(0).first())
+            assertThat(LogFile.in(hosts.logDirectory(leader, GROUP)).get(0).first())
                     .isZero();
 
             hosts.start(away);

@@ -41,7 +41,7 @@ class FullDiskHardStateTest {
     FullDiskHardStateTest(@TempDir Path directory) {
         RaftSettings.Log log = new RaftSettings.Log(64 << 10, 128 << 10, 0, LogSharing.ofAll(1));
         this.hosts = new Hosts(directory, settings -> settings.withLog(log));
-        this.disk = hosts.logFolder(1, GROUP);
+        this.disk = hosts.logDirectory(1, GROUP);
     }
 
     @BeforeEach

@@ -57,7 +57,7 @@ class HardStateSyncTest {
     }
 
     @Test
-    void shouldSyncTheFolderOnceForEachChange() throws IOException {
+    void shouldSyncTheDirectoryOnceForEachChange() throws IOException {
         votes.ensureDurable(member);
         votes.ensureDurable(member);
         assertThat(synced).containsExactly(Path.of("group", "current"));
@@ -99,7 +99,7 @@ class HardStateSyncTest {
     }
 
     @Test
-    void shouldSyncTheFolderOfASuccessorThatHasTheSameTermAndVote() throws IOException {
+    void shouldSyncTheDirectoryOfASuccessorThatHasTheSameTermAndVote() throws IOException {
         votes.ensureDurable(member);
 
         votes.ensureDurable(newMember());

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class HardStateWatermarkFileTest {
     private static final GroupId GROUP = new GroupId(new UUID(0x0102030405060708L, 0x090a0b0c0d0e0f10L));
-    private static final HardStateWatermark GUARD = new HardStateWatermark(
+    private static final HardStateWatermark WATERMARK = new HardStateWatermark(
             5, "2-d2", new LogPosition(5, 42), new LogPosition(3, 17), 0xCAFEBABE, new LogPosition(2, 9));
 
     @TempDir
@@ -28,10 +28,10 @@ class HardStateWatermarkFileTest {
         return new HardStateWatermark(1, "", new LogPosition(1, index), LogPosition.NONE, 0, LogPosition.NONE);
     }
 
-    private void write(HardStateWatermark... guards) throws IOException {
+    private void write(HardStateWatermark... watermarks) throws IOException {
         try (HardStateWatermarkFile file = HardStateWatermarkFile.open(GROUP, directory)) {
-            for (HardStateWatermark guard : guards) {
-                file.write(guard);
+            for (HardStateWatermark watermark : watermarks) {
+                file.write(watermark);
             }
         }
     }
@@ -48,9 +48,9 @@ class HardStateWatermarkFileTest {
         System.arraycopy(stored, 0, slots, HardStateWatermarkFile.SLOT_BYTES, stored.length);
         Files.write(directory.resolve("guard"), slots);
 
-        assertThat(HardStateWatermarkFile.read(GROUP, directory)).contains(GUARD);
+        assertThat(HardStateWatermarkFile.read(GROUP, directory)).contains(WATERMARK);
         Files.delete(directory.resolve("guard"));
-        write(flushedTo(1), flushedTo(2), flushedTo(3), flushedTo(4), flushedTo(5), flushedTo(6), GUARD);
+        write(flushedTo(1), flushedTo(2), flushedTo(3), flushedTo(4), flushedTo(5), flushedTo(6), WATERMARK);
         assertThat(Arrays.copyOfRange(
                         bytes(), HardStateWatermarkFile.SLOT_BYTES, 2 * HardStateWatermarkFile.SLOT_BYTES))
                 .isEqualTo(Arrays.copyOf(stored, HardStateWatermarkFile.SLOT_BYTES));
@@ -75,12 +75,12 @@ class HardStateWatermarkFileTest {
             assertThat(HardStateWatermarkFile.read(GROUP, directory))
                     .isPresent()
                     .get()
-                    .satisfies(guard -> assertThat(guard).isIn(flushedTo(2), flushedTo(3)));
+                    .satisfies(watermark -> assertThat(watermark).isIn(flushedTo(2), flushedTo(3)));
         }
     }
 
     @Test
-    void shouldBeginAnewWhenNoSlotCanBeRead() throws IOException {
+    void shouldRestartWhenNoSlotCanBeRead() throws IOException {
         write(flushedTo(1), flushedTo(2));
         Files.write(directory.resolve("guard"), new byte[2 * HardStateWatermarkFile.SLOT_BYTES]);
         assertThat(HardStateWatermarkFile.read(GROUP, directory)).isEmpty();
@@ -94,7 +94,7 @@ class HardStateWatermarkFileTest {
     }
 
     @Test
-    void shouldRefuseTheGuardOfAnotherGroup() throws IOException {
+    void shouldRefuseTheWatermarkOfAnotherGroup() throws IOException {
         write(flushedTo(1));
 
         assertThatThrownBy(() -> HardStateWatermarkFile.read(new GroupId(new UUID(1, 1)), directory))

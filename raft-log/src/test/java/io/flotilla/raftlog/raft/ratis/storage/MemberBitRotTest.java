@@ -48,7 +48,7 @@ class MemberBitRotTest {
         propose(40);
         hosts.stop(1);
         Files.write(hosts.stateFile(1, GROUP), checkpoint);
-        assertThat(LogFile.in(hosts.logFolder(1, GROUP))).hasSizeGreaterThan(2);
+        assertThat(LogFile.in(hosts.logDirectory(1, GROUP))).hasSizeGreaterThan(2);
         open();
     }
 
@@ -69,7 +69,7 @@ class MemberBitRotTest {
 
     /** Decides about the member's files as a start does. */
     private void open() throws IOException {
-        GroupDirectories directories = new GroupDirectories(hosts.raftFolder(1));
+        GroupDirectories directories = new GroupDirectories(hosts.raftDirectory(1));
         new StartupCheck(directories, ENTRY_BYTES_MAX).openExisting(GROUP, new ListState(hosts.stateFile(1, GROUP)));
     }
 
@@ -83,11 +83,11 @@ class MemberBitRotTest {
     }
 
     private Path file(String name) {
-        return hosts.logFolder(1, GROUP).resolve(name);
+        return hosts.logDirectory(1, GROUP).resolve(name);
     }
 
     private Path folder() {
-        return hosts.raftFolder(1).resolve(GROUP.toString());
+        return hosts.raftDirectory(1).resolve(GROUP.toString());
     }
 
     private interface Verdict {
@@ -132,7 +132,7 @@ class MemberBitRotTest {
 
     @Test
     void shouldRefuseAnyFlippedBitOfItsLog() throws IOException {
-        List<LogFile> files = LogFile.in(hosts.logFolder(1, GROUP));
+        List<LogFile> files = LogFile.in(hosts.logDirectory(1, GROUP));
         LogFile closed = files.get(files.size() - 2);
         LogFile open = files.get(files.size() - 1);
 
@@ -166,7 +166,7 @@ class MemberBitRotTest {
     @Test
     void shouldRefuseFilesThatAreGoneZeroedOrCut() throws IOException {
         List<Path> files;
-        try (Stream<Path> entries = Files.list(hosts.logFolder(1, GROUP))) {
+        try (Stream<Path> entries = Files.list(hosts.logDirectory(1, GROUP))) {
             files = entries.toList();
         }
         for (Path file : files) {
@@ -181,14 +181,14 @@ class MemberBitRotTest {
             assertThat(isRefused()).as("deleted %s", file).isTrue();
             Files.write(file, whole);
         }
-        Path current = hosts.logFolder(1, GROUP);
+        Path current = hosts.logDirectory(1, GROUP);
         Files.move(current, current.resolveSibling("lost"));
         assertThat(isRefused()).isTrue();
     }
 
     @Test
     void shouldRefuseFilesOfTheLogThatWereSwapped() throws IOException {
-        List<LogFile> files = LogFile.in(hosts.logFolder(1, GROUP));
+        List<LogFile> files = LogFile.in(hosts.logDirectory(1, GROUP));
         Path one = files.get(0).path();
         Path other = files.get(1).path();
         Path aside = one.resolveSibling("aside");
@@ -200,10 +200,10 @@ class MemberBitRotTest {
     }
 
     @Test
-    void shouldDoWithoutAGuardOrWithADamagedOne() throws IOException {
-        Files.write(hosts.guardFile(1, GROUP), new byte[2 * HardStateWatermarkFile.SLOT_BYTES]);
+    void shouldDoWithoutAWatermarkOrWithADamagedOne() throws IOException {
+        Files.write(hosts.watermarkFile(1, GROUP), new byte[2 * HardStateWatermarkFile.SLOT_BYTES]);
         open();
-        Files.delete(hosts.guardFile(1, GROUP));
+        Files.delete(hosts.watermarkFile(1, GROUP));
         open();
 
         hosts.start(1);
@@ -213,18 +213,18 @@ class MemberBitRotTest {
     }
 
     @Test
-    void shouldKeepItsGuardUpToDateWhileItRuns() throws IOException {
+    void shouldKeepItsWatermarkUpToDateWhileItRuns() throws IOException {
         hosts.start(1);
         hosts.awaitLeader(GROUP);
         propose(1);
 
         await().atMost(PATIENCE).untilAsserted(() -> {
-            HardStateWatermark guard =
+            HardStateWatermark watermark =
                     HardStateWatermarkFile.read(GROUP, folder()).orElseThrow();
-            assertThat(guard.flushed()).isEqualTo(hosts.state(1, GROUP).position());
-            assertThat(guard.term()).isEqualTo(guard.flushed().term());
-            assertThat(guard.votedFor()).isEqualTo(Hosts.peerId(1).value());
-            assertThat(guard.configuration())
+            assertThat(watermark.flushed()).isEqualTo(hosts.state(1, GROUP).position());
+            assertThat(watermark.term()).isEqualTo(watermark.flushed().term());
+            assertThat(watermark.votedFor()).isEqualTo(Hosts.peerId(1).value());
+            assertThat(watermark.configuration())
                     .isEqualTo(ConfigurationFile.read(file("raft-meta.conf"))
                             .orElseThrow()
                             .position());
@@ -236,7 +236,7 @@ class MemberBitRotTest {
         hosts.start(1);
         hosts.awaitLeader(GROUP);
         hosts.host(1).verifyLog(GROUP);
-        Path closed = LogFile.in(hosts.logFolder(1, GROUP)).get(0).path();
+        Path closed = LogFile.in(hosts.logDirectory(1, GROUP)).get(0).path();
         byte[] bytes = Files.readAllBytes(closed);
         bytes[bytes.length / 2] ^= 16;
         Files.write(closed, bytes);

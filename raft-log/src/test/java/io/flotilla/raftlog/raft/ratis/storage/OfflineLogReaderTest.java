@@ -132,7 +132,7 @@ final class OfflineLogReaderTest {
             hosts.create(GROUP);
             hosts.awaitLeader(GROUP);
             proposals.forEach(proposal -> hosts.propose(1, GROUP, proposal));
-            return OfflineLogReader.directoryOf(hosts.raftFolder(1), GROUP);
+            return OfflineLogReader.directoryOf(hosts.raftDirectory(1), GROUP);
         }
     }
 

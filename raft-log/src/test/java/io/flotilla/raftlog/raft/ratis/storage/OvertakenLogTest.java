@@ -46,12 +46,12 @@ class OvertakenLogTest {
     }
 
     private void check(long term, long index, boolean fetched) throws IOException {
-        LogContent log = LogContent.read(GROUP, hosts.logFolder(1, GROUP), ENTRY_BYTES_MAX, Set.of(index));
-        LostEntriesCheck.check(GROUP, hosts.logFolder(1, GROUP), log, new LogPosition(term, index), fetched);
+        LogContent log = LogContent.read(GROUP, hosts.logDirectory(1, GROUP), ENTRY_BYTES_MAX, Set.of(index));
+        LostEntriesCheck.check(GROUP, hosts.logDirectory(1, GROUP), log, new LogPosition(term, index), fetched);
     }
 
     private List<LogFile> files() throws IOException {
-        return LogFile.in(hosts.logFolder(1, GROUP));
+        return LogFile.in(hosts.logDirectory(1, GROUP));
     }
 
     @Test

@@ -23,21 +23,21 @@ class StaleWatermarkTest {
 
     @ParameterizedTest(name = "shared log of {0} bytes")
     @ValueSource(longs = {0, 1})
-    void shouldOpenWithAGuardFromBeforeAnElectionWhoseEntryWasPurged(long sharedBytes, @TempDir Path directory)
+    void shouldOpenWithAWatermarkFromBeforeAnElectionWhoseEntryWasPurged(long sharedBytes, @TempDir Path directory)
             throws IOException {
         RaftSettings.Log log = new RaftSettings.Log(64 << 10, 128 << 10, 0, LogSharing.ofAll(sharedBytes));
         try (Hosts hosts = Hosts.start(1, directory, settings -> settings.withLog(log))) {
             hosts.create(GROUP);
             hosts.propose(hosts.awaitLeader(GROUP), GROUP, "before the election");
             hosts.stop(1);
-            byte[] staleGuard = Files.readAllBytes(hosts.guardFile(1, GROUP));
+            byte[] staleWatermark = Files.readAllBytes(hosts.watermarkFile(1, GROUP));
             hosts.start(1);
             hosts.awaitLeader(GROUP);
             purgeNewestConfiguration(hosts);
             List<String> entries = hosts.state(1, GROUP).entries();
             hosts.stop(1);
 
-            Files.write(hosts.guardFile(1, GROUP), staleGuard);
+            Files.write(hosts.watermarkFile(1, GROUP), staleWatermark);
             hosts.start(1);
 
             assertThat(hosts.host(1).refusal(GROUP)).isEmpty();
@@ -47,7 +47,7 @@ class StaleWatermarkTest {
     }
 
     private static void purgeNewestConfiguration(Hosts hosts) throws IOException {
-        Path file = hosts.logFolder(1, GROUP).resolve("raft-meta.conf");
+        Path file = hosts.logDirectory(1, GROUP).resolve("raft-meta.conf");
         long index = ConfigurationFile.read(file).orElseThrow().position().index();
         await().atMost(Hosts.PATIENCE).pollInterval(Duration.ofMillis(5)).until(() -> {
             hosts.propose(1, GROUP, "x".repeat(60_000));

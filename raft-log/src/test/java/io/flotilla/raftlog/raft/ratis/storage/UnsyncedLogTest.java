@@ -36,7 +36,7 @@ class UnsyncedLogTest {
             hosts.propose(1, GROUP, "x".repeat(4096));
         }
         hosts.stop(1);
-        List<LogFile> files = LogFile.in(hosts.logFolder(1, GROUP));
+        List<LogFile> files = LogFile.in(hosts.logDirectory(1, GROUP));
         newest = files.get(files.size() - 1).path();
         Files.setLastModifiedTime(newest, LONG_AGO);
     }
@@ -47,13 +47,13 @@ class UnsyncedLogTest {
     }
 
     private void start() throws IOException {
-        GroupDirectories directories = new GroupDirectories(hosts.raftFolder(1));
+        GroupDirectories directories = new GroupDirectories(hosts.raftDirectory(1));
         new StartupCheck(directories, ENTRY_BYTES_MAX).openExisting(GROUP, new ListState(hosts.stateFile(1, GROUP)));
     }
 
     /** As a process leaves it that is killed after some more entries. */
     private void forgetWhatWasSynced() throws IOException {
-        Path folder = hosts.raftFolder(1).resolve(GROUP.toString());
+        Path folder = hosts.raftDirectory(1).resolve(GROUP.toString());
         HardStateWatermark known = HardStateWatermarkFile.read(GROUP, folder).orElseThrow();
         assertThat(known.flushed()).isNotEqualTo(LogPosition.NONE);
         try (HardStateWatermarkFile file = HardStateWatermarkFile.open(GROUP, folder)) {

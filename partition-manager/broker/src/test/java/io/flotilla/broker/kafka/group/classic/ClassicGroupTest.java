@@ -91,7 +91,7 @@ class ClassicGroupTest {
     }
 
     @Test
-    void shouldShareOutAnewWhenSomebodyComesLeavesOrFallsSilent() {
+    void shouldReassignWhenSomebodyComesLeavesOrFallsSilent() {
         ClassicClient a = client("a", Optional.empty());
         ClassicClient b = client("b", Optional.empty());
         run(20);

@@ -1,4 +1,4 @@
-package io.flotilla.cluster.story;
+package io.flotilla.cluster.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -44,7 +44,7 @@ final class RefusedStartTest {
     }
 
     @Test
-    void shouldNameTheDataFolderThatAnotherBrokerUses() throws IOException {
+    void shouldNameTheDataDirectoryThatAnotherBrokerUses() throws IOException {
         try (ProcessCluster first = ProcessCluster.start(settings("first"));
                 ProcessCluster second = ProcessCluster.prepare(settings("second")
                         .with("data.dir", first.dataDirectory(1).toString()))) {
@@ -54,7 +54,7 @@ final class RefusedStartTest {
     }
 
     @Test
-    void shouldRefuseTheDataFolderOfAnotherNode() throws IOException {
+    void shouldRefuseTheDataDirectoryOfAnotherNode() throws IOException {
         try (ProcessCluster first = ProcessCluster.start(settings("first"))) {
             first.stop(1);
             ClusterSettings two =
@@ -68,7 +68,7 @@ final class RefusedStartTest {
     }
 
     @Test
-    void shouldRefuseTheDataFolderOfAnotherCluster() throws IOException {
+    void shouldRefuseTheDataDirectoryOfAnotherCluster() throws IOException {
         ClusterSettings two = ClusterSettings.of(2, directory.resolve("first")).withHeapMib(128);
         Path foreign;
         try (ProcessCluster first = ProcessCluster.start(two)) {

@@ -1,4 +1,4 @@
-package io.flotilla.cluster.story;
+package io.flotilla.cluster.scenario;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -47,7 +47,7 @@ final class RecoveredPartitionTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     @Test
-    void shouldGoOnFromTheSurvivorAndTakeReturningBrokersInAnew(@TempDir Path directory) throws IOException {
+    void shouldGoOnFromTheSurvivorAndTakeReturningBrokersInAgain(@TempDir Path directory) throws IOException {
         ClusterSettings settings = ClusterSettings.of(4, directory)
                 .withHeapMib(192)
                 .with("broker.heartbeat.interval.ms", "500")

@@ -17,9 +17,9 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** A topic is deleted and recreated with the same name while it is being read. */
-class RemadeTopicTest extends SdkTest {
+class RecreatedTopicConsumerTest extends SdkTest {
     /** By somebody else, of whom the reader's client does not hear. */
-    private void makeAnewWith(byte[]... values) {
+    private void recreateWith(byte[]... values) {
         try (FlotillaClient operator = FlotillaClient.connect(cluster.bootstrap())) {
             operator.admin().deleteTopic(name);
             operator.admin().createTopic(NewTopic.of(name, 2, 1));
@@ -46,7 +46,7 @@ class RemadeTopicTest extends SdkTest {
         try (Consumer consumer = client.consumer(ConsumerSettings.DEFAULT.withOutOfRange(OutOfRangePolicy.LATEST))) {
             consumer.assign(List.of(first));
             read(() -> consumer.poll(POLL), 3);
-            makeAnewWith(values(6));
+            recreateWith(values(6));
 
             assertThat(read(() -> consumer.poll(POLL), 6))
                     .extracting(ConsumerRecord::offset)
@@ -55,13 +55,13 @@ class RemadeTopicTest extends SdkTest {
     }
 
     @Test
-    void shouldBeginAGroupAnewInTheNewTopic() {
+    void shouldBeginAGroupAgainInTheNewTopic() {
         write(first, values(3));
 
         try (GroupConsumer consumer = client.groupConsumer(settings())) {
             read(() -> consumer.poll(POLL), 3);
             consumer.commit();
-            makeAnewWith(values(6));
+            recreateWith(values(6));
 
             assertThat(read(() -> consumer.poll(POLL), 6))
                     .extracting(ConsumerRecord::offset)

@@ -1,4 +1,4 @@
-package io.flotilla.closed;
+package io.flotilla.secured;
 
 import static io.flotilla.client.AccessOperation.DESCRIBE;
 import static io.flotilla.client.AccessOperation.READ;
@@ -53,7 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(60)
 @SuppressWarnings("NullAway.Init") // set before all tests
-final class ClosedBrokerTest {
+final class SecuredBrokerTest {
     /** This is far more than a test may take, so a refusal that is retried fails the test. */
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 

@@ -1,4 +1,4 @@
-package io.flotilla.closed;
+package io.flotilla.secured;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,4 +1,4 @@
-package io.flotilla.cluster.story;
+package io.flotilla.cluster.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-class TopicMadeAnewTest extends SdkTest {
+class RecreatedTopicProducerTest extends SdkTest {
     @Test
     void shouldWriteToTheNewTopicWithoutARestartOfTheProducer() {
         try (FlotillaClient operator = FlotillaClient.connect(cluster.bootstrap());

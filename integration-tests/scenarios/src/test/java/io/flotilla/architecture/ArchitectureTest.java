@@ -10,8 +10,6 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import io.flotilla.raftlog.io.DiskFile;
 import java.io.FileDescriptor;
@@ -22,15 +20,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The arrows of ARCHITECTURE.md, held. A rule over packages that do not exist fails, and so does a fence around a
- * library that nobody behind it uses: no rule passes because it looks at nothing.
+ * Enforces the dependencies that ARCHITECTURE.md describes. No rule can pass by checking nothing: a rule fails if its packages
+ * do not exist, or if none of them uses the library that it confines.
  */
 final class ArchitectureTest {
     private static final String PROTOCOL = "io.flotilla.protocol..";
@@ -43,34 +40,25 @@ final class ArchitectureTest {
     private static final String CLI = "io.flotilla.cli..";
     private static final String CLUSTER = "io.flotilla.cluster..";
     private static final String SIMULATION = "io.flotilla.simulation..";
-    private static final String STARTS = "io.flotilla.starts..";
-    /** Where a process finds ports for its clusters, whether they run inside it or from it: nothing else of the broker. */
+    private static final String CHAOS = "io.flotilla.chaos..";
+    private static final String BENCHMARKS = "io.flotilla.benchmarks..";
+    private static final String SUITES = "io.flotilla.suite..";
+    /** The only part of the broker that clusters of separate processes use. */
     private static final String FREE_PORTS = "io.flotilla.broker.ports..";
 
-    private static final String DIFFERENTIAL = "io.flotilla.differential..";
-
-    /** Kafka's message classes under a package of ours. */
+    /** Kafka's message classes relocated to a Flotilla package. */
     private static final String KAFKA_MESSAGES = "io.flotilla.thirdparty.kafka..";
 
-    private static final List<String> CLOCKS_THREADS_AND_CHANCE = List.of(
+    private static final List<String> SOURCES_OF_NONDETERMINISM = List.of(
             "java.time.Clock",
             "java.lang.Thread",
             "java.lang.ProcessHandle",
             "java.util.Random",
             "java.util.SplittableRandom");
 
-    @SuppressWarnings("NullAway.Init") // set before all tests
-    private static JavaClasses main;
+    private final JavaClasses main = MainClasses.ALL;
 
-    @BeforeAll
-    static void importMainClasses() {
-        main = new ClassFileImporter()
-                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                .withImportOption(location -> !location.contains("/io/flotilla/thirdparty/"))
-                .importPackages("io.flotilla");
-    }
-
-    static List<ArchRule> moduleArrows() {
+    static List<ArchRule> moduleDependencies() {
         return List.of(
                 onlyUses(PROTOCOL),
                 onlyUses(CLIENT, PROTOCOL),
@@ -82,11 +70,11 @@ final class ArchitectureTest {
                 onlyUses(CLI, CLIENT, PROTOCOL),
                 onlyUses(CLUSTER, FREE_PORTS, CLIENT, CLI, PROTOCOL),
                 onlyUses(SIMULATION, BROKER, MANAGER, METADATA, RAFT_LOG, PROTOCOL),
-                onlyUses(STARTS, BROKER, CLIENT, PROTOCOL),
-                onlyUses(DIFFERENTIAL, CLUSTER, PROTOCOL, KAFKA_MESSAGES));
+                onlyUses(CHAOS, CLUSTER, CLI, CLIENT, METADATA, RAFT_LOG, PROTOCOL),
+                onlyUses(BENCHMARKS, CLUSTER, CLI, CLIENT, PROTOCOL));
     }
 
-    /** Of our own packages, those of a module use its own and the named ones. */
+    /** A module may use its own packages and the named ones, and no other package of Flotilla. */
     private static ArchRule onlyUses(String module, String... others) {
         String[] allowed = Stream.concat(Stream.of(module), Stream.of(others)).toArray(String[]::new);
         DescribedPredicate<JavaClass> foreign = JavaClass.Predicates.resideInAPackage("io.flotilla..")
@@ -96,8 +84,8 @@ final class ArchitectureTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("moduleArrows")
-    void shouldPointArrowsBetweenModulesOneWay(ArchRule rule) {
+    @MethodSource("moduleDependencies")
+    void shouldHaveOnlyTheDocumentedModuleDependencies(ArchRule rule) {
         rule.check(main);
     }
 
@@ -109,11 +97,11 @@ final class ArchitectureTest {
                 .resideInAPackage("io.flotilla.raftlog.partition." + below)
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage("io.flotilla.raftlog.partition")
+                .resideInAnyPackage("io.flotilla.raftlog.partition.replica", "io.flotilla.raftlog.partition.state")
                 .check(main);
     }
 
-    /** A third-party library and the only packages that know it. */
+    /** A third-party library and the only packages that may import it. */
     private record Fence(String library, List<String> insiders) {
         static Fence around(String library, String... insiders) {
             return new Fence(library, List.of(insiders));
@@ -152,7 +140,10 @@ final class ArchitectureTest {
     static List<Fence> fences() {
         return List.of(
                 Fence.around(
-                        "org.apache.ratis..", "io.flotilla.raftlog.raft.ratis..", "io.flotilla.simulation.storage.."),
+                        "org.apache.ratis..",
+                        "io.flotilla.raftlog.raft.ratis..",
+                        "io.flotilla.simulation.storage..",
+                        "io.flotilla.simulation.network.."),
                 Fence.around("org.rocksdb..", "io.flotilla.raftlog.index.."),
                 Fence.around("io.micrometer..", "io.flotilla.broker.metrics..", "io.flotilla.client.metrics.."),
                 Fence.around("io.prometheus..", "io.flotilla.broker.metrics.."),
@@ -162,12 +153,12 @@ final class ArchitectureTest {
                 Fence.around("com.sun.net.httpserver..", "io.flotilla.broker.http.."),
                 Fence.around(
                         "io.netty..",
-                        "io.flotilla.raftlog.raft.ratis.transport..",
+                        "io.flotilla.raftlog.raft.ratis.net..",
                         "io.flotilla.raftlog.link..",
                         "io.flotilla.broker.network..",
-                        // These make the contexts of TLS, and put them before gRPC's port.
+                        // These two create the TLS contexts and install them on the gRPC listener.
                         "io.flotilla.broker.access..",
-                        "io.flotilla.broker.grpc..",
+                        "io.flotilla.broker.grpc.auth..",
                         "io.flotilla.broker.kafka.net..",
                         "io.flotilla.broker.kafka.codec..",
                         "io.flotilla.chaos.net..",
@@ -176,20 +167,18 @@ final class ArchitectureTest {
                         KAFKA_MESSAGES,
                         "io.flotilla.broker",
                         "io.flotilla.broker.kafka..",
-                        "io.flotilla.broker.access..", // it names users by Kafka's rules
-                        DIFFERENTIAL),
+                        "io.flotilla.broker.access..", // applies Kafka's principal mapping rules
+                        "io.flotilla.suite.differential.."),
                 Fence.around(
                         "io.grpc..",
-                        // The stubs are generated; protocol.error and protocol.record know nothing of them.
-                        "io.flotilla.protocol.v1..",
                         "io.flotilla.protocol.dial..",
                         "io.flotilla.client.transport..",
                         "io.flotilla.client.admin..",
                         "io.flotilla.client.group..",
                         "io.flotilla.broker.grpc..",
                         "io.flotilla.broker.peer..",
-                        "io.flotilla.broker.internal.v1..",
-                        "io.flotilla.broker.network.."));
+                        "io.flotilla.broker.network..",
+                        "io.flotilla.suite.benchmark.."));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -203,17 +192,17 @@ final class ArchitectureTest {
     }
 
     @Test
-    void shouldUseNoKafkaCodeInMainCode() {
+    void shouldUseKafkaClientsOnlyToTestFlotilla() {
         noClasses()
                 .that()
-                .resideInAPackage("io.flotilla..")
+                .resideOutsideOfPackages("io.flotilla.chaos.port.kafka..", SUITES)
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("org.apache.kafka..")
                 .check(main);
     }
 
-    /** Elsewhere an interrupt could hide that a sync has failed, or a second one that the first did. */
+    /** Anywhere else, an interrupt or a second fsync could hide a failed fsync. */
     @Test
     void shouldSyncFilesInOnePlace() {
         syncsOutside(DiskFile.class.getName()).check(main);
@@ -256,7 +245,7 @@ final class ArchitectureTest {
         isPure(purePackage).check(main);
     }
 
-    /** A rule has no effect but its result: who ignores that has lost something. */
+    /** A pure function has no side effects, so ignoring its result is a bug. */
     @ParameterizedTest(name = "{0}")
     @MethodSource("purePackages")
     @ValueSource(strings = "io.flotilla.protocol.record")
@@ -280,7 +269,8 @@ final class ArchitectureTest {
                         "org.apache.ratis..",
                         "io.grpc..")
                 .or(DescribedPredicate.describe(
-                        "a clock, a thread or chance", type -> CLOCKS_THREADS_AND_CHANCE.contains(type.getName())))
+                        "a clock, a thread or a random generator",
+                        type -> SOURCES_OF_NONDETERMINISM.contains(type.getName())))
                 // An exception that a codec declares or wraps is no I/O.
                 .and(DescribedPredicate.not(JavaClass.Predicates.simpleNameEndingWith("Exception")));
         return noClasses()
@@ -298,9 +288,9 @@ final class ArchitectureTest {
                 .callMethod(UUID.class, "randomUUID");
     }
 
-    /** What deletes things, or has them expire, goes by a steady clock: the wall clock can jump. */
+    /** Retention and expiry use a monotonic clock, because the wall clock can jump. */
     @Test
-    void shouldKeepTheWallClockFromWhatDeletes() {
+    void shouldNotUseTheWallClockForRetentionOrExpiry() {
         noClasses()
                 .that()
                 .resideInAnyPackage(METADATA, MANAGER, "io.flotilla.raftlog.partition..")
@@ -312,7 +302,7 @@ final class ArchitectureTest {
                 .check(main);
     }
 
-    /** Rules that would pass whatever the code does guard nothing. */
+    /** Each kind of rule fails on code that breaks it. */
     @Test
     void shouldBeAbleToFail() {
         assertThatThrownBy(() -> isPure("io.flotilla.cluster").check(main))
@@ -337,8 +327,6 @@ final class ArchitectureTest {
         classes()
                 .that()
                 .resideInAPackage("io.flotilla..")
-                .and()
-                .resideOutsideOfPackages("io.flotilla..v1..")
                 .should(BeInNullMarkedPackage.INSTANCE)
                 .check(main);
     }

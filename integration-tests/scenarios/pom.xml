@@ -11,8 +11,8 @@
   </parent>
 
   <!-- Only tests. They are separate from cluster-tests, so that modules that use it need not wait for them. -->
-  <artifactId>flotilla-stories</artifactId>
-  <name>Flotilla :: Integration tests :: Stories</name>
+  <artifactId>flotilla-scenarios</artifactId>
+  <name>Flotilla :: Integration tests :: Scenarios</name>
 
   <properties>
     <!-- Tests wait for brokers more than they compute. -->

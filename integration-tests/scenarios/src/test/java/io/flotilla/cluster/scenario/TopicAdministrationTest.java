@@ -1,4 +1,4 @@
-package io.flotilla.cluster.story;
+package io.flotilla.cluster.scenario;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -123,7 +123,7 @@ final class TopicAdministrationTest {
     }
 
     /** Directories of a topic's replicas on all brokers. */
-    private static List<Path> replicaFolders(ProcessCluster brokers, String topicId) {
+    private static List<Path> replicaDirectories(ProcessCluster brokers, String topicId) {
         return brokers.brokerIds().stream()
                 .flatMap(id -> {
                     try (Stream<Path> directories =
@@ -147,8 +147,8 @@ final class TopicAdministrationTest {
         Awaiting.until(
                 PATIENCE,
                 "the replicas of topic " + topicId + " to go",
-                () -> replicaFolders(brokers, topicId).isEmpty(),
-                () -> replicaFolders(brokers, topicId).toString());
+                () -> replicaDirectories(brokers, topicId).isEmpty(),
+                () -> replicaDirectories(brokers, topicId).toString());
     }
 
     @Test
@@ -282,7 +282,7 @@ final class TopicAdministrationTest {
         assertFails(() -> admin().undeleteTopic("reused"), ErrorCode.INVALID_REQUEST);
         admin().deleteTopicNow(second);
         awaitNoReplicas(cluster, second);
-        assertThat(replicaFolders(cluster, first)).hasSize(BROKERS);
+        assertThat(replicaDirectories(cluster, first)).hasSize(BROKERS);
 
         admin().undeleteTopic(first);
         cluster.leaders().await("reused", 1, PATIENCE);
