@@ -50,9 +50,8 @@ final class Inventory {
     static Inventory open(Connection connection) throws SQLException {
         connection.setAutoCommit(false);
         try (Statement statement = connection.createStatement()) {
-            statement.execute(
-                    "select pg_advisory_xact_lock(1)"); // two processes that start at the same time would both create
-                                                        // them
+            // Without the lock, two processes that start at the same time would both create the tables.
+            statement.execute("select pg_advisory_xact_lock(1)");
             statement.execute(TABLES);
         }
         connection.commit();

@@ -85,10 +85,8 @@ final class StartingPartitions {
         try {
             Map<TopicPartition, CommittedOffset> committed = BlockingCalls.await(current.response());
             current.partitions().forEach((partition, ownership) -> {
-                if (waiting.remove(
-                        partition,
-                        ownership)) { // otherwise it was revoked in the meantime, and another member may have committed
-                    // it
+                // If the partition was revoked in the meantime, another member may have committed since.
+                if (waiting.remove(partition, ownership)) {
                     found.put(partition, new Start(ownership, Optional.ofNullable(committed.get(partition))));
                 }
             });

@@ -86,9 +86,9 @@ final class GroupsScenario extends LosslessScenario {
 
     @Override
     public WorkloadSettings workloadSettings(long seed) {
+        // An even seed makes Kafka's consumers use the classic protocol, for which the gap limit is set.
         return new WorkloadSettings(
-                2 * seed, // an even seed makes Kafka's consumers use the classic protocol, for which the gap
-                // limit is set
+                2 * seed,
                 settings.partitions(),
                 settings.recordsPerSecond(),
                 1,
