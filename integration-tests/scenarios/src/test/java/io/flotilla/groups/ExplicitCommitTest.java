@@ -13,7 +13,7 @@ import io.flotilla.client.Position;
 import io.flotilla.client.Producer;
 import io.flotilla.client.ProducerRecord;
 import io.flotilla.client.TopicPartition;
-import io.flotilla.closed.Shell;
+import io.flotilla.secured.Shell;
 import io.flotilla.junit.FlotillaExtension;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

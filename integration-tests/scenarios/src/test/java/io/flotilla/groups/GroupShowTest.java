@@ -15,7 +15,7 @@ import io.flotilla.client.NewTopic;
 import io.flotilla.client.Producer;
 import io.flotilla.client.ProducerRecord;
 import io.flotilla.client.TopicPartition;
-import io.flotilla.closed.Shell;
+import io.flotilla.secured.Shell;
 import io.flotilla.junit.FlotillaExtension;
 import java.time.Duration;
 import java.util.List;

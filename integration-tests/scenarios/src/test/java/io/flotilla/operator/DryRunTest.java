@@ -5,7 +5,7 @@ import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
 import io.flotilla.broker.embedded.EmbeddedCluster;
 import io.flotilla.broker.embedded.EmbeddedSettings;
-import io.flotilla.closed.Shell;
+import io.flotilla.secured.Shell;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;

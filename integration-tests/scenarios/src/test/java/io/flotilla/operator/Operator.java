@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.flotilla.broker.Broker;
 import io.flotilla.broker.embedded.EmbeddedCluster;
-import io.flotilla.closed.Shell;
+import io.flotilla.secured.Shell;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;

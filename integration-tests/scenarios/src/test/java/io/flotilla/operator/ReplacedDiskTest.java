@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.flotilla.broker.embedded.EmbeddedCluster;
 import io.flotilla.broker.embedded.EmbeddedSettings;
-import io.flotilla.closed.Shell;
+import io.flotilla.secured.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 final class CheckCommand implements Callable<Integer>, Task {
     private final Terminal terminal;
 
-    @Parameters(paramLabel = "DIR", description = "The directory of the run.")
+    @Parameters(paramLabel = "FOLDER", description = "The directory of the run.")
     private Path directory;
 
     @Option(names = "--json", description = "Print the results as JSON.")

@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 final class CleanupCommand implements Callable<Integer>, Task {
     private final Terminal terminal;
 
-    @Parameters(paramLabel = "DIR", description = "The directory of the run.")
+    @Parameters(paramLabel = "FOLDER", description = "The directory of the run.")
     private Path directory;
 
     @SuppressWarnings("NullAway.Init") // set by picocli

@@ -39,7 +39,7 @@ final class ReplayCommand implements Callable<Integer>, Task {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "DIR", description = "The directory of the earlier run.")
+    @Parameters(paramLabel = "FOLDER", description = "The directory of the earlier run.")
     private Path earlier;
 
     @Mixin

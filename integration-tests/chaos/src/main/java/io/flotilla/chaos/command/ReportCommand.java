@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 final class ReportCommand implements Callable<Integer>, Task {
     private final Terminal terminal;
 
-    @Parameters(paramLabel = "DIR", description = "The directory of the run.")
+    @Parameters(paramLabel = "FOLDER", description = "The directory of the run.")
     private Path directory;
 
     @Option(

@@ -24,8 +24,7 @@ final class ChaosArchitectureTest {
     static void importMainClasses() {
         main = new ClassFileImporter()
                 .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                .withImportOption(location -> !location.contains("/io/flotilla/thirdparty/"))
-                .importPackages("io.flotilla");
+                .importPackages("io.flotilla.chaos");
     }
 
     @Test

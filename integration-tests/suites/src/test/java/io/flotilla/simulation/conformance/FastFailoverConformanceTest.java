@@ -1,5 +1,6 @@
 package io.flotilla.simulation.conformance;
 
+import io.flotilla.raftlog.raft.ratis.election.FastFailover;
 import static io.flotilla.simulation.conformance.TestCluster.TIMEOUT;
 import static io.flotilla.simulation.conformance.TestCluster.others;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -27,7 +28,6 @@ import org.slf4j.LoggerFactory;
  * The timeouts are long enough to distinguish that from an ordinary election.
  */
 class FastFailoverConformanceTest {
-    private static final String TRANSPORT = "io.flotilla.raftlog.raft.ratis.transport";
     private static final Duration TIMEOUT_MIN = Duration.ofSeconds(5);
     private static final Duration TIMEOUT_MAX = Duration.ofSeconds(10);
 
@@ -35,7 +35,7 @@ class FastFailoverConformanceTest {
     @SuppressWarnings("NullAway.Init") // by JUnit
     private Path directory;
 
-    private final Logger log = (Logger) LoggerFactory.getLogger(TRANSPORT + ".LostLeaders");
+    private final Logger log = (Logger) LoggerFactory.getLogger(FastFailover.class);
     private final ListAppender<ILoggingEvent> events = new ListAppender<>();
 
     @BeforeEach
@@ -48,7 +48,7 @@ class FastFailoverConformanceTest {
     }
 
     @AfterEach
-    void readLogNoMore() {
+    void stopReadingLog() {
         log.detachAppender(events);
         log.setLevel(null);
     }
@@ -96,7 +96,7 @@ class FastFailoverConformanceTest {
             cluster.awaitEntriesEverywhere(List.of("a"));
 
             cluster.cutLink(leader, follower);
-            await("a question that the other follower answers with no")
+            await("a pre-vote that the other follower rejects")
                     .atMost(TIMEOUT)
                     .until(() -> events().stream().anyMatch(event -> event.endsWith("supports=false")));
             cluster.append(leader, "b");
