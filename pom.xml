@@ -181,11 +181,6 @@
         <artifactId>flotilla-chaos</artifactId>
         <version>${project.version}</version>
       </dependency>
-      <dependency>
-        <groupId>io.flotilla</groupId>
-        <artifactId>flotilla-suites</artifactId>
-        <version>${project.version}</version>
-      </dependency>
 
       <dependency>
         <groupId>com.google.api.grpc</groupId>

@@ -64,10 +64,5 @@
       <version>4.0.24</version>
     </dependency>
 
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 </project>

@@ -44,20 +44,9 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- ArchitectureTest checks the main classes on this class path. -->
-      <groupId>io.flotilla</groupId>
-      <artifactId>flotilla-suites</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <!-- Tests put Kafka consumers in the same group as ours. -->
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

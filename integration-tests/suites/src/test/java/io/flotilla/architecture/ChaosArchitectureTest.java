@@ -1,4 +1,4 @@
-package io.flotilla.chaos.architecture;
+package io.flotilla.architecture;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -6,10 +6,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import io.flotilla.chaos.fault.FaultId;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Keeps the checker independent: it knows histories, but not the code that produces them. */
@@ -17,15 +14,7 @@ final class ChaosArchitectureTest {
     private static final String HISTORY = "io.flotilla.chaos.history..";
     private static final String CHECK = "io.flotilla.chaos.check..";
 
-    @SuppressWarnings("NullAway.Init") // set before all tests
-    private static JavaClasses main;
-
-    @BeforeAll
-    static void importMainClasses() {
-        main = new ClassFileImporter()
-                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                .importPackages("io.flotilla.chaos");
-    }
+    private final JavaClasses main = MainClasses.ALL;
 
     @Test
     void shouldKeepTheCheckerToHistories() {
@@ -60,30 +49,8 @@ final class ChaosArchitectureTest {
                 .check(main);
     }
 
-    @Test
-    void shouldKeepKafkasClientsBehindTheirPort() {
-        noClasses()
-                .that()
-                .resideOutsideOfPackage("io.flotilla.chaos.port.kafka..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAPackage("org.apache.kafka..")
-                .check(main);
-    }
-
-    @Test
-    void shouldKeepTheCommandLineAndTheProductFreeOfChaos() {
-        noClasses()
-                .that()
-                .resideOutsideOfPackage("io.flotilla.chaos..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAPackage("io.flotilla.chaos..")
-                .check(main);
-    }
-
-    /** Our packages but those of this module that are named. */
-    private static String[] allBut(String... names) {
+    /** Returns all of Flotilla's packages except the named packages of the chaos harness. */
+    private String[] allBut(String... names) {
         String alternatives = String.join("|", names);
         return main.stream()
                 .map(type -> type.getPackageName())
