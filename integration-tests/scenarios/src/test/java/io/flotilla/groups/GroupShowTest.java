@@ -15,8 +15,8 @@ import io.flotilla.client.NewTopic;
 import io.flotilla.client.Producer;
 import io.flotilla.client.ProducerRecord;
 import io.flotilla.client.TopicPartition;
-import io.flotilla.secured.Shell;
 import io.flotilla.junit.FlotillaExtension;
+import io.flotilla.secured.Shell;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,11 +27,13 @@ import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.slf4j.LoggerFactory;
 
 /** What the command line and the broker's log report about a group, compared with Kafka's admin client. */
+@Tag("long")
 class GroupShowTest {
     private static final Duration PATIENCE = Duration.ofSeconds(40);
     private static final Duration POLL = Duration.ofMillis(50);

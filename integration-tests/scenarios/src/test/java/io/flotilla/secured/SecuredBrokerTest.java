@@ -43,6 +43,7 @@ import java.util.concurrent.CompletionException;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +54,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(60)
 @SuppressWarnings("NullAway.Init") // set before all tests
+@Tag("long")
 final class SecuredBrokerTest {
     /** This is far more than a test may take, so a refusal that is retried fails the test. */
     private static final Duration PATIENCE = Duration.ofMinutes(5);

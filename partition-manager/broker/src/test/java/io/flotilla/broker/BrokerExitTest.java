@@ -11,10 +11,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a broker's process reports when its storage fails at a stop or a start. */
+@Tag("long")
 final class BrokerExitTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 

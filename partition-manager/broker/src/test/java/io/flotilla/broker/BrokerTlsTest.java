@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -78,6 +79,7 @@ class BrokerTlsTest {
 
     /** The names are known once the cluster is. */
     @Test
+    @Tag("long")
     void shouldTellTheNameThatItsCertificateMustHaveAndStartWithThat() throws Exception {
         Throwable refusal;
         try (Broker broker = Broker.start(BrokerConfig.of(settings))) {

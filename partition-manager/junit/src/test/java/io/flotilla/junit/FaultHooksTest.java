@@ -17,11 +17,13 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
 /** Each fault takes effect, and no acknowledged record is lost by it. */
 @FlotillaTest(brokers = 3)
+@Tag("long")
 class FaultHooksTest {
     private static final Duration PATIENCE = Duration.ofSeconds(40);
 

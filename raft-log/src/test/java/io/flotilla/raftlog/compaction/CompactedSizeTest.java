@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -107,6 +108,7 @@ class CompactedSizeTest {
 
     @ParameterizedTest
     @MethodSource("codecsAndSeeds")
+    @Tag("long")
     void shouldNeverGrowByMoreThanATenthOverRepeatedCompactions(Compression compression, int seed) throws IOException {
         SplittableRandom random = new SplittableRandom(seed);
         use(compression);

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class BufferedLogIndexTest {
@@ -34,6 +35,7 @@ class BufferedLogIndexTest {
     }
 
     @Test
+    @Tag("long")
     void shouldFindWhatAPlainIndexFindsAndGatherNoMoreThanItsBound() throws IOException {
         LogIndex plain = store.of(new GroupId(new UUID(1, 2)));
         Random random = new Random(1);

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -51,6 +52,7 @@ class RocksIndexStoreTest extends IndexStoreContract {
     }
 
     @Test
+    @Tag("long")
     void shouldFlushAWriteBufferThatHoldsManyRangeDeletions() throws IOException {
         LogIndex index = store.of(LOG);
         int deletions = 10 * RocksDatabase.RANGE_DELETIONS_MAX;

@@ -42,6 +42,7 @@ import java.util.zip.CRC32C;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +51,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A broker process responds to each invalid request with a typed error, appends nothing, and keeps running. */
 @SuppressWarnings("NullAway.Init") // fields are set before all tests
+@Tag("long")
 final class BadRequestTest {
     private static final String TOPIC = "orders";
     private static final TopicPartition PARTITION =

@@ -32,10 +32,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two of a partition's three brokers are lost permanently, and an operator recovers the partition from the third. */
+@Tag("long")
 final class RecoveredPartitionTest {
     private static final int RECORDS = 200;
     private static final int MORE_RECORDS = 50;

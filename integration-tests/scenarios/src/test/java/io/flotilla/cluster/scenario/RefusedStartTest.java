@@ -10,10 +10,12 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A broker that cannot start says why and what to do, and exits. */
+@Tag("long")
 final class RefusedStartTest {
     private static final int FAILED = 1;
     private static final int WRONG_SETTING = 2;

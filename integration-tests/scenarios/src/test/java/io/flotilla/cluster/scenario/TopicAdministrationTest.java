@@ -41,10 +41,12 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Alters, deletes and recreates topics while brokers and clients are running. */
+@Tag("long")
 final class TopicAdministrationTest {
     private static final int BROKERS = 3;
     private static final int RECORDS = 200;

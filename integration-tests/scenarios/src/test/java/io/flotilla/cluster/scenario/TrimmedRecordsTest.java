@@ -32,10 +32,12 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Records that were trimmed, by a command or by retention, are gone for all readers and on all replicas. */
+@Tag("long")
 final class TrimmedRecordsTest {
     private static final int BROKERS = 3;
     private static final int RECORDS = 600;

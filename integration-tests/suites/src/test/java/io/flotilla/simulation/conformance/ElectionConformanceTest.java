@@ -14,9 +14,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Leader election, and what a deposed leader may still do. */
+@Tag("long")
 class ElectionConformanceTest {
     @TempDir
     @SuppressWarnings("NullAway.Init") // by JUnit

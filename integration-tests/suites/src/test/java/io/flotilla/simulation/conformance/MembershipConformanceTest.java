@@ -14,9 +14,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Membership changes of a Raft group. */
+@Tag("long")
 class MembershipConformanceTest {
     /** A leader that cannot reach a majority has this long to be asked for a change. */
     private static final Duration PATIENT_MAX = Duration.ofSeconds(2);

@@ -18,9 +18,11 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Log replication. */
+@Tag("long")
 class ReplicationConformanceTest {
     private static final int MIB = 1024 * 1024;
 

@@ -9,9 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members that stop and restart. */
+@Tag("long")
 class RestartConformanceTest {
     @TempDir
     @SuppressWarnings("NullAway.Init") // by JUnit

@@ -3,9 +3,11 @@ package io.flotilla.simulation.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.simulation.disk.CrashStates;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A few of the states that {@code integration-tests/run crash-states} tries. */
+@Tag("long")
 class CrashStatesTest {
     private static final int STATES_MIN = 30_000;
     private static final int SEEDS_MAX = 40;

@@ -12,9 +12,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs a few seeds; {@code integration-tests/run sim} runs more. */
+@Tag("long")
 class PartitionSimulationTest {
     private static final long FIRST_SEED = 1;
     private static final int SEEDS = 10;

@@ -23,9 +23,11 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("long")
 class ObservedClusterTest {
     private static final Duration PATIENCE = Duration.ofSeconds(40);
     private static final Pattern TYPE_LINE = Pattern.compile("# TYPE (\\S+) (\\S+)");

@@ -18,12 +18,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** One of three brokers finds its files damaged when it starts, and is a full member again without anybody's help. */
+@Tag("long")
 class SelfRepairTest {
     private static final Duration PATIENCE = Duration.ofSeconds(40);
     private static final int DAMAGED = 2;

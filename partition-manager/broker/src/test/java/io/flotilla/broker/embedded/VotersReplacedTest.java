@@ -17,10 +17,12 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Voters of the metadata are replaced while the cluster runs, and whoever was away finds the new ones. */
+@Tag("long")
 class VotersReplacedTest {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 

@@ -20,12 +20,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A broker that starts after a day without power, so that the cluster time is a day behind the wall clock. */
+@Tag("long")
 class AfterOutageTest {
     private static final Logger LOG = LoggerFactory.getLogger(AfterOutageTest.class);
 

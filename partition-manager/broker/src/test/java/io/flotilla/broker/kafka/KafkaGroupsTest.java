@@ -46,10 +46,12 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Groups of Kafka's clients on three brokers. */
+@Tag("long")
 class KafkaGroupsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(40);
 

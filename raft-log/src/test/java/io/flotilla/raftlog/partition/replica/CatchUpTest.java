@@ -10,10 +10,12 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A replica catches up although its group has purged the log entries that it needs. */
+@Tag("long")
 class CatchUpTest {
     private static final int BEFORE = 60;
     private static final int MISSED = 200;

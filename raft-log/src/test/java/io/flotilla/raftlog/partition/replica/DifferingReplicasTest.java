@@ -29,6 +29,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntPredicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Replicas that hold the same compacted records in other bytes and files. One broker is still at feature level 4 when the compaction
  * is ordered, which makes a larger difference than any two compressors do.
  */
+@Tag("long")
 class DifferingReplicasTest {
     private static final int RECORDS = 300;
     private static final int BATCH_RECORDS = 30;

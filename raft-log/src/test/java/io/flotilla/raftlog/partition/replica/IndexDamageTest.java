@@ -29,12 +29,14 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The index can be rebuilt from the segments, so damage to it must cost no more than a rebuild. */
+@Tag("long")
 class IndexDamageTest {
     private static final PartitionId ID = new PartitionId(new UUID(7, 8), 3);
     private static final PartitionId OTHER = new PartitionId(new UUID(7, 8), 4);

@@ -18,10 +18,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One of three replicas continues alone, with all its records and in a new Raft group, despite interruptions. */
+@Tag("long")
 class RecoveryTest {
     private static final PartitionSettings SETTINGS = new PartitionSettings(64 << 10, 32 << 10);
     private static final int RECORDS = 60;

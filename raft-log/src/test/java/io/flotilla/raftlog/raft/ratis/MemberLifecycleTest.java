@@ -27,10 +27,12 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The life cycle of the only member of a group, from creation to removal. */
+@Tag("long")
 class MemberLifecycleTest {
     private static final GroupId GROUP = new GroupId(new UUID(1, 1));
     private static final GroupId OTHER = new GroupId(new UUID(1, 2));

@@ -24,10 +24,12 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member that has lost its hard state is removed from its group and rejoins as a new voter. */
+@Tag("long")
 class MemberRejoinTest {
     private static final GroupId GROUP = new GroupId(new UUID(6, 1));
 

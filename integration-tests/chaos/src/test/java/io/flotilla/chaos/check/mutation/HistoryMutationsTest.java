@@ -9,6 +9,7 @@ import io.flotilla.chaos.history.Event;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ final class HistoryMutationsTest {
      */
     @ParameterizedTest
     @ValueSource(longs = {1, 9, 25, 43, 135, 222})
+    @Tag("long")
     void shouldReportEachMutationByExactlyTheNamedChecks(long seed) {
         var rows = HistoryMutations.run(seed, STEPS, directory);
 

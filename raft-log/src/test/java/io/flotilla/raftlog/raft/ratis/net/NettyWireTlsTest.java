@@ -23,11 +23,13 @@ import org.apache.ratis.thirdparty.com.google.protobuf.StringValue;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Real connections on the loopback address, with real certificates. */
+@Tag("long")
 class NettyWireTlsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final Duration SILENCE_MAX = Duration.ofSeconds(3);

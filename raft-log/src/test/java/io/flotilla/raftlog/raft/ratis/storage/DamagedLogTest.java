@@ -19,10 +19,12 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How a member handles a log that does not reach its checkpoint, and what a purge may remove. */
+@Tag("long")
 class DamagedLogTest {
     private static final GroupId GROUP = new GroupId(new UUID(2, 1));
     private static final GroupId HEALTHY = new GroupId(new UUID(2, 2));

@@ -22,10 +22,12 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member never starts unknowingly with a corrupt Raft file. */
+@Tag("long")
 class MemberBitRotTest {
     private static final GroupId GROUP = new GroupId(new UUID(7, 1));
     private static final int ENTRY_BYTES_MAX = 64 * 1024;

@@ -21,10 +21,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three hosts on the loopback address over our own transport. */
+@Tag("long")
 class NettyTransportTest {
     private static final GroupId GROUP = new GroupId(new UUID(1, 1));
     private static final int KIB = 1024;
