@@ -17,7 +17,7 @@
     </license>
   </licenses>
 
-  <!-- Order is the build order; the arrows between modules are in ARCHITECTURE.md and held by ArchitectureTest. -->
+  <!-- Order is the build order; ARCHITECTURE.md shows the dependencies between modules, and ArchitectureTest enforces them. -->
   <modules>
     <module>client</module>
     <module>raft-log/ratis-server</module>

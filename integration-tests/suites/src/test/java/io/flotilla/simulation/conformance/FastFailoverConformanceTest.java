@@ -1,6 +1,5 @@
 package io.flotilla.simulation.conformance;
 
-import io.flotilla.raftlog.raft.ratis.election.FastFailover;
 import static io.flotilla.simulation.conformance.TestCluster.TIMEOUT;
 import static io.flotilla.simulation.conformance.TestCluster.others;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +10,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.flotilla.raftlog.raft.RaftSettings;
+import io.flotilla.raftlog.raft.ratis.election.FastFailover;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -96,9 +96,8 @@ class FastFailoverConformanceTest {
             cluster.awaitEntriesEverywhere(List.of("a"));
 
             cluster.cutLink(leader, follower);
-            await("a pre-vote that the other follower rejects")
-                    .atMost(TIMEOUT)
-                    .until(() -> events().stream().anyMatch(event -> event.endsWith("supports=false")));
+            await("a pre-vote that the other follower rejects").atMost(TIMEOUT).until(() -> events().stream()
+                    .anyMatch(event -> event.endsWith("supports=false")));
             cluster.append(leader, "b");
             cluster.healLink(leader, follower);
             cluster.awaitEntriesEverywhere(List.of("a", "b"));
