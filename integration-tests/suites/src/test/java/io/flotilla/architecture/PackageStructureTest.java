@@ -45,7 +45,7 @@ final class PackageStructureTest {
                 .collect(groupingBy(JavaClass::getPackageName, counting()));
 
         assertThat(sizes.keySet())
-                .filteredOn(name -> sizes.get(name) > CLASSES_MAX)
+                .filteredOn(name -> sizes.getOrDefault(name, 0L) > CLASSES_MAX)
                 .containsExactly("io.flotilla.client");
     }
 }
