@@ -6,7 +6,6 @@ import io.flotilla.protocol.error.NotLeader;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.PeerId;
-import io.flotilla.raftlog.raft.ratis.rpc.NoResponseException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;

@@ -1,5 +1,6 @@
 package io.flotilla.raftlog.raft.ratis.rpc;
 
+import io.flotilla.raftlog.raft.ratis.mapping.NoResponseException;
 import io.flotilla.raftlog.raft.ratis.net.Message;
 import io.flotilla.raftlog.raft.ratis.net.MessageType;
 import io.flotilla.raftlog.raft.ratis.net.Wire;

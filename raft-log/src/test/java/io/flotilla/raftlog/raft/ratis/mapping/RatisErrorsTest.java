@@ -8,7 +8,6 @@ import io.flotilla.protocol.error.NotLeader;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerId;
-import io.flotilla.raftlog.raft.ratis.rpc.NoResponseException;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;

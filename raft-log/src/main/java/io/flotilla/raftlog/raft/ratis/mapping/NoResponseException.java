@@ -1,4 +1,4 @@
-package io.flotilla.raftlog.raft.ratis.rpc;
+package io.flotilla.raftlog.raft.ratis.mapping;
 
 import java.io.IOException;
 
