@@ -69,10 +69,13 @@ class SharingHostsTest {
         }
     }
 
+    /** A member that has voted waits only the first timeout for a heartbeat, so that timeout must outlast a slow fsync. */
     @Test
-    void shouldElectTheFirstFounderEvenIfItComesLast() throws IOException {
-        try (Hosts hosts = Hosts.start(3, directory, settings -> adjusted(settings)
-                .withElectionTimeout(Duration.ofMinutes(1), Duration.ofMinutes(2)))) {
+    void shouldElectThePreferredLeaderEvenIfItIsCreatedLast() throws IOException {
+        var elections = new RaftSettings.Elections(
+                Duration.ofMinutes(1), Duration.ofMinutes(2), Duration.ofSeconds(5), Duration.ofMillis(5_100));
+        try (Hosts hosts =
+                Hosts.start(3, directory, settings -> adjusted(settings).withElections(elections))) {
             List<GroupId> groups = IntStream.rangeClosed(1, 8)
                     .mapToObj(number -> new GroupId(new UUID(25, number)))
                     .toList();
@@ -88,7 +91,7 @@ class SharingHostsTest {
     }
 
     @Test
-    void shouldStopAMemberWhoseTurnFailsAndNoOther() throws IOException {
+    void shouldStopAMemberWhoseTaskFailsAndNoOther() throws IOException {
         GroupId other = new GroupId(new UUID(25, 1));
         try (Hosts hosts = Hosts.start(1, directory, this::adjusted)) {
             hosts.create(GROUP);
