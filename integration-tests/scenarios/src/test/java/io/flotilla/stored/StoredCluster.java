@@ -111,6 +111,8 @@ final class StoredCluster {
         settings.put("offsets.retention.minutes", "0");
         settings.put("log.retention.ms", "-1");
         settings.put("broker.session.timeout.ms", "5000");
+        // Broker 3 was fenced when the data was stored. If it registered late, replacing it would undo the move.
+        settings.put("dead.broker.replacement.delay.ms", "0");
         settings.put("raft.log.shared.bytes", "64MiB");
         return EmbeddedCluster.start(
                 new EmbeddedSettings(BROKERS, data, FIRST_PORT, settings),
