@@ -15,8 +15,8 @@
   <name>Flotilla :: Integration tests :: Scenarios</name>
 
   <properties>
-    <!-- Tests wait for brokers more than they compute. -->
-    <surefire.forkCount>3</surefire.forkCount>
+    <!-- These tests run while the chaos tests do. With more clusters at a time, a broker can take over 30 s to start on two cores. -->
+    <surefire.forkCount>1</surefire.forkCount>
     <!-- The brokers of a test run for seconds, so the C2 compiler would only slow their start. -->
     <surefire.argLine>-Dflotilla.broker.jvm.flags=-XX:TieredStopAtLevel=1</surefire.argLine>
   </properties>
