@@ -33,7 +33,9 @@ import picocli.CommandLine.Spec;
         description = {
             "Run a whole cluster in this process, for development.",
             "",
-            "Ctrl-C stops it in order, which exits with 0; started again on the same folder it finds everything."
+            "A topic is created when a Kafka client first uses it (auto.create.topics.enable=true)."
+                    + " Ctrl-C shuts the cluster down gracefully and exits with 0. A restart with the same data"
+                    + " directory keeps all data."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  flotilla dev", "  flotilla dev --brokers 3", "  flotilla dev --data /tmp/try --port 19094"})
@@ -42,7 +44,7 @@ final class DevCommand implements Callable<Integer>, Task {
     private static final int PORT_MAX = 65_000;
     private static final int DEFAULT_BROKERS = 1;
 
-    /** Whoever tries something out with Kafka's tools expects a topic to be there when it is named. */
+    /** Users who experiment with Kafka's tools expect a topic to be created on first use. */
     private static final Map<String, String> SETTINGS = Map.of("auto.create.topics.enable", "true");
 
     private final Terminal terminal;
@@ -53,23 +55,21 @@ final class DevCommand implements Callable<Integer>, Task {
     @Option(
             names = "--brokers",
             paramLabel = "COUNT",
-            description = "Brokers, 1 to 9 (default: as many as the folder has, else 1).")
+            description = "The number of brokers, 1 to 9 (default: as many as the data directory has, or 1).")
     private @Nullable Integer brokers;
 
     @Option(
             names = "--data",
-            paramLabel = "FOLDER",
-            description = "Where everything is kept (default: $XDG_DATA_HOME/flotilla/dev, else"
-                    + " ~/.local/share/flotilla/dev).")
+            paramLabel = "DIR",
+            description = "The data directory (default: $XDG_DATA_HOME/flotilla/dev, or ~/.local/share/flotilla/dev).")
     private @Nullable Path data;
 
     @Option(
             names = "--port",
             paramLabel = "PORT",
             defaultValue = "9094",
-            description =
-                    "Port of the first broker; the next ones have 10, 20, … more, and each uses the two ports above"
-                            + " its own too, and the second one below it for Kafka's clients (default: ${DEFAULT-VALUE}).")
+            description = "The gRPC port of the first broker (default: ${DEFAULT-VALUE}); each further broker adds 10."
+                    + " A broker also uses its port + 1 for Raft, + 2 for HTTP, and - 2 for Kafka clients.")
     private int port;
 
     DevCommand(Terminal terminal) {
@@ -84,17 +84,18 @@ final class DevCommand implements Callable<Integer>, Task {
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (port < 1 || port > PORT_MAX) {
-            throw wrong("--port " + port + " is outside [1, " + PORT_MAX + "]");
+            throw usageError("--port " + port + " is outside [1, " + PORT_MAX + "]");
         }
-        DevFolder folder = DevFolder.open(data == null ? DevFolder.defaultPath(System.getenv()) : meant(data));
-        int count = chooseBrokers(folder);
-        terminal.err().println("starting " + count + (count == 1 ? " broker" : " brokers") + " in " + folder.path());
+        DevDirectory directory =
+                DevDirectory.open(data == null ? DevDirectory.defaultPath(System.getenv()) : resolveDataPath(data));
+        int count = chooseBrokers(directory);
+        terminal.err().println("starting " + count + (count == 1 ? " broker" : " brokers") + " in " + directory.path());
         long startNanos = System.nanoTime();
-        EmbeddedCluster cluster = start(new EmbeddedSettings(count, folder.path(), port, SETTINGS));
+        EmbeddedCluster cluster = start(new EmbeddedSettings(count, directory.path(), port, SETTINGS));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(cluster), "stop"));
-        folder.rememberBrokers(count);
+        directory.rememberBrokers(count);
         terminal.out().println("bootstrap: " + cluster.bootstrap());
-        if (!cluster.bootstrapServers().isEmpty()) { // else their ports are taken, which the log says
+        if (!cluster.bootstrapServers().isEmpty()) { // otherwise the Kafka ports are in use, which is logged
             terminal.out().println("kafka: " + cluster.bootstrapServers());
         }
         terminal.out().println("metrics: " + metrics(cluster));
@@ -106,16 +107,19 @@ final class DevCommand implements Callable<Integer>, Task {
         return ExitCode.OK.number();
     }
 
-    /** Shells leave the tilde of {@code --data=~/x} as it is; earlier releases made a folder of that name. */
-    private Path meant(Path written) {
+    /**
+     * Shells do not expand the tilde in {@code --data=~/x}, and earlier releases created a directory with that literal
+     * name.
+     */
+    private Path resolveDataPath(Path written) {
         String text = written.toString();
         try {
-            DataPath chosen = DataPath.of(text, PathValue.of(text, System.getenv()), DevFolder::hasData);
+            DataPath chosen = DataPath.of(text, PathValue.of(text, System.getenv()), DevDirectory::hasData);
             chosen.warning().ifPresent(warning -> terminal.err().println("warning: --data " + text + ": " + warning));
             return chosen.path();
         } catch (IllegalArgumentException unclear) {
-            return DataPath.earlier(text, DevFolder::hasData)
-                    .orElseThrow(() -> wrong("--data " + text + ": " + unclear.getMessage()));
+            return DataPath.earlier(text, DevDirectory::hasData)
+                    .orElseThrow(() -> usageError("--data " + text + ": " + unclear.getMessage()));
         }
     }
 
@@ -129,41 +133,41 @@ final class DevCommand implements Callable<Integer>, Task {
     private EmbeddedCluster start(EmbeddedSettings settings) {
         try {
             return EmbeddedCluster.start(settings);
-        } catch (ConfigException inTheWay) {
-            throw failed(inTheWay, "another --data folder and another --port let two clusters run side by side");
+        } catch (ConfigException conflict) {
+            throw failed(conflict, "another --data folder and another --port let two clusters run side by side");
         } catch (IOException | Error failure) {
-            throw failed(failure, StartFailure.of(failure).complaints().get(0).remedy());
+            throw failed(failure, StartFailure.of(failure).problems().get(0).remedy());
         }
     }
 
     private CommandFailed failed(Throwable failure, String remedy) {
         return new CommandFailed(new Failure(
                 "cannot " + task(),
-                StartFailure.of(failure).complaints().get(0).why(),
+                StartFailure.of(failure).problems().get(0).why(),
                 remedy,
                 failure instanceof ConfigException ? ExitCode.CONFLICT : ExitCode.FAILED));
     }
 
-    private int chooseBrokers(DevFolder folder) throws IOException {
-        int remembered = folder.brokers().orElse(DEFAULT_BROKERS);
+    private int chooseBrokers(DevDirectory directory) throws IOException {
+        int remembered = directory.brokers().orElse(DEFAULT_BROKERS);
         if (brokers == null) {
             return remembered;
         }
         if (brokers < 1 || brokers > BROKERS_MAX) {
-            throw wrong("--brokers " + brokers + " is outside [1, " + BROKERS_MAX + "]");
+            throw usageError("--brokers " + brokers + " is outside [1, " + BROKERS_MAX + "]");
         }
-        if (folder.brokers().isPresent() && brokers != remembered) {
-            throw wrong("--brokers " + brokers + ": the cluster in " + folder.path() + " has " + remembered
+        if (directory.brokers().isPresent() && brokers != remembered) {
+            throw usageError("--brokers " + brokers + ": the cluster in " + directory.path() + " has " + remembered
                     + "; choose another --data folder");
         }
         return brokers;
     }
 
-    private ParameterException wrong(String message) {
+    private ParameterException usageError(String message) {
         return new ParameterException(spec.commandLine(), message);
     }
 
-    /** Without halt the process would end with the signal's own status, although it stopped in order. */
+    /** Calls halt, because the process would otherwise exit with the signal's status despite the graceful shutdown. */
     private void stop(EmbeddedCluster cluster) {
         List<Broker> running = cluster.brokers();
         cluster.close();

@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import io.flotilla.broker.BrokerCommand;
 import io.flotilla.broker.BrokerMain;
-import io.flotilla.cli.ClientCommands;
 import io.flotilla.cli.CommandProvider;
 import io.flotilla.cli.CommandStyle;
 import io.flotilla.cli.Terminal;
 import io.flotilla.cli.failure.FailureReporter;
+import io.flotilla.cli.tree.ClientCommands;
 import java.util.List;
 import java.util.ServiceLoader;
 import picocli.CommandLine;
@@ -26,13 +26,13 @@ import picocli.CommandLine.Spec;
         versionProvider = Version.class,
         footerHeading = "%nExamples:%n",
         footer = {
-            "  flotilla dev                           a cluster on this machine",
-            "  flotilla topic create orders -p 3      in another terminal",
+            "  flotilla dev                           start a cluster on this machine",
+            "  flotilla topic create orders -p 3      run this in another terminal",
             "  echo hello | flotilla produce orders",
             "  flotilla consume orders --until end",
             "",
-            "Exit codes: 0 done, 1 failed, 2 usage, 3 not found, 4 cannot connect, 5 not authorised, 6 conflict,",
-            "7 no answer in time, 130 interrupted by Ctrl-C."
+            "Exit codes: 0 success, 1 failure, 2 usage error, 3 not found, 4 cannot connect, 5 not authorized,",
+            "6 conflict, 7 timeout, 130 interrupted by Ctrl-C."
         })
 public final class Flotilla implements Runnable {
 
@@ -54,7 +54,7 @@ public final class Flotilla implements Runnable {
     private static int execute(CommandLine root, String[] arguments) {
         String[] typed;
         try {
-            typed = TypedArguments.restore(arguments);
+            typed = RawArguments.restore(arguments);
         } catch (IllegalArgumentException unreadable) {
             return new FailureReporter()
                     .handleParseException(new ParameterException(root, unreadable.getMessage()), arguments);

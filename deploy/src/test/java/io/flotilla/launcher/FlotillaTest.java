@@ -67,8 +67,8 @@ class FlotillaTest {
     }
 
     @Test
-    void shouldRefuseToChangeTheNumberOfBrokersOfAFolder(@TempDir Path data) throws IOException {
-        DevFolder.open(data).rememberBrokers(3);
+    void shouldRefuseToChangeTheNumberOfBrokersOfADirectory(@TempDir Path data) throws IOException {
+        DevDirectory.open(data).rememberBrokers(3);
 
         int exitCode = root.execute("dev", "--data", data.toString(), "--brokers", "1");
 
@@ -77,9 +77,9 @@ class FlotillaTest {
     }
 
     @Test
-    void shouldFindTheClusterInAFolderThatAnEarlierReleaseNamed(@TempDir Path folder) throws IOException {
-        Path data = folder.resolve("$HOME");
-        DevFolder.open(data).rememberBrokers(3);
+    void shouldFindTheClusterInADirectoryThatAnEarlierReleaseNamed(@TempDir Path directory) throws IOException {
+        Path data = directory.resolve("$HOME");
+        DevDirectory.open(data).rememberBrokers(3);
         Files.createDirectory(data.resolve("broker-1"));
 
         int exitCode = devOnATakenPort(data, "--brokers", "1");

@@ -19,7 +19,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What deltas carry, and where they do not fit. */
+/** The content of deltas, and the images to which they cannot be applied. */
 class ImageDeltaTest {
     private static final MetadataImage LARGE = largeImage();
 
@@ -30,7 +30,7 @@ class ImageDeltaTest {
                 .map(BrokerRegistration::peerId)
                 .toList();
         List<PartitionAssignment> partitions = IntStream.range(0, 10)
-                .mapToObj(n -> PartitionAssignment.unled(n, replicas).ledBy(1 + n % 3, 3))
+                .mapToObj(n -> PartitionAssignment.leaderless(n, replicas).ledBy(1 + n % 3, 3))
                 .toList();
         List<Topic> topics = IntStream.range(0, 1_000)
                 .mapToObj(n -> new Topic(new UUID(1, n), "orders-of-region-" + n, 3, Map.of(), partitions))

@@ -3,16 +3,16 @@ package io.flotilla.cli.failure;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 
-/** What the process tells its caller. Scripts rely on the numbers: they never change their meaning. */
+/** The exit codes of the command line. Scripts rely on the numbers, so their meanings never change. */
 public enum ExitCode {
-    OK(0, "done"),
+    OK(0, "success"),
     FAILED(1, "the operation failed"),
-    USAGE(2, "the command line or a value in it is wrong"),
-    NOT_FOUND(3, "the topic, partition, offset, broker, operation, group, user, rule or quota does not exist"),
-    CANNOT_CONNECT(4, "no broker answers at the bootstrap address"),
-    NOT_AUTHORISED(5, "the caller may not do this"),
-    CONFLICT(6, "the cluster's state does not allow it, for instance because the name is taken"),
-    TIMEOUT(7, "not in time: whether a request was done is unknown, and an operation goes on"),
+    USAGE(2, "the command line or one of its values is invalid"),
+    NOT_FOUND(3, "the topic, partition, offset, broker, operation, group, user, ACL or quota does not exist"),
+    CANNOT_CONNECT(4, "no broker is reachable at the bootstrap address"),
+    NOT_AUTHORIZED(5, "authentication or authorization failed"),
+    CONFLICT(6, "the request conflicts with the cluster's state, for example because the name is taken"),
+    TIMEOUT(7, "timeout: the outcome of a request is unknown, and a long-running operation continues"),
     INTERRUPTED(130, "interrupted by Ctrl-C");
 
     private final int number;
@@ -32,12 +32,12 @@ public enum ExitCode {
         return meaning;
     }
 
-    /** Exit code for a call that was refused so. A cluster without room is in a state that does not allow it. */
+    /** Returns the exit code for a failed request. A full cluster counts as a conflict with the cluster's state. */
     public static ExitCode of(LogException refused) {
-        return Remedy.isForWantOfRoom(refused) ? CONFLICT : of(refused.code());
+        return Remedy.isClusterFull(refused) ? CONFLICT : of(refused.code());
     }
 
-    /** Exit code for a call that failed for this reason. */
+    /** Returns the exit code for an error code. */
     public static ExitCode of(ErrorCode code) {
         return switch (code) {
             case UNKNOWN_TOPIC,
@@ -47,14 +47,14 @@ public enum ExitCode {
                     UNKNOWN_OPERATION,
                     UNKNOWN_GROUP,
                     UNKNOWN_USER -> NOT_FOUND;
-            case NOT_AUTHENTICATED, NOT_AUTHORIZED -> NOT_AUTHORISED;
+            case NOT_AUTHENTICATED, NOT_AUTHORIZED -> NOT_AUTHORIZED;
             case INVALID_TOPIC_NAME,
                     INVALID_PARTITION_COUNT,
                     INVALID_CONFIG,
                     INVALID_REQUEST,
                     UNSUPPORTED_COMPRESSION,
                     OFFSET_METADATA_TOO_LARGE -> USAGE;
-            // Right on a larger cluster, so not the command line's fault.
+            // A replication factor that is too high would be valid on a larger cluster, so it is not a usage error.
             case TOPIC_ALREADY_EXISTS,
                     CONFLICT,
                     INVALID_REPLICATION_FACTOR,

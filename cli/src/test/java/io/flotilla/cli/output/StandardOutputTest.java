@@ -20,14 +20,14 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(OS.LINUX)
 class StandardOutputTest {
     @Test
-    void shouldNoticeThatTheReaderHasGoneThoughNothingIsPrinted(@TempDir Path folder) throws Exception {
-        Path pipe = pipe(folder);
+    void shouldNoticeThatTheReaderHasGoneThoughNothingIsPrinted(@TempDir Path directory) throws Exception {
+        Path pipe = pipe(directory);
         CompletableFuture<InputStream> reader = CompletableFuture.supplyAsync(() -> open(pipe));
         CountDownLatch gone = new CountDownLatch(1);
         try (StandardOutput out = StandardOutput.open(pipe);
-                ReaderWatch watch = out.watchReader(gone::countDown)) {
+                BrokenPipeWatcher watch = out.watchReader(gone::countDown)) {
             out.print("a line\n");
-            assertThat(out.deliver()).isTrue();
+            assertThat(out.flushChecked()).isTrue();
 
             reader.join().close();
 
@@ -36,15 +36,15 @@ class StandardOutputTest {
     }
 
     @Test
-    void shouldEndWithoutAFailureWhenTheReaderHasGone(@TempDir Path folder) throws Exception {
-        Path pipe = pipe(folder);
+    void shouldEndWithoutAFailureWhenTheReaderHasGone(@TempDir Path directory) throws Exception {
+        Path pipe = pipe(directory);
         CompletableFuture<InputStream> reader = CompletableFuture.supplyAsync(() -> open(pipe));
         try (StandardOutput out = StandardOutput.open(pipe)) {
             reader.join().close();
 
             out.print("a line\n");
 
-            assertThat(out.deliver()).isFalse();
+            assertThat(out.flushChecked()).isFalse();
         }
     }
 
@@ -53,12 +53,14 @@ class StandardOutputTest {
         try (StandardOutput out = StandardOutput.open(Path.of("/dev/full"))) {
             out.print("a line\n");
 
-            assertThatThrownBy(out::deliver).isInstanceOf(IOException.class).hasMessageContaining("No space left");
+            assertThatThrownBy(out::flushChecked)
+                    .isInstanceOf(IOException.class)
+                    .hasMessageContaining("No space left");
         }
     }
 
-    private static Path pipe(Path folder) throws IOException, InterruptedException {
-        Path pipe = folder.resolve("pipe");
+    private static Path pipe(Path directory) throws IOException, InterruptedException {
+        Path pipe = directory.resolve("pipe");
         assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
                 .isZero();
         return pipe;

@@ -5,18 +5,18 @@ import io.flotilla.cli.Terminal;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** This provider brings {@code flotilla bench}. */
+/** Provides the {@code flotilla bench} command. */
 public final class BenchCommandProvider implements CommandProvider {
     @Override
     public CommandLine command(Terminal terminal) {
         return new CommandLine(new Noun())
-                .addSubcommand(new CommandLine(new Throughput()).setCommandName("throughput"))
-                .addSubcommand(new CommandLine(new Latency()).setCommandName("latency"));
+                .addSubcommand(new CommandLine(new ThroughputBenchmark()).setCommandName("throughput"))
+                .addSubcommand(new CommandLine(new LatencyBenchmark()).setCommandName("latency"));
     }
 
     @Command(
             name = "bench",
             synopsisSubcommandLabel = "VERB",
-            description = "Measure a cluster of yours, or three brokers on this machine.")
+            description = "Benchmark your cluster, or three brokers on this machine.")
     private static final class Noun {}
 }

@@ -7,15 +7,17 @@ import io.flotilla.client.FlotillaClient;
 import io.flotilla.client.NewTopic;
 import io.flotilla.client.ReplicaDescription;
 import io.flotilla.cluster.ProcessCluster;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A measurement runs on this cluster, in topics of its own. The cluster is the user's, or was started for it. */
-final class MeasuredCluster implements AutoCloseable {
-    static final int REPLICAS = 3;
+/**
+ * The cluster under test: either the user's, or one started for the benchmark. A benchmark creates its own topics in
+ * it.
+ */
+public final class MeasuredCluster implements AutoCloseable {
+    public static final int REPLICAS = 3;
 
     private static final Duration LEADERS_TIMEOUT = Duration.ofMinutes(10);
 
@@ -23,28 +25,31 @@ final class MeasuredCluster implements AutoCloseable {
     private final @Nullable ProcessCluster processes;
     private int topics;
 
-    /** Takes over brokers that were started on this machine. */
+    /** Takes ownership of brokers that were started on this machine. */
     MeasuredCluster(ProcessCluster processes) {
         this.client = processes.client();
         this.processes = processes;
     }
 
-    /** Takes over a client of the user's cluster. */
+    /** Takes ownership of a client of the user's cluster. */
     MeasuredCluster(FlotillaClient client) {
         this.client = client;
         this.processes = null;
     }
 
-    FlotillaClient client() {
+    public FlotillaClient client() {
         return client;
     }
 
-    ProcessCluster processes() {
+    public ProcessCluster processes() {
         return requireNonNull(processes, "the brokers of the user's cluster are no processes of ours");
     }
 
-    /** Makes a topic, and returns its name; in the user's cluster that is one which none of theirs has. */
-    String newTopic(int partitionCount) {
+    /**
+     * Creates a topic and returns its name. In the user's cluster the name is random, so that it cannot collide with an
+     * existing topic.
+     */
+    public String newTopic(int partitionCount) {
         String topic = "benchmark-" + (processes == null ? UUID.randomUUID().toString() : Integer.toString(++topics));
         client.admin().createTopic(NewTopic.of(topic, partitionCount, REPLICAS));
         if (processes != null) {
@@ -53,14 +58,10 @@ final class MeasuredCluster implements AutoCloseable {
         return topic;
     }
 
-    List<ReplicaDescription> replicasOn(int broker) {
+    public List<ReplicaDescription> replicasOn(int broker) {
         return client.admin()
                 .describeBroker(BrokerAddress.parse(processes().address(broker)))
                 .replicas();
-    }
-
-    BrokerWork work() throws IOException {
-        return BrokerWork.of(processes());
     }
 
     @Override

@@ -10,17 +10,17 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One producer sends the same value again and again, without compression, to a topic that lives as long as this load.
+ * One producer that repeatedly sends the same value, uncompressed, to a topic that exists until the load is closed.
  *
- * <p>Threading: one thread sends; answers are counted on the producer's.
+ * <p>Threading: one thread sends; acknowledgements are counted on the producer's thread.
  */
-final class ProducerLoad implements AutoCloseable {
-    /** With this number of records in flight, only the producer's full buffer holds a load back. */
+public final class ProducerLoad implements AutoCloseable {
+    /** An in-flight limit that leaves only the producer's buffer to apply backpressure. */
     static final int FULL_BUFFER = Integer.MAX_VALUE;
 
-    /** So much was acknowledged in a time. */
-    record Acknowledged(long records, long bytes, double seconds) {
-        double megabytes() {
+    /** The records and bytes acknowledged in an interval. */
+    public record Acknowledged(long records, long bytes, double seconds) {
+        public double megabytes() {
             return bytes / 1e6;
         }
     }
@@ -29,31 +29,35 @@ final class ProducerLoad implements AutoCloseable {
     private final byte[] value;
     private final Producer producer;
     private final String topic;
-    private final Semaphore room;
+    private final Semaphore inFlightPermits;
     private final LongAdder acknowledged = new LongAdder();
     private volatile @Nullable Throwable failure;
 
-    ProducerLoad(MeasuredCluster cluster, int partitions, ProducerSettings settings, int recordBytes, int inFlightMax) {
+    public ProducerLoad(
+            MeasuredCluster cluster, int partitions, ProducerSettings settings, int recordBytes, int inFlightMax) {
         this.cluster = cluster;
         this.value = Payload.ofBytes(recordBytes);
         this.producer = cluster.client().producer(settings.withCompression(Compression.NONE));
         this.topic = cluster.newTopic(partitions);
-        this.room = new Semaphore(inFlightMax);
+        this.inFlightPermits = new Semaphore(inFlightMax);
     }
 
-    String topic() {
+    public String topic() {
         return topic;
     }
 
-    /** Sends without a pause. What is in flight at the end stays so, and counts for the next time unless flushed. */
-    Acknowledged flatOut(Duration time) {
+    /**
+     * Sends as fast as possible. Records still in flight at the end count toward the next call, unless they are flushed
+     * first.
+     */
+    public Acknowledged atFullSpeed(Duration time) {
         long before = acknowledged.sum();
         long startNanos = System.nanoTime();
         long nowNanos = startNanos;
         while (nowNanos - startNanos < time.toNanos()) {
-            room.acquireUninterruptibly();
+            inFlightPermits.acquireUninterruptibly();
             var unused = producer.send(record()).whenComplete((metadata, failed) -> {
-                room.release();
+                inFlightPermits.release();
                 if (failed == null) {
                     acknowledged.increment();
                 } else {
@@ -66,7 +70,7 @@ final class ProducerLoad implements AutoCloseable {
         return new Acknowledged(records, records * value.length, (nowNanos - startNanos) / 1e9);
     }
 
-    Latencies oneAtATime(Duration time) {
+    public Latencies oneAtATime(Duration time) {
         Latencies latencies = new Latencies();
         long sentNanos = System.nanoTime();
         long endNanos = sentNanos + time.toNanos();
@@ -79,7 +83,7 @@ final class ProducerLoad implements AutoCloseable {
         return latencies;
     }
 
-    /** Counts from the time at which a record was due, so that a stall counts for every record it delays. */
+    /** Sends at a fixed rate. Latency counts from the time a record was due, which avoids coordinated omission. */
     Latencies atRate(int perSecond, Duration time) {
         Latencies latencies = new Latencies();
         long records = perSecond * time.toSeconds();
@@ -102,18 +106,18 @@ final class ProducerLoad implements AutoCloseable {
     }
 
     /**
-     * Waits until all is answered.
+     * Waits until every send has completed.
      *
      * @throws IllegalStateException if a record has failed
      */
-    void flush() {
+    public void flush() {
         producer.flush();
         if (failure != null) {
             throw new IllegalStateException("records failed: " + failure);
         }
     }
 
-    /** Removes the topic, so that it does not take part in the next measurement. */
+    /** Deletes the topic, so that it does not affect the next measurement. */
     @Override
     public void close() {
         try {

@@ -5,12 +5,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Holds the cluster's users, rules and quotas, as a part of the image.
+ * The cluster's users, ACLs and quotas, which are part of the image.
  *
  * @param users by name; the caller does not change the map afterwards
  */
-public record Access(SortedMap<String, User> users, Acls acls, Quotas quotas) {
-    public static final Access NONE = new Access(new TreeMap<>(), Acls.NONE, Quotas.NONE);
+public record Access(SortedMap<String, User> users, AclAuthorizer acls, Quotas quotas) {
+    public static final Access NONE = new Access(new TreeMap<>(), AclAuthorizer.NONE, Quotas.NONE);
 
     public Access {
         users = Collections.unmodifiableSortedMap(users);

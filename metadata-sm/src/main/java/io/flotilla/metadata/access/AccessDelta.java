@@ -8,24 +8,24 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Leads from some users, rules and quotas to later ones. It grows with what changed.
+ * The difference between two states of users, ACLs and quotas. Its size depends on the change.
  *
- * @param usersSet  new or changed
- * @param quotasSet all limits of the subjects that are new or changed; a subject without limits is gone
+ * @param usersSet new or changed
+ * @param quotasSet all limits of the subjects that are new or changed; a subject without limits is removed
  */
 public record AccessDelta(
         List<User> usersSet,
         List<String> usersRemoved,
-        List<Rule> rulesAdded,
-        List<Rule> rulesRemoved,
+        List<Acl> aclsAdded,
+        List<Acl> aclsRemoved,
         Map<QuotaSubject, Map<QuotaKey, Long>> quotasSet) {
     public static final AccessDelta NONE = new AccessDelta(List.of(), List.of(), List.of(), List.of(), Map.of());
 
     public AccessDelta {
         usersSet = List.copyOf(usersSet);
         usersRemoved = List.copyOf(usersRemoved);
-        rulesAdded = List.copyOf(rulesAdded);
-        rulesRemoved = List.copyOf(rulesRemoved);
+        aclsAdded = List.copyOf(aclsAdded);
+        aclsRemoved = List.copyOf(aclsRemoved);
         quotasSet = Collections.unmodifiableMap(new TreeMap<>(quotasSet));
     }
 
@@ -45,10 +45,10 @@ public record AccessDelta(
                 changed(before.quotas().all(), after.quotas().all()));
     }
 
-    private static List<Rule> onlyIn(Acls some, Acls others) {
+    private static List<Acl> onlyIn(AclAuthorizer some, AclAuthorizer others) {
         return some.equals(others)
                 ? List.of()
-                : some.all().stream().filter(rule -> !others.contains(rule)).toList();
+                : some.all().stream().filter(acl -> !others.contains(acl)).toList();
     }
 
     private static Map<QuotaSubject, Map<QuotaKey, Long>> changed(
@@ -65,14 +65,14 @@ public record AccessDelta(
         return changed;
     }
 
-    /** Returns the later ones. Users, rules or quotas of which this has nothing stay the very objects they were. */
+    /** Returns the later state. Unchanged users, ACLs or quotas remain the same objects. */
     public Access applyTo(Access before) {
         if (equals(NONE)) {
             return before;
         }
         return new Access(
                 usersAfter(before.users()),
-                before.acls().with(rulesAdded, rulesRemoved),
+                before.acls().with(aclsAdded, aclsRemoved),
                 before.quotas().with(quotasSet));
     }
 

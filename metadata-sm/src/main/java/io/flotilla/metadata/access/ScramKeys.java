@@ -15,8 +15,9 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds what proves a password (RFC 5802, section 3), never the password. As in Kafka, a password counts as its UTF-8
- * bytes, without SASLprep. Keys are compared in constant time and are never printed. Arrays are copied in and out.
+ * A SCRAM credential (RFC 5802, section 3), which verifies a password without containing it. As in Kafka, a password is
+ * its UTF-8 bytes, without SASLprep. Keys are compared in constant time and are never printed. Arrays are copied in and
+ * out.
  */
 public final class ScramKeys {
     private final byte[] salt;
@@ -89,7 +90,7 @@ public final class ScramKeys {
     }
 
     /** Tells whether these are the keys of this password. It costs as much as deriving them. */
-    public boolean proves(ScramMechanism mechanism, String password) {
+    public boolean matches(ScramMechanism mechanism, String password) {
         return MessageDigest.isEqual(storedKey, ofPassword(mechanism, password, salt, iterations).storedKey);
     }
 

@@ -1,16 +1,17 @@
 package io.flotilla.metadata.core;
 
 import io.flotilla.metadata.FeatureLevels;
+import io.flotilla.metadata.Limits;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome.Rejected;
 import io.flotilla.metadata.Result;
 import io.flotilla.metadata.access.Access;
 import io.flotilla.metadata.access.AccessChange;
 import io.flotilla.metadata.access.AccessDelta;
+import io.flotilla.metadata.access.Acl;
 import io.flotilla.metadata.access.Principal;
 import io.flotilla.metadata.access.QuotaKey;
 import io.flotilla.metadata.access.QuotaSubject;
-import io.flotilla.metadata.access.Rule;
 import io.flotilla.metadata.access.ScramKeys;
 import io.flotilla.metadata.access.ScramMechanism;
 import io.flotilla.metadata.access.User;
@@ -21,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Says what a change makes of users, access rules and quotas. One that changes nothing leaves the image as it is. */
+/** Applies a change of users, ACLs or quotas. A change without effect leaves the image unchanged. */
 final class AccessRules implements AccessChange.Cases<AccessDelta> {
     private final Access before;
 
@@ -31,7 +32,7 @@ final class AccessRules implements AccessChange.Cases<AccessDelta> {
 
     static Applied apply(MetadataImage before, AccessChange change) {
         Optional<Rejected> refusal =
-                tooEarly(before.featureLevel()).or(() -> AccessRefusals.of(before.access(), change));
+                checkFeatureLevel(before.featureLevel()).or(() -> AccessValidator.validate(before.access(), change));
         if (refusal.isPresent()) {
             return Applied.rejected(before, refusal.get());
         }
@@ -42,7 +43,7 @@ final class AccessRules implements AccessChange.Cases<AccessDelta> {
                         after.equals(before.access()) ? before : before.with(after), new Result.AccessChanged()));
     }
 
-    private static Optional<Rejected> tooEarly(int featureLevel) {
+    private static Optional<Rejected> checkFeatureLevel(int featureLevel) {
         return featureLevel >= FeatureLevels.FOURTH
                 ? Optional.empty()
                 : Optional.of(new Rejected(
@@ -57,14 +58,14 @@ final class AccessRules implements AccessChange.Cases<AccessDelta> {
         int rules = after.acls().all().size();
         int quotas = after.quotas().all().size();
         return tooMany(after.users().size(), Limits.USERS_MAX, "users", "delete some")
-                .or(() -> tooMany(rules, Limits.RULES_MAX, "rules", "remove some, or put a prefix in place of many"))
+                .or(() -> tooMany(rules, Limits.ACLS_MAX, "rules", "remove some, or put a prefix in place of many"))
                 .or(() -> tooMany(quotas, Limits.QUOTA_SUBJECTS_MAX, "quotas", "remove some, or set a default"));
     }
 
     private static Optional<Rejected> tooMany(int count, int max, String what, String remedy) {
         return count <= max
                 ? Optional.empty()
-                : Refusals.refused(
+                : Rejections.refused(
                         "the cluster would have " + count + " " + what + " and can hold " + max + "; " + remedy,
                         Map.of(what, Integer.toString(count)));
     }
@@ -83,8 +84,8 @@ final class AccessRules implements AccessChange.Cases<AccessDelta> {
     @Override
     public AccessDelta deleteUser(AccessChange.DeleteUser change) {
         String principal = Principal.user(change.name()).text();
-        List<Rule> rules = before.acls().all().stream()
-                .filter(rule -> rule.principal().equals(principal))
+        List<Acl> rules = before.acls().all().stream()
+                .filter(acl -> acl.principal().equals(principal))
                 .toList();
         Map<QuotaSubject, Map<QuotaKey, Long>> quotas = new TreeMap<>();
         before.quotas().all().keySet().stream()
@@ -94,7 +95,7 @@ final class AccessRules implements AccessChange.Cases<AccessDelta> {
     }
 
     @Override
-    public AccessDelta changeRules(AccessChange.ChangeRules change) {
+    public AccessDelta changeAcls(AccessChange.ChangeAcls change) {
         return new AccessDelta(List.of(), List.of(), change.add(), change.remove(), Map.of());
     }
 

@@ -15,16 +15,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What settings a topic may have, at its creation and later. */
+/** Validates a topic's settings at creation, and alters them later. */
 final class ConfigRules {
     private ConfigRules() {}
 
     /**
-     * Returns the first setting that is wrong, empty if a topic may have these.
+     * Returns the rejection for the first invalid setting, or empty if all are valid.
      *
-     * @param changed those that are new; the others were taken before
+     * @param changed the new settings; the others were accepted earlier
      */
-    static Optional<Rejected> refusalOf(
+    static Optional<Rejected> validate(
             Map<String, String> config, Map<String, String> changed, int replicationFactor, int featureLevel) {
         for (Map.Entry<String, String> entry : new TreeMap<>(changed).entrySet()) {
             String key = entry.getKey();
@@ -39,7 +39,7 @@ final class ConfigRules {
         }
         TopicConfig size = TopicConfig.MAX_MESSAGE_BYTES;
         if (featureLevel < FeatureLevels.THIRD && size.in(config) > size.defaultValue()) {
-            return Optional.of(tooEarly(
+            return Optional.of(featureLevelTooLow(
                     size.key(),
                     size.key() + " " + size.in(config) + ", as any above " + size.defaultValue() + ",",
                     featureLevel));
@@ -50,7 +50,7 @@ final class ConfigRules {
     private static Optional<String> faultOf(String key, String value, int replicationFactor) {
         try {
             var unused = TopicConfig.ofKey(key).map(setting -> setting.in(Map.of(key, value)));
-            return TextSetting.ofKey(key).flatMap(setting -> setting.faultOf(value, replicationFactor));
+            return TextSetting.ofKey(key).flatMap(setting -> setting.validate(value, replicationFactor));
         } catch (IllegalArgumentException outOfRange) {
             return Optional.of(String.valueOf(outOfRange.getMessage()));
         }
@@ -58,7 +58,7 @@ final class ConfigRules {
 
     private static Rejected unknown(String key, int featureLevel) {
         if (TopicConfig.exists(key, FeatureLevels.THIRD)) {
-            return tooEarly(key, key, featureLevel);
+            return featureLevelTooLow(key, key, featureLevel);
         }
         String remedy = NearestName.of(key, TopicConfig.keys())
                 .map(nearest -> "did you mean '" + nearest + "'?")
@@ -67,7 +67,7 @@ final class ConfigRules {
                 ErrorCode.INVALID_CONFIG, "topics have no setting '" + key + "'; " + remedy, Map.of("config", key));
     }
 
-    private static Rejected tooEarly(String key, String what, int featureLevel) {
+    private static Rejected featureLevelTooLow(String key, String what, int featureLevel) {
         return new Rejected(
                 ErrorCode.INVALID_CONFIG,
                 what + " needs feature level " + FeatureLevels.THIRD + ", and the cluster is at " + featureLevel
@@ -101,7 +101,7 @@ final class ConfigRules {
                 Map.of("config", key, "value", Long.toString(messageBytes))));
     }
 
-    /** The same command twice changes nothing the second time. */
+    /** Idempotent. */
     static Applied alter(MetadataImage before, AlterTopicConfig command) {
         Optional<Topic> topic = before.topic(command.topicName());
         if (topic.isEmpty()) {
@@ -110,8 +110,8 @@ final class ConfigRules {
         Map<String, String> config = new TreeMap<>(topic.get().config());
         config.putAll(command.set());
         config.keySet().removeAll(command.remove());
-        Optional<Rejected> refusal = refusalOf(command, before.featureLevel())
-                .or(() -> refusalOf(config, command.set(), topic.get().replicationFactor(), before.featureLevel()))
+        Optional<Rejected> refusal = validate(command, before.featureLevel())
+                .or(() -> validate(config, command.set(), topic.get().replicationFactor(), before.featureLevel()))
                 .or(() -> segmentBytes(topic.get(), config));
         if (refusal.isPresent()) {
             return Applied.rejected(before, refusal.get());
@@ -122,9 +122,9 @@ final class ConfigRules {
     }
 
     /**
-     * Replicas' files are equal byte by byte because every replica ends its segments by the same size from the first
-     * record on. One that is made later, or begins anew, reads the log from the beginning with the size the topic has
-     * then: it must be the one that the others began with.
+     * Replicas' files are byte-identical because every replica rolls segments at the same size from the first record
+     * on. A new or recreated replica replays the log from the beginning with the topic's current size, so that size
+     * must never change.
      */
     private static Optional<Rejected> segmentBytes(Topic topic, Map<String, String> changed) {
         TopicConfig setting = TopicConfig.SEGMENT_BYTES;
@@ -141,7 +141,7 @@ final class ConfigRules {
                 Map.of("topic", topic.name(), "config", setting.key(), "value", Long.toString(wanted))));
     }
 
-    private static Optional<Rejected> refusalOf(AlterTopicConfig command, int featureLevel) {
+    private static Optional<Rejected> validate(AlterTopicConfig command, int featureLevel) {
         if (command.set().isEmpty() && command.remove().isEmpty()) {
             return Optional.of(new Rejected(
                     ErrorCode.INVALID_REQUEST,

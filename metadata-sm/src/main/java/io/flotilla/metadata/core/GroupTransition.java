@@ -11,8 +11,8 @@ import io.flotilla.metadata.group.GroupChange;
 import io.flotilla.metadata.group.GroupCommand;
 import io.flotilla.metadata.group.GroupEntry;
 import io.flotilla.metadata.group.GroupMember;
+import io.flotilla.metadata.group.GroupRebalancer;
 import io.flotilla.metadata.group.GroupResult;
-import io.flotilla.metadata.group.GroupRules;
 import io.flotilla.metadata.group.Groups;
 import io.flotilla.metadata.group.SubscribedTopics;
 import io.flotilla.raftlog.partition.PartitionId;
@@ -28,7 +28,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** The rules of all consumer groups together: who may change one, and what of it is kept. Pure, as {@link Transition} is. */
+/**
+ * Applies consumer group commands to the table of all groups: membership changes, offset commits and expiry. Pure, like
+ * {@link Transition}.
+ */
 final class GroupTransition implements GroupCommand.Cases<Applied> {
     private final MetadataImage image;
     private final Groups before;
@@ -55,14 +58,14 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
     public Applied join(GroupCommand.Join command) {
         GroupEntry entry =
                 before.group(command.group()).orElseGet(() -> GroupEntry.empty(command.group(), command.atMillis()));
-        Optional<Rejected> refusal = GroupRefusals.ofJoin(before, entry, command);
+        Optional<Rejected> refusal = GroupValidator.validateJoin(before, entry, command);
         if (refusal.isPresent()) {
             return rejected(refusal.get());
         }
         ConsumerGroup group = entry.group();
         return changed(
                 entry,
-                GroupRules.join(
+                GroupRebalancer.join(
                         group,
                         topicsOf(group, command.topics()),
                         command.member(),
@@ -72,21 +75,21 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
     }
 
     @Override
-    public Applied settle(GroupCommand.Settle command) {
+    public Applied storeGeneration(GroupCommand.StoreGeneration command) {
         GroupEntry generation = command.generation();
         GroupEntry entry = before.group(generation.name())
                 .orElseGet(() -> GroupEntry.empty(generation.name(), command.atMillis()));
-        Optional<Rejected> refusal = GroupRefusals.ofSettle(before, entry, generation);
+        Optional<Rejected> refusal = GroupValidator.validateGeneration(before, entry, generation);
         return refusal.isPresent()
                 ? rejected(refusal.get())
                 : accepted(
-                        before.with(entry.settled(generation, command.reason(), command.atMillis())),
+                        before.with(entry.withGeneration(generation, command.reason(), command.atMillis())),
                         new GroupResult.Changed(1, 0));
     }
 
     @Override
     public Applied subscribe(GroupCommand.Subscribe command) {
-        Optional<Rejected> refusal = GroupRefusals.ofTopics(before, command.topics());
+        Optional<Rejected> refusal = GroupValidator.validateTopics(before, command.topics());
         if (refusal.isPresent()) {
             return rejected(refusal.get());
         }
@@ -94,7 +97,7 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
                 command.group(),
                 command.memberId(),
                 command.atMillis(),
-                group -> GroupRules.subscribe(
+                group -> GroupRebalancer.subscribe(
                         group,
                         topicsOf(group, command.topics()),
                         command.memberId(),
@@ -108,7 +111,7 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
                 command.group(),
                 command.memberId(),
                 0,
-                group -> GroupRules.acknowledge(group, command.memberId(), command.version()));
+                group -> GroupRebalancer.acknowledge(group, command.memberId(), command.version()));
     }
 
     @Override
@@ -116,12 +119,12 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
         return onMember(command.group(), command.memberId(), command.atMillis(), group -> {
             SubscribedTopics topics = topicsOf(group, Set.of());
             return command.keepPlace()
-                    ? GroupRules.goAway(group, topics, command.memberId(), command.atMillis())
-                    : GroupRules.leave(group, topics, command.memberId(), command.atMillis(), command.reason());
+                    ? GroupRebalancer.leaveTemporarily(group, topics, command.memberId(), command.atMillis())
+                    : GroupRebalancer.leave(group, topics, command.memberId(), command.atMillis(), command.reason());
         });
     }
 
-    /** What follows for a group from what happens to it. */
+    /** An event applied to one group. */
     @FunctionalInterface
     private interface Step {
         GroupChange from(ConsumerGroup group);
@@ -130,7 +133,7 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
     private Applied onMember(String name, String memberId, long atMillis, Step step) {
         Optional<GroupEntry> entry = before.group(name);
         if (entry.isEmpty() || entry.get().classic().isPresent()) {
-            return rejected(GroupRefusals.unknownMember(name, memberId));
+            return rejected(GroupValidator.unknownMember(name, memberId));
         }
         return changed(entry.get(), step.from(entry.get().group()), atMillis);
     }
@@ -141,9 +144,9 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
             return accepted(before.with(entry.with(done.group(), atMillis)), new GroupResult.Changed(rebalances, 0));
         }
         if (change instanceof GroupChange.InstanceInUse inUse) {
-            return rejected(GroupRefusals.instanceInUse(entry.name(), inUse.instanceId(), inUse.memberId()));
+            return rejected(GroupValidator.instanceInUse(entry.name(), inUse.instanceId(), inUse.memberId()));
         }
-        return rejected(GroupRefusals.unknownMember(entry.name(), ((GroupChange.UnknownMember) change).memberId()));
+        return rejected(GroupValidator.unknownMember(entry.name(), ((GroupChange.UnknownMember) change).memberId()));
     }
 
     @Override
@@ -156,7 +159,7 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
             ConsumerGroup followed =
                     group.members().isEmpty() || entry.classic().isPresent()
                             ? group
-                            : GroupRules.topicsChanged(group, topicsOf(group, Set.of()), command.atMillis());
+                            : GroupRebalancer.topicsChanged(group, topicsOf(group, Set.of()), command.atMillis());
             Set<PartitionId> gone = entry.offsets().keySet().stream()
                     .filter(partition -> image.keptPartition(partition).isEmpty())
                     .collect(Collectors.toSet());
@@ -174,15 +177,15 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
     @Override
     public Applied commitOffsets(GroupCommand.CommitOffsets command) {
         Groups after = before;
-        List<GroupResult.CommitAnswer> answers =
+        List<GroupResult.CommitResult> results =
                 new ArrayList<>(command.commits().size());
         for (GroupCommand.Commit commit : command.commits()) {
             GroupEntry entry =
                     after.group(commit.group()).orElseGet(() -> GroupEntry.empty(commit.group(), command.atMillis()));
-            Optional<Rejected> refusal = GroupRefusals.ofCommit(after, entry, commit);
+            Optional<Rejected> refusal = GroupValidator.validateCommit(after, entry, commit);
             if (refusal.isPresent()) {
-                answers.add(
-                        new GroupResult.CommitAnswer(Optional.of(refusal.get().code()), List.of()));
+                results.add(
+                        new GroupResult.CommitResult(Optional.of(refusal.get().code()), List.of()));
                 continue;
             }
             List<Integer> fenced = new ArrayList<>();
@@ -204,13 +207,13 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
             if (!committed.isEmpty()) {
                 after = after.with(entry.withOffsets(committed));
             }
-            answers.add(new GroupResult.CommitAnswer(Optional.empty(), fenced));
+            results.add(new GroupResult.CommitResult(Optional.empty(), fenced));
         }
-        return accepted(after, new GroupResult.Committed(answers));
+        return accepted(after, new GroupResult.Committed(results));
     }
 
     private static boolean mayCommit(GroupEntry entry, GroupCommand.Commit commit, PartitionId partition) {
-        if (commit.member().isPresent() && entry.classic().isPresent()) { // only its members know who reads what
+        if (commit.member().isPresent() && entry.classic().isPresent()) { // only its members know the assignment
             return commit.member().get().epoch() == entry.group().epoch();
         }
         return commit.member().isEmpty()
@@ -225,7 +228,7 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
     public Applied resetOffsets(GroupCommand.ResetOffsets command) {
         GroupEntry entry =
                 before.group(command.group()).orElseGet(() -> GroupEntry.empty(command.group(), command.atMillis()));
-        Optional<Rejected> refusal = GroupRefusals.ofReset(before, entry);
+        Optional<Rejected> refusal = GroupValidator.validateReset(before, entry);
         if (refusal.isPresent()) {
             return rejected(refusal.get());
         }
@@ -244,10 +247,10 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
     public Applied deleteGroup(GroupCommand.DeleteGroup command) {
         Optional<GroupEntry> entry = before.group(command.group());
         if (entry.isEmpty()) {
-            return rejected(GroupRefusals.unknownGroup(command.group()));
+            return rejected(GroupValidator.unknownGroup(command.group()));
         }
         if (entry.get().hasMembers()) {
-            return rejected(GroupRefusals.notEmpty(entry.get()));
+            return rejected(GroupValidator.notEmpty(entry.get()));
         }
         return accepted(before.without(command.group()), new GroupResult.Changed(0, 1));
     }
@@ -256,7 +259,7 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
     public Applied deleteOffsets(GroupCommand.DeleteOffsets command) {
         Optional<GroupEntry> entry = before.group(command.group());
         if (entry.isEmpty()) {
-            return rejected(GroupRefusals.unknownGroup(command.group()));
+            return rejected(GroupValidator.unknownGroup(command.group()));
         }
         Set<String> read = subscriptionsOf(entry.get().group());
         Set<PartitionId> partitions = Set.copyOf(command.partitions());
@@ -264,7 +267,7 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
                 .filter(topic -> read.contains(topic.name()))
                 .isPresent());
         if (inUse || readsUnknown(entry.get())) {
-            return rejected(GroupRefusals.notEmpty(entry.get()));
+            return rejected(GroupValidator.notEmpty(entry.get()));
         }
         GroupEntry after = withoutOffsets(entry.get(), partitions);
         int removed = entry.get().offsets().size() - after.offsets().size();
@@ -296,7 +299,7 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
         return accepted(after, new GroupResult.Changed(0, removed));
     }
 
-    /** Members that share partitions out by themselves need not say what they read, and in large groups it is not kept. */
+    /** Members of a classic group need not disclose their subscriptions, and those of large groups are not stored. */
     private static boolean readsUnknown(GroupEntry entry) {
         return entry.classic().isPresent()
                 && entry.group().members().values().stream()
@@ -311,7 +314,7 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
         return names;
     }
 
-    /** Those that members read, and these. */
+    /** Returns the existing topics among the members' subscriptions and {@code more}. */
     private SubscribedTopics topicsOf(ConsumerGroup group, Collection<String> more) {
         Set<String> names = subscriptionsOf(group);
         names.addAll(more);

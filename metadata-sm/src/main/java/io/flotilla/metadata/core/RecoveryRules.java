@@ -18,15 +18,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * When a partition may be recovered from one replica, and what that does. It gives up what the other voters alone had,
- * so it is refused as long as a majority of them is open on brokers that are heard of: such a group elects its leader by
- * itself. A restart without records is refused as long as any voter is open.
+ * Validates and starts the recovery of a partition from one replica. A recovery loses the records that only the other
+ * voters had, so it is rejected while a majority of the voters is open on unfenced brokers: such a group elects a
+ * leader by itself. A restart without records is rejected while any voter is open.
  */
 public final class RecoveryRules {
     private RecoveryRules() {}
 
-    /** Why a recovery may not begin; empty if it may. */
-    public static Optional<Rejected> refusalOf(MetadataImage image, Job.Recover job) {
+    /** Returns the reason why a recovery cannot start, if any. */
+    public static Optional<Rejected> validate(MetadataImage image, Job.Recover job) {
         Optional<Topic> topic = image.topic(job.partition().topicId());
         Optional<PartitionAssignment> known =
                 topic.flatMap(of -> of.partition(job.partition().partition()));
@@ -36,18 +36,18 @@ public final class RecoveryRules {
         String name = topic.get().name() + "-" + job.partition().partition();
         PartitionAssignment partition = known.get();
         return (job.empty()
-                        ? refusalOfEmptyRestart(image, job, topic.get(), partition)
-                        : refusalOfRecovery(image, job, topic.get(), partition))
+                        ? validateEmptyRestart(image, job, topic.get(), partition)
+                        : validateRecovery(image, job, topic.get(), partition))
                 .or(() -> partition.incarnation() + 1 == job.incarnation()
                                 && PartitionAssignment.sameMembers(partition.voters(), votersOf(job))
                         ? Optional.empty()
                         : refused(
                                 job,
                                 "the replicas of partition " + name + " have changed meanwhile; look at them again"))
-                .or(() -> refusalOfLevel(image, job));
+                .or(() -> validateFeatureLevel(image, job));
     }
 
-    private static Optional<Rejected> refusalOfRecovery(
+    private static Optional<Rejected> validateRecovery(
             MetadataImage image, Job.Recover job, Topic topic, PartitionAssignment partition) {
         String name = topic.name() + "-" + partition.partition();
         if (partition.isRecovering()) {
@@ -91,7 +91,7 @@ public final class RecoveryRules {
                         + ", so partition " + name + " cannot go on from it; " + remedy);
     }
 
-    private static Optional<Rejected> refusalOfEmptyRestart(
+    private static Optional<Rejected> validateEmptyRestart(
             MetadataImage image, Job.Recover job, Topic topic, PartitionAssignment partition) {
         String name = topic.name() + "-" + partition.partition();
         boolean running = image.operations().stream()
@@ -120,7 +120,7 @@ public final class RecoveryRules {
     }
 
     /** A voter of release 0.2.0 would ignore the job's newer fields and apply the command differently. */
-    private static Optional<Rejected> refusalOfLevel(MetadataImage image, Job.Recover job) {
+    private static Optional<Rejected> validateFeatureLevel(MetadataImage image, Job.Recover job) {
         if (image.featureLevel() >= FeatureLevels.FIFTH
                 || (!job.empty() && job.closed().isEmpty())) {
             return Optional.empty();
@@ -153,7 +153,7 @@ public final class RecoveryRules {
                         .toList();
     }
 
-    /** Those that the metadata's leader hears of. */
+    /** Returns the peers whose brokers are registered and not fenced. */
     static List<PeerId> live(MetadataImage image, List<PeerId> peers) {
         return peers.stream()
                 .filter(peer -> image.brokerOf(peer)
@@ -163,14 +163,14 @@ public final class RecoveryRules {
     }
 
     private static Optional<Rejected> refused(Job.Recover job, String message) {
-        return Refusals.refused(
+        return Rejections.refused(
                 message,
                 Map.of(
                         "partition", job.partition().toString(),
                         "broker_id", Integer.toString(job.survivor().nodeId())));
     }
 
-    /** From now on the survivor is the partition's only replica, and founds its next incarnation. */
+    /** Makes the survivor the partition's only replica, which bootstraps the next incarnation. */
     static MetadataImage begin(MetadataImage before, Job.Recover job) {
         Topic topic = before.topic(job.partition().topicId()).orElseThrow();
         List<PartitionAssignment> partitions = new ArrayList<>(topic.partitions());
@@ -179,12 +179,12 @@ public final class RecoveryRules {
         return before.with(List.of(topic.withPartitions(partitions)));
     }
 
-    /** Writes down with what those partitions go on that were recovering and are led since these reports. */
-    static MetadataImage noted(MetadataImage before, MetadataImage after, List<LeaderReport> reports) {
+    /** Records the result in the operation of each recovering partition that has a leader since these reports. */
+    static MetadataImage recordOutcome(MetadataImage before, MetadataImage after, List<LeaderReport> reports) {
         List<Operation> operations = new ArrayList<>(after.operations());
         operations.replaceAll(operation ->
                 operation.isRunning() && operation.job() instanceof Job.Recover job && isOver(before, after, job)
-                        ? operation.saying(outcome(job, reports))
+                        ? operation.withMessage(outcome(job, reports))
                         : operation);
         return operations.equals(after.operations())
                 ? after
@@ -209,7 +209,7 @@ public final class RecoveryRules {
                         + (job.empty()
                                 ? " with an empty log; all records that brokers " + brokers(job.givenUp())
                                         + " had are lost"
-                                : " with the records before offset " + report.keptEnd() + ", which it had"
+                                : " with the records before offset " + report.recoveredEndOffset() + ", which it had"
                                         + (job.givenUp().isEmpty()
                                                 ? ""
                                                 : "; what only brokers " + brokers(job.givenUp()) + " had is lost")))

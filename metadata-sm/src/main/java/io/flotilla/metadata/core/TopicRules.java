@@ -1,5 +1,6 @@
 package io.flotilla.metadata.core;
 
+import io.flotilla.metadata.Limits;
 import io.flotilla.metadata.MetadataCommand.CreateTopic;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome.Rejected;
@@ -11,8 +12,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * What a new topic must be like. Names follow Kafka's rules, but two names that differ only in '.' and '_' may live side
- * by side: Kafka warns of them because its metric names take the one for the other, and ours do not.
+ * Validates a new topic. Names follow Kafka's rules, but two names that differ only in '.' and '_' may coexist: Kafka
+ * warns about them because they collide in its metric names, which they do not in ours.
  */
 final class TopicRules {
     private final MetadataImage image;
@@ -23,8 +24,8 @@ final class TopicRules {
         this.command = command;
     }
 
-    /** The first rule broken, empty if the topic may be created. */
-    static Optional<Rejected> refusalOf(MetadataImage image, CreateTopic command) {
+    /** Returns the first violation, or empty if the topic may be created. */
+    static Optional<Rejected> validate(MetadataImage image, CreateTopic command) {
         TopicRules rules = new TopicRules(image, command);
         return Stream.<Supplier<Optional<Rejected>>>of(
                         rules::name, rules::existence, rules::partitionCount, rules::replicationFactor, rules::config)
@@ -52,7 +53,7 @@ final class TopicRules {
                     "topic '" + command.name() + "' exists already; choose another name or delete it first",
                     Map.of("topic", command.name()));
         }
-        if (image.spentIds().contains(command.id())) {
+        if (image.usedIds().contains(command.id())) {
             return refused(
                     ErrorCode.CONFLICT,
                     "topic '" + command.name()
@@ -78,13 +79,13 @@ final class TopicRules {
                             + Limits.TOPIC_PARTITIONS_MAX + "]",
                     Map.of("partition_count", Integer.toString(count)));
         }
-        return GrowthRules.clusterRefusal(image, count);
+        return PartitionCountRules.validateClusterLimit(image, count);
     }
 
     private Optional<Rejected> replicationFactor() {
         int factor = command.replicationFactor();
         int brokers = Math.toIntExact(
-                image.brokers().values().stream().filter(Placement::mayHold).count());
+                image.brokers().values().stream().filter(ReplicaPlacer::mayHold).count());
         if (factor >= 1 && factor <= Math.min(brokers, Limits.REPLICATION_FACTOR_MAX)) {
             return Optional.empty();
         }
@@ -108,7 +109,7 @@ final class TopicRules {
     }
 
     private Optional<Rejected> config() {
-        return ConfigRules.refusalOf(
+        return ConfigRules.validate(
                 command.config(), command.config(), command.replicationFactor(), image.featureLevel());
     }
 

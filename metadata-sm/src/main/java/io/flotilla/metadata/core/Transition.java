@@ -3,6 +3,7 @@ package io.flotilla.metadata.core;
 import io.flotilla.metadata.BrokerRegistration;
 import io.flotilla.metadata.BrokerStatus;
 import io.flotilla.metadata.LeaderReport;
+import io.flotilla.metadata.Limits;
 import io.flotilla.metadata.MetadataCommand;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome;
@@ -35,7 +36,7 @@ public final class Transition implements MetadataCommand.Cases<Applied> {
         return command.match(new Transition(before, groups));
     }
 
-    /** The same where there are no consumer groups. */
+    /** As above, without consumer groups. */
     public static Applied apply(MetadataImage before, MetadataCommand command) {
         return apply(before, Groups.NONE, command);
     }
@@ -46,15 +47,15 @@ public final class Transition implements MetadataCommand.Cases<Applied> {
     }
 
     /**
-     * The directory's peer id is what votes, so a registration never touches assignments: after a wipe the replicas
-     * stay assigned to the old peer, which no longer exists and cannot vote with amnesia, until a membership change
+     * The voter is the directory's peer id, so a registration never changes assignments. After a wipe the replicas stay
+     * assigned to the old peer, which no longer exists and so cannot vote with lost state, until a membership change
      * replaces it. See {@link RegistrationRules} for who may take over an id.
      */
     @Override
     public Applied registerBroker(MetadataCommand.RegisterBroker command) {
         Optional<BrokerRegistration> earlier = before.broker(command.id());
         Optional<Outcome.Rejected> refusal =
-                RegistrationRules.refusalOf(before, command).or(() -> FeatureRules.refusalOf(before, command));
+                RegistrationRules.validate(before, command).or(() -> FeatureRules.validate(before, command));
         if (refusal.isPresent()) {
             return Applied.rejected(before, refusal.get());
         }
@@ -83,7 +84,7 @@ public final class Transition implements MetadataCommand.Cases<Applied> {
         return Applied.accepted(after, new Result.BrokerRegistered(broker));
     }
 
-    /** The same command proposed twice, after an unknown outcome, answers with the topic it made the first time. */
+    /** Idempotent: a retry after an unknown outcome returns the topic that the first command created. */
     @Override
     public Applied createTopic(MetadataCommand.CreateTopic command) {
         Optional<Topic> made =
@@ -91,33 +92,37 @@ public final class Transition implements MetadataCommand.Cases<Applied> {
         if (made.isPresent()) {
             return Applied.accepted(before, new Result.TopicCreated(made.get()));
         }
-        Optional<Outcome.Rejected> refusal = TopicRules.refusalOf(before, command);
+        Optional<Outcome.Rejected> refusal = TopicRules.validate(before, command);
         if (refusal.isPresent()) {
             return Applied.rejected(before, refusal.get());
         }
-        Placement placement = Placement.in(before);
-        Optional<List<List<PeerId>>> placed = placement.place(command.partitionCount(), command.replicationFactor());
+        ReplicaPlacer replicaPlacer = ReplicaPlacer.in(before);
+        Optional<List<List<PeerId>>> placed =
+                replicaPlacer.place(command.partitionCount(), command.replicationFactor());
         if (placed.isEmpty()) {
-            return Applied.rejected(before, noRoom(command, Placement.in(before).room()));
+            return Applied.rejected(
+                    before,
+                    insufficientCapacity(command, ReplicaPlacer.in(before).freeCapacity()));
         }
         List<List<PeerId>> replicas = placed.get();
         List<PartitionAssignment> partitions = IntStream.range(0, replicas.size())
-                .mapToObj(partition -> PartitionAssignment.unled(partition, replicas.get(partition)))
+                .mapToObj(partition -> PartitionAssignment.leaderless(partition, replicas.get(partition)))
                 .toList();
         Topic topic =
                 new Topic(command.id(), command.name(), command.replicationFactor(), command.config(), partitions);
         return Applied.accepted(before.with(List.of(topic)), new Result.TopicCreated(topic));
     }
 
-    private static Outcome.Rejected noRoom(MetadataCommand.CreateTopic command, long room) {
+    private static Outcome.Rejected insufficientCapacity(MetadataCommand.CreateTopic command, long freeCapacity) {
         return new Outcome.Rejected(
                 ErrorCode.INVALID_PARTITION_COUNT,
                 "topic '" + command.name() + "' of " + command.partitionCount() + " partitions with "
-                        + command.replicationFactor() + " replicas each does not fit: the brokers have room for " + room
+                        + command.replicationFactor() + " replicas each does not fit: the brokers have room for "
+                        + freeCapacity
                         + " more replicas; ask for fewer, add brokers, or give them more memory and a larger replicas.max",
                 Map.of(
                         "partition_count", Integer.toString(command.partitionCount()),
-                        "replicas_room", Long.toString(room)));
+                        "replicas_room", Long.toString(freeCapacity)));
     }
 
     @Override
@@ -152,12 +157,12 @@ public final class Transition implements MetadataCommand.Cases<Applied> {
 
     @Override
     public Applied addPartitions(MetadataCommand.AddPartitions command) {
-        return GrowthRules.addPartitions(before, command);
+        return PartitionCountRules.addPartitions(before, command);
     }
 
     @Override
-    public Applied once(MetadataCommand.Once command) {
-        return OnceRules.apply(before, groups, command);
+    public Applied idempotent(MetadataCommand.Idempotent command) {
+        return IdempotenceRules.apply(before, groups, command);
     }
 
     @Override
@@ -165,7 +170,7 @@ public final class Transition implements MetadataCommand.Cases<Applied> {
         return ConfigRules.alter(before, command);
     }
 
-    /** One copy of the image however many reports there are, and none if nothing is news. */
+    /** Copies the image once for all reports, and not at all if nothing changes. */
     @Override
     public Applied reportLeaders(MetadataCommand.ReportLeaders command) {
         if (command.reports().size() > Limits.LEADER_REPORTS_MAX) {
@@ -178,7 +183,7 @@ public final class Transition implements MetadataCommand.Cases<Applied> {
                             Map.of("reports", Integer.toString(command.reports().size()))));
         }
         Map<UUID, List<PartitionAssignment>> changed = new HashMap<>();
-        int news = 0;
+        int changedCount = 0;
         for (LeaderReport report : command.reports()) {
             Optional<Topic> topic = before.topic(report.partition().topicId());
             int partition = report.partition().partition();
@@ -192,7 +197,7 @@ public final class Transition implements MetadataCommand.Cases<Applied> {
             if (!reported.equals(assignment)) {
                 changed.computeIfAbsent(topic.get().id(), id -> new ArrayList<>(known))
                         .set(partition, reported);
-                news++;
+                changedCount++;
             }
         }
         if (changed.isEmpty()) {
@@ -202,14 +207,15 @@ public final class Transition implements MetadataCommand.Cases<Applied> {
         changed.forEach(
                 (id, partitions) -> topics.add(before.topic(id).orElseThrow().withPartitions(partitions)));
         return Applied.accepted(
-                RecoveryRules.noted(before, before.with(topics), command.reports()), new Result.LeadersReported(news));
+                RecoveryRules.recordOutcome(before, before.with(topics), command.reports()),
+                new Result.LeadersReported(changedCount));
     }
 
     private static PartitionAssignment reported(PartitionAssignment known, LeaderReport report) {
         // Raft elects at most one leader per term, so an equal epoch cannot bring another leader.
         boolean newEpoch = report.epoch() > known.leaderEpoch() && known.isOn(report.brokerId());
         if (report.incarnation() != known.incarnation()) {
-            return known; // of a group that was given up, or by a broker that has seen it given up before this one did
+            return known; // from an abandoned group, or from a broker that saw the recovery earlier
         }
         boolean sameEpoch =
                 report.epoch() == known.leaderEpoch() && known.leader().equals(Optional.of(report.brokerId()));
@@ -226,26 +232,27 @@ public final class Transition implements MetadataCommand.Cases<Applied> {
     public Applied drainBroker(MetadataCommand.DrainBroker command) {
         return before.broker(command.brokerId())
                 .map(broker -> changed(broker, broker.status().withDraining(command.draining())))
-                .orElseGet(() -> Applied.rejected(before, Refusals.unknownBroker(command.brokerId())));
+                .orElseGet(() -> Applied.rejected(before, Rejections.unknownBroker(command.brokerId())));
     }
 
     @Override
     public Applied fenceBroker(MetadataCommand.FenceBroker command) {
-        return told(command.brokerId(), command.directoryId(), status -> status.fencedSince(command.sinceMillis()));
+        return updateStatus(
+                command.brokerId(), command.directoryId(), status -> status.fencedSince(command.sinceMillis()));
     }
 
     @Override
     public Applied reportDisk(MetadataCommand.ReportDisk command) {
-        return told(command.brokerId(), command.directoryId(), status -> status.withDiskFull(command.full()));
+        return updateStatus(command.brokerId(), command.directoryId(), status -> status.withDiskFull(command.full()));
     }
 
-    /** What was told of a broker with another directory than the present one is outdated. */
-    private Applied told(int brokerId, String directoryId, UnaryOperator<BrokerStatus> change) {
+    /** Ignores a report about a directory that the broker no longer has. */
+    private Applied updateStatus(int brokerId, String directoryId, UnaryOperator<BrokerStatus> change) {
         return before.broker(brokerId)
                 .map(broker -> broker.directoryId().equals(directoryId)
                         ? changed(broker, change.apply(broker.status()))
                         : Applied.accepted(before, new Result.BrokerChanged(broker)))
-                .orElseGet(() -> Applied.rejected(before, Refusals.unknownBroker(brokerId)));
+                .orElseGet(() -> Applied.rejected(before, Rejections.unknownBroker(brokerId)));
     }
 
     private Applied changed(BrokerRegistration broker, BrokerStatus status) {
@@ -265,11 +272,11 @@ public final class Transition implements MetadataCommand.Cases<Applied> {
 
     @Override
     public Applied assignTargets(MetadataCommand.AssignTargets command) {
-        Optional<Outcome.Rejected> refusal = TargetRules.refusalOf(before, command.targets());
+        Optional<Outcome.Rejected> refusal = ReassignmentRules.validate(before, command.targets());
         if (refusal.isPresent()) {
             return Applied.rejected(before, refusal.get());
         }
-        TargetRules.Assigned assigned = TargetRules.assign(before, command.targets());
+        ReassignmentRules.Assigned assigned = ReassignmentRules.assign(before, command.targets());
         return Applied.accepted(assigned.image(), new Result.TargetsAssigned(assigned.changed()));
     }
 

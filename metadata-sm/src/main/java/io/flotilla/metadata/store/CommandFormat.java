@@ -33,7 +33,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The bytes of a command: a frame around {@code flotilla.metadata.v1.Command}, both in the Raft log and between brokers.
+ * Encodes and decodes a command as a framed {@code flotilla.metadata.v1.Command}, both in the Raft log and between
+ * brokers.
  */
 public final class CommandFormat {
     /** Largest command in bytes without its frame; a Raft entry takes a little more. */
@@ -119,7 +120,7 @@ public final class CommandFormat {
                         command.getTopicName(), command.getSetMap(), Set.copyOf(command.getRemoveList()));
             }
             case ONCE ->
-                new MetadataCommand.Once(
+                new MetadataCommand.Idempotent(
                         ImageFormat.uuidOf(message.getOnce().getRequestId()),
                         decode(message.getOnce().getChange()));
             case UNDELETE_TOPIC ->
@@ -248,7 +249,7 @@ public final class CommandFormat {
         }
 
         @Override
-        public Command.Builder once(MetadataCommand.Once command) {
+        public Command.Builder idempotent(MetadataCommand.Idempotent command) {
             Command.Builder change = Command.newBuilder();
             command.change().match(new Encoding(change));
             return message.setOnce(OnceCommand.newBuilder()
@@ -283,7 +284,7 @@ public final class CommandFormat {
         @Override
         public Command.Builder reportLeaders(MetadataCommand.ReportLeaders command) {
             ReportLeadersCommand.Builder reports = ReportLeadersCommand.newBuilder();
-            PeerTable.Writing peers = new PeerTable.Writing();
+            PeerTable.Builder peers = new PeerTable.Builder();
             for (LeaderReport report : command.reports()) {
                 reports.addReports(LeaderReportState.newBuilder()
                         .setTopicId(ImageFormat.bytesOf(report.partition().topicId()))
@@ -292,7 +293,7 @@ public final class CommandFormat {
                         .setBrokerId(report.brokerId())
                         .addAllVoters(peers.indexesOf(report.voters()))
                         .setIncarnation(report.incarnation())
-                        .setKeptEnd(report.keptEnd()));
+                        .setKeptEnd(report.recoveredEndOffset()));
             }
             return message.setReportLeaders(reports.addAllPeers(peers.table()));
         }

@@ -30,7 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Changes of consumer groups and what became of them, as {@code group.proto} has them. */
+/** Encodes and decodes consumer group commands and their results, as defined in {@code group.proto}. */
 final class GroupCommandFormat {
     private GroupCommandFormat() {}
 
@@ -97,7 +97,7 @@ final class GroupCommandFormat {
                 new GroupCommand.Expire(
                         message.getExpire().getGroupsList(), message.getExpire().getIdleSinceMillis());
             case SETTLE ->
-                new GroupCommand.Settle(
+                new GroupCommand.StoreGeneration(
                         GroupFormat.entryOf(
                                 message.getSettle().getGeneration(),
                                 TopicTable.of(message.getSettle().getTopicIdsList())),
@@ -144,7 +144,7 @@ final class GroupCommandFormat {
         if (result instanceof GroupResult.Committed committed) {
             OffsetsCommittedResult.Builder answers = OffsetsCommittedResult.newBuilder();
             committed
-                    .answers()
+                    .results()
                     .forEach(answer -> answers.addAnswers(CommitAnswerState.newBuilder()
                             .setRefusal(answer.refusal().map(ErrorCode::number).orElse(0))
                             .addAllFenced(answer.fenced())));
@@ -167,7 +167,7 @@ final class GroupCommandFormat {
                         message.getChanged().getRemoved());
             case COMMITTED ->
                 new GroupResult.Committed(message.getCommitted().getAnswersList().stream()
-                        .map(answer -> new GroupResult.CommitAnswer(
+                        .map(answer -> new GroupResult.CommitResult(
                                 answer.getRefusal() == 0
                                         ? Optional.empty()
                                         : Optional.of(ErrorCode.ofNumber(answer.getRefusal())),
@@ -224,14 +224,14 @@ final class GroupCommandFormat {
 
         @Override
         public GroupsCommand.Builder commitOffsets(GroupCommand.CommitOffsets command) {
-            TopicTable.Writing topics = new TopicTable.Writing();
+            TopicTable.Builder topics = new TopicTable.Builder();
             CommitOffsetsCommand.Builder commits =
                     CommitOffsetsCommand.newBuilder().setAtMillis(command.atMillis());
             command.commits().forEach(commit -> commits.addCommits(messageOf(commit, topics)));
             return message.setCommitOffsets(commits.addAllTopicIds(topics.table()));
         }
 
-        private static CommitState messageOf(GroupCommand.Commit commit, TopicTable.Writing topics) {
+        private static CommitState messageOf(GroupCommand.Commit commit, TopicTable.Builder topics) {
             CommitState.Builder state = CommitState.newBuilder().setGroup(commit.group());
             commit.member().ifPresent(member -> state.setMemberId(member.id()).setMemberEpoch(member.epoch()));
             commit.positions()
@@ -244,7 +244,7 @@ final class GroupCommandFormat {
 
         @Override
         public GroupsCommand.Builder resetOffsets(GroupCommand.ResetOffsets command) {
-            TopicTable.Writing topics = new TopicTable.Writing();
+            TopicTable.Builder topics = new TopicTable.Builder();
             ResetOffsetsCommand.Builder reset =
                     ResetOffsetsCommand.newBuilder().setGroup(command.group()).setAtMillis(command.atMillis());
             command.offsets()
@@ -262,7 +262,7 @@ final class GroupCommandFormat {
 
         @Override
         public GroupsCommand.Builder deleteOffsets(GroupCommand.DeleteOffsets command) {
-            TopicTable.Writing topics = new TopicTable.Writing();
+            TopicTable.Builder topics = new TopicTable.Builder();
             DeleteOffsetsCommand.Builder delete =
                     DeleteOffsetsCommand.newBuilder().setGroup(command.group());
             command.partitions().forEach(partition -> delete.addPartitions(GroupFormat.messageOf(partition, topics)));
@@ -270,8 +270,8 @@ final class GroupCommandFormat {
         }
 
         @Override
-        public GroupsCommand.Builder settle(GroupCommand.Settle command) {
-            TopicTable.Writing topics = new TopicTable.Writing();
+        public GroupsCommand.Builder storeGeneration(GroupCommand.StoreGeneration command) {
+            TopicTable.Builder topics = new TopicTable.Builder();
             SettleGenerationCommand.Builder settle = SettleGenerationCommand.newBuilder()
                     .setGeneration(GroupFormat.messageOf(command.generation(), topics))
                     .setReason(command.reason())

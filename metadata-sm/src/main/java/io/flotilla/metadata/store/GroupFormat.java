@@ -31,12 +31,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Consumer groups as {@code flotilla.metadata.v1.GroupsState}: equal groups give equal bytes. */
+/** Encodes and decodes consumer groups as {@code flotilla.metadata.v1.GroupsState}. Equal groups give equal bytes. */
 final class GroupFormat {
     private GroupFormat() {}
 
     static GroupsState messageOf(Groups groups) {
-        TopicTable.Writing topics = new TopicTable.Writing();
+        TopicTable.Builder topics = new TopicTable.Builder();
         GroupsState.Builder message = GroupsState.newBuilder();
         groups.all().forEach(entry -> message.addGroups(messageOf(entry, topics)));
         return message.addAllTopicIds(topics.table()).build();
@@ -51,7 +51,7 @@ final class GroupFormat {
         return groups;
     }
 
-    static GroupEntryState messageOf(GroupEntry entry, TopicTable.Writing topics) {
+    static GroupEntryState messageOf(GroupEntry entry, TopicTable.Builder topics) {
         ConsumerGroup group = entry.group();
         GroupEntryState.Builder message = GroupEntryState.newBuilder()
                 .setName(group.name())
@@ -74,25 +74,25 @@ final class GroupFormat {
                 .setType(protocol.type())
                 .setName(protocol.name())
                 .setLeader(protocol.leader());
-        protocol.words()
-                .forEach((member, words) -> message.addWords(ClassicWordsState.newBuilder()
+        protocol.memberMetadata()
+                .forEach((member, memberMetadata) -> message.addWords(ClassicWordsState.newBuilder()
                         .setMemberId(member)
                         .setSubscription(UnsafeByteOperations.unsafeWrap(
-                                words.subscription().array()))
+                                memberMetadata.subscription().array()))
                         .setAssignment(UnsafeByteOperations.unsafeWrap(
-                                words.assignment().array()))));
+                                memberMetadata.assignment().array()))));
         return message.build();
     }
 
     private static ClassicProtocol protocolOf(ClassicProtocolState message) {
-        SortedMap<String, ClassicProtocol.Words> words = new TreeMap<>();
+        SortedMap<String, ClassicProtocol.MemberMetadata> memberMetadata = new TreeMap<>();
         message.getWordsList()
-                .forEach(said -> words.put(
-                        said.getMemberId(),
-                        new ClassicProtocol.Words(
-                                new OpaqueBytes(said.getSubscription().toByteArray()),
-                                new OpaqueBytes(said.getAssignment().toByteArray()))));
-        return new ClassicProtocol(message.getType(), message.getName(), message.getLeader(), words);
+                .forEach(stored -> memberMetadata.put(
+                        stored.getMemberId(),
+                        new ClassicProtocol.MemberMetadata(
+                                new OpaqueBytes(stored.getSubscription().toByteArray()),
+                                new OpaqueBytes(stored.getAssignment().toByteArray()))));
+        return new ClassicProtocol(message.getType(), message.getName(), message.getLeader(), memberMetadata);
     }
 
     static GroupEntry entryOf(GroupEntryState message, TopicTable topics) {
@@ -131,7 +131,7 @@ final class GroupFormat {
                 message.hasClassic() ? Optional.of(protocolOf(message.getClassic())) : Optional.empty());
     }
 
-    private static GroupMemberState messageOf(GroupMember member, ConsumerGroup group, TopicTable.Writing topics) {
+    private static GroupMemberState messageOf(GroupMember member, ConsumerGroup group, TopicTable.Builder topics) {
         GroupMemberState.Builder message = GroupMemberState.newBuilder()
                 .setInfo(messageOf(member.info()))
                 .addAllTopics(member.topics())
@@ -212,7 +212,7 @@ final class GroupFormat {
         };
     }
 
-    static CommittedOffsetState messageOf(PartitionId partition, CommittedOffset offset, TopicTable.Writing topics) {
+    static CommittedOffsetState messageOf(PartitionId partition, CommittedOffset offset, TopicTable.Builder topics) {
         return CommittedOffsetState.newBuilder()
                 .setTopic(topics.indexOf(partition.topicId()))
                 .setPartition(partition.partition())
@@ -223,7 +223,7 @@ final class GroupFormat {
                 .build();
     }
 
-    static HeldPartitionState.Builder messageOf(PartitionId partition, TopicTable.Writing topics) {
+    static HeldPartitionState.Builder messageOf(PartitionId partition, TopicTable.Builder topics) {
         return HeldPartitionState.newBuilder()
                 .setTopic(topics.indexOf(partition.topicId()))
                 .setPartition(partition.partition());

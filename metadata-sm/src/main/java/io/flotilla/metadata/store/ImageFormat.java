@@ -12,8 +12,8 @@ import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.MetadataVoters;
 import io.flotilla.metadata.PartitionAssignment;
-import io.flotilla.metadata.SpentIds;
 import io.flotilla.metadata.Topic;
+import io.flotilla.metadata.UsedIds;
 import io.flotilla.metadata.access.Access;
 import io.flotilla.metadata.v1.Broker;
 import io.flotilla.metadata.v1.DeletedTopicState;
@@ -32,8 +32,8 @@ import java.util.UUID;
 import java.util.zip.CRC32C;
 
 /**
- * An image as {@code flotilla.metadata.v1.Image}: within a snapshot, and on its way to brokers that are no voters. An
- * image has one encoding, so equal images of two replicas are equal bytes.
+ * Encodes and decodes an image as {@code flotilla.metadata.v1.Image}, for snapshots and for brokers that are not
+ * voters. The encoding is deterministic, so equal images give equal bytes.
  */
 public final class ImageFormat {
     private static final int UUID_BYTES = 16;
@@ -44,7 +44,7 @@ public final class ImageFormat {
         return bytesOf(messageOf(image));
     }
 
-    /** CRC-32C of the encoding: what two brokers compare to know that they have the same image. */
+    /** Returns the CRC-32C of the encoding, with which two brokers check that they have the same image. */
     public static int fingerprint(MetadataImage image) {
         CRC32C crc = new CRC32C();
         crc.update(encode(image));
@@ -62,7 +62,7 @@ public final class ImageFormat {
         }
     }
 
-    /** Protobuf leaves the order of map entries open unless asked. */
+    /** Serializes deterministically; by default Protobuf does not define the order of map entries. */
     static byte[] bytesOf(MessageLite message) {
         byte[] bytes = new byte[message.getSerializedSize()];
         CodedOutputStream output = CodedOutputStream.newInstance(bytes);
@@ -82,11 +82,11 @@ public final class ImageFormat {
                 .setFeatureLevel(messageOf(image.featureLevel()))
                 .setNextProducerId(image.nextProducerId());
         image.brokers().values().forEach(broker -> message.addBrokers(messageOf(broker)));
-        PeerTable.Writing peers = new PeerTable.Writing();
+        PeerTable.Builder peers = new PeerTable.Builder();
         image.topics().values().forEach(topic -> message.addTopics(messageOf(topic, peers)));
         image.operations().forEach(operation -> message.addOperations(OperationFormat.messageOf(operation)));
         image.deletedTopics().values().forEach(deleted -> message.addDeletedTopics(messageOf(deleted, peers)));
-        image.spentIds().ids().forEach(id -> message.addPurgedTopicIds(bytesOf(id)));
+        image.usedIds().ids().forEach(id -> message.addPurgedTopicIds(bytesOf(id)));
         if (!image.metadataVoters().equals(MetadataVoters.UNKNOWN)) {
             message.setMetadataVoters(VotersFormat.messageOf(image.metadataVoters()));
         }
@@ -111,20 +111,20 @@ public final class ImageFormat {
                     message.getDeletedTopicsList().stream()
                             .map(deleted -> deletedTopicOf(deleted, peers))
                             .toList(),
-                    new SpentIds(message.getPurgedTopicIdsList().stream()
+                    new UsedIds(message.getPurgedTopicIdsList().stream()
                             .map(ImageFormat::uuidOf)
                             .toList()),
                     message.getOperationsList().stream()
                             .map(OperationFormat::operationOf)
                             .toList(),
                     VotersFormat.votersOf(message.getMetadataVoters()));
-            return image.holding(AccessFormat.accessOf(message.getAccess()));
+            return image.withLoadedAccess(AccessFormat.accessOf(message.getAccess()));
         } catch (IllegalArgumentException invalid) {
             throw new IOException("metadata image holds an impossible value: " + invalid.getMessage(), invalid);
         }
     }
 
-    /** The first level is left out, as it was before there were others. */
+    /** The first level is omitted, as it was before there were others. */
     static int messageOf(int featureLevel) {
         return featureLevel == FeatureLevels.FIRST ? 0 : featureLevel;
     }
@@ -174,7 +174,7 @@ public final class ImageFormat {
                 message.hasKafka() ? Optional.of(endpointOf(message.getKafka())) : Optional.empty());
     }
 
-    static TopicState messageOf(Topic topic, PeerTable.Writing peers) {
+    static TopicState messageOf(Topic topic, PeerTable.Builder peers) {
         TopicState.Builder message = TopicState.newBuilder()
                 .setId(bytesOf(topic.id()))
                 .setName(topic.name())
@@ -184,7 +184,7 @@ public final class ImageFormat {
         return message.build();
     }
 
-    static PartitionState messageOf(PartitionAssignment partition, PeerTable.Writing peers) {
+    static PartitionState messageOf(PartitionAssignment partition, PeerTable.Builder peers) {
         PartitionState.Builder state = PartitionState.newBuilder().setLeaderEpoch(partition.leaderEpoch());
         partition.replicas().forEach(replica -> state.addReplicas(peers.indexOf(replica)));
         partition.target().forEach(peer -> state.addTarget(peers.indexOf(peer)));
@@ -225,7 +225,7 @@ public final class ImageFormat {
                 state.hasSurvivor() ? Optional.of(peers.at(state.getSurvivor())) : Optional.empty());
     }
 
-    private static DeletedTopicState messageOf(DeletedTopic deleted, PeerTable.Writing peers) {
+    private static DeletedTopicState messageOf(DeletedTopic deleted, PeerTable.Builder peers) {
         return DeletedTopicState.newBuilder()
                 .setTopic(messageOf(deleted.topic(), peers))
                 .setDeletedAtMillis(deleted.deletedAtMillis())

@@ -14,7 +14,9 @@ import io.flotilla.protocol.error.ErrorCode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** An outcome as {@code flotilla.metadata.v1.OutcomeState}, on its way to another broker. It is never stored. */
+/**
+ * Encodes and decodes an outcome as {@code flotilla.metadata.v1.OutcomeState}, for another broker. It is never stored.
+ */
 public final class OutcomeFormat {
     private OutcomeFormat() {}
 
@@ -90,7 +92,7 @@ public final class OutcomeFormat {
     }
 
     private static TopicResult messageOf(Topic topic) {
-        PeerTable.Writing peers = new PeerTable.Writing();
+        PeerTable.Builder peers = new PeerTable.Builder();
         TopicResult.Builder message = TopicResult.newBuilder().setTopic(ImageFormat.messageOf(topic, peers));
         return message.addAllPeers(peers.table()).build();
     }
@@ -143,7 +145,7 @@ public final class OutcomeFormat {
 
         @Override
         public AcceptedOutcome.Builder metadataVotersChanged(Result.MetadataVotersChanged result) {
-            return message.setMetadataVotersChanged(result.news());
+            return message.setMetadataVotersChanged(result.changed());
         }
 
         @Override

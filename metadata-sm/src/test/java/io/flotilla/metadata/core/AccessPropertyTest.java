@@ -19,7 +19,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** These hold for every history in which users, rules and quotas change. The seed is the parameter. */
+/** Properties of every history of user, ACL and quota changes. The seed is the parameter. */
 class AccessPropertyTest {
     private static final int COMMANDS = 200;
 
@@ -63,10 +63,10 @@ class AccessPropertyTest {
             if (!(command instanceof MetadataCommand.ChangeAccess access)) {
                 assertThat(image.access()).isSameAs(before.access());
                 assertThat(delta.access()).isEqualTo(AccessDelta.NONE);
-            } else if (access.change() instanceof AccessChange.ChangeRules rules) {
+            } else if (access.change() instanceof AccessChange.ChangeAcls rules) {
                 assertThat(delta.access().usersSet()).isEmpty();
                 assertThat(delta.access().quotasSet()).isEmpty();
-                assertThat(rules.add().containsAll(delta.access().rulesAdded())).isTrue();
+                assertThat(rules.add().containsAll(delta.access().aclsAdded())).isTrue();
             }
             if (image.access().acls().equals(before.access().acls())) {
                 assertThat(image.access().acls()).isSameAs(before.access().acls());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.metadata.Fixtures;
 import io.flotilla.metadata.LeaderReport;
+import io.flotilla.metadata.Limits;
 import io.flotilla.metadata.MetadataCommand.ChangeGroups;
 import io.flotilla.metadata.MetadataCommand.CreateTopic;
 import io.flotilla.metadata.MetadataCommand.ReportLeaders;
@@ -55,7 +56,7 @@ class LimitsTest {
     void shouldKeepTheLargestImageBelow8MiB() throws IOException {
         List<PeerId> replicas = largestReplicas();
         List<PartitionAssignment> partitions = IntStream.range(0, Limits.TOPIC_PARTITIONS_MAX)
-                .mapToObj(partition -> PartitionAssignment.unled(partition, replicas)
+                .mapToObj(partition -> PartitionAssignment.leaderless(partition, replicas)
                         .ledBy(replicas.get(0).nodeId(), Integer.MAX_VALUE))
                 .toList();
         List<Topic> topics = IntStream.range(0, Limits.CLUSTER_PARTITIONS_MAX / Limits.TOPIC_PARTITIONS_MAX)
@@ -87,7 +88,7 @@ class LimitsTest {
                     image, groups, new ChangeGroups(new CommitOffsets(List.of(commit), Long.MAX_VALUE)));
             Committed committed = (Committed)
                     applied.outcome().resultAs(Result.GroupsChanged.class).change();
-            full = committed.answers().get(0).refusal().equals(Optional.of(ErrorCode.CONFLICT));
+            full = committed.results().get(0).refusal().equals(Optional.of(ErrorCode.CONFLICT));
             groups = applied.changedGroups().orElseThrow();
         }
 

@@ -12,10 +12,10 @@ import io.flotilla.metadata.MetadataCommand;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.access.AccessChange;
 import io.flotilla.metadata.access.AccessFixtures;
+import io.flotilla.metadata.access.Acl;
 import io.flotilla.metadata.access.Operation;
 import io.flotilla.metadata.access.QuotaKey;
 import io.flotilla.metadata.access.Resource;
-import io.flotilla.metadata.access.Rule;
 import io.flotilla.metadata.access.ScramMechanism;
 import io.flotilla.metadata.core.Transition;
 import io.flotilla.metadata.group.AssignorKind;
@@ -55,8 +55,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Bytes stored by version 1 must be read for ever. The examples under {@code stored/v1} are never regenerated; those of
- * commands and fields that came later were added beside.
+ * Bytes stored by version 1 must stay readable. The examples under {@code stored/v1} are never regenerated; later
+ * commands and fields have additional examples.
  */
 class StoredFormatTest {
     private static final UUID TOPIC_ID = UUID.fromString("00112233-4455-6677-8899-aabbccddeeff");
@@ -134,7 +134,7 @@ class StoredFormatTest {
                                     new PartitionId(TOPIC_ID, 1), 5, CommittedOffset.UNKNOWN_EPOCH, "")))),
             NOW);
 
-    private static final GroupCommand SETTLE = new GroupCommand.Settle(settledGroup(), "m has joined", NOW);
+    private static final GroupCommand SETTLE = new GroupCommand.StoreGeneration(settledGroup(), "m has joined", NOW);
 
     private static GroupEntry settledGroup() {
         TreeMap<PartitionId, Integer> owned = new TreeMap<>(GroupMember.ORDER);
@@ -147,8 +147,8 @@ class StoredFormatTest {
                 owned,
                 new TreeMap<>(GroupMember.ORDER),
                 false);
-        ClassicProtocol.Words words =
-                new ClassicProtocol.Words(new OpaqueBytes(new byte[] {0, 1}), new OpaqueBytes(new byte[] {0, 2}));
+        ClassicProtocol.MemberMetadata words = new ClassicProtocol.MemberMetadata(
+                new OpaqueBytes(new byte[] {0, 1}), new OpaqueBytes(new byte[] {0, 2}));
         return new GroupEntry(
                 new ConsumerGroup(
                         "g",
@@ -201,10 +201,10 @@ class StoredFormatTest {
             Set.of(ScramMechanism.SHA_512),
             true));
 
-    private static final MetadataCommand CHANGE_RULES = new MetadataCommand.ChangeAccess(new AccessChange.ChangeRules(
+    private static final MetadataCommand CHANGE_RULES = new MetadataCommand.ChangeAccess(new AccessChange.ChangeAcls(
             List.of(
                     AccessFixtures.reading("ann", "orders"),
-                    new Rule("User:*", "192.0.2.1", Operation.ALL, Resource.Type.GROUP, "billing", true, false)),
+                    new Acl("User:*", "192.0.2.1", Operation.ALL, Resource.Type.GROUP, "billing", true, false)),
             List.of(AccessFixtures.reading("bob", "*"))));
 
     private static final MetadataCommand CHANGE_QUOTA = new MetadataCommand.ChangeAccess(new AccessChange.ChangeQuota(
@@ -241,7 +241,7 @@ class StoredFormatTest {
                 Arguments.of("command-undelete-topic", new MetadataCommand.UndeleteTopic("orders")),
                 Arguments.of(
                         "command-once",
-                        new MetadataCommand.Once(new UUID(1, 2), new MetadataCommand.DeleteTopic("orders"))),
+                        new MetadataCommand.Idempotent(new UUID(1, 2), new MetadataCommand.DeleteTopic("orders"))),
                 Arguments.of("command-purge-topic", new MetadataCommand.PurgeTopic(TOPIC_ID, 1_700_003_600_000L)),
                 Arguments.of("command-raise-feature-level", new MetadataCommand.RaiseFeatureLevel(2)),
                 Arguments.of("command-report-disk", new MetadataCommand.ReportDisk(2, "dir_2", true)),
@@ -382,7 +382,7 @@ class StoredFormatTest {
     }
 
     @Test
-    void shouldFindNoSnapshotInANewFolderAndIgnoreAnUnfinishedOne(@TempDir Path parent) throws IOException {
+    void shouldFindNoSnapshotInANewDirectoryAndIgnoreAnUnfinishedOne(@TempDir Path parent) throws IOException {
         Path directory = parent.resolve("metadata");
         SnapshotFile file = SnapshotFile.in(directory);
         Files.write(directory.resolve("metadata.snapshot.tmp"), new byte[] {1, 2, 3});

@@ -4,18 +4,18 @@ import io.flotilla.broker.access.Security;
 import io.flotilla.broker.concurrent.OpenStreams;
 import io.flotilla.broker.config.BrokerConfig;
 import io.flotilla.broker.config.ConfigException;
-import io.flotilla.broker.config.OpenToAll;
-import io.flotilla.broker.formation.ClusterSearch;
-import io.flotilla.broker.group.GroupAccess;
-import io.flotilla.broker.grpc.ErrorAnswers;
-import io.flotilla.broker.grpc.GrpcEdge;
-import io.flotilla.broker.identity.DataFolder;
+import io.flotilla.broker.config.InsecureListenerException;
+import io.flotilla.broker.formation.ClusterDiscovery;
+import io.flotilla.broker.group.CoordinatorLookup;
+import io.flotilla.broker.grpc.GrpcListener;
+import io.flotilla.broker.grpc.wire.ErrorResponses;
+import io.flotilla.broker.identity.DataDirectory;
 import io.flotilla.broker.identity.Membership;
 import io.flotilla.broker.metrics.Metric;
 import io.flotilla.broker.network.BrokerNetwork;
-import io.flotilla.broker.network.Dialing;
-import io.flotilla.broker.peer.BrokerLinks;
+import io.flotilla.broker.network.OutboundTls;
 import io.flotilla.broker.peer.InternalEndpoint;
+import io.flotilla.broker.peer.PeerClient;
 import io.flotilla.broker.peer.VoterContacts;
 import io.flotilla.broker.produce.ByteBudget;
 import io.flotilla.broker.service.DataServices;
@@ -50,17 +50,17 @@ public final class Broker implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Broker.class);
 
     private final BrokerConfig config;
-    private final DataFolder folder;
+    private final DataDirectory directory;
     private final BrokerNetwork network;
     private final BiConsumer<Broker, Throwable> fatal;
     private final Security security;
     private final BrokerThreads threads;
     private final VoterContacts contacts;
-    private final BrokerLinks links;
+    private final PeerClient peerClient;
     private final Observability observability;
     private final InternalEndpoint internal;
-    private final GrpcEdge edge;
-    private final KafkaEdge kafka;
+    private final GrpcListener grpcListener;
+    private final KafkaListener kafka;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final CountDownLatch stop = new CountDownLatch(1);
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -70,37 +70,37 @@ public final class Broker implements AutoCloseable {
 
     private Broker(
             BrokerConfig config,
-            DataFolder folder,
+            DataDirectory directory,
             BrokerNetwork network,
             Security security,
             BiConsumer<Broker, Throwable> fatal)
             throws IOException {
         this.config = config;
-        this.folder = folder;
+        this.directory = directory;
         this.network = network;
         this.fatal = fatal;
         this.security = security;
         this.observability = Observability.open(config, security);
         this.threads = new BrokerThreads(config.nodeId(), config.limits().requestThreads());
-        this.contacts = new VoterContacts(folder, config.seeds());
-        this.links = new BrokerLinks(contacts, threads.requests(), network, new Dialing(security)::prepare);
+        this.contacts = new VoterContacts(directory, config.seeds());
+        this.peerClient = new PeerClient(contacts, threads.requests(), network, new OutboundTls(security)::prepare);
         OpenStreams streams = new OpenStreams();
-        ErrorAnswers errors =
-                new ErrorAnswers(this::endpointOf, observability.metrics().clients()::refused);
+        ErrorResponses errors =
+                new ErrorResponses(this::endpointOf, observability.metrics().clients()::refused);
         this.internal = new InternalEndpoint(
                 config,
-                folder,
+                directory,
                 threads.requests(),
                 threads.timer(),
                 streams,
                 failure -> errors.exception(failure, null));
         ByteBudget appendBudget = new ByteBudget(config.limits().appendInFlightBytesMax());
-        KafkaEdge listening = null;
+        KafkaListener listening = null;
         try {
-            listening =
-                    KafkaEdge.listen(config.listeners().kafka(), config.kafkaLimits(), appendBudget, threads, security);
+            listening = KafkaListener.listen(
+                    config.listeners().kafka(), config.kafkaLimits(), appendBudget, threads, security);
             this.kafka = listening;
-            this.edge = GrpcEdge.listen(
+            this.grpcListener = GrpcListener.listen(
                     config,
                     network,
                     security,
@@ -111,45 +111,46 @@ public final class Broker implements AutoCloseable {
                     appendBudget,
                     threads.requests(),
                     threads.timer());
-        } catch (Throwable failure) { // nothing may be left behind by a broker that does not start
+        } catch (Throwable failure) { // a failed start must not leak resources
             if (listening != null) {
                 listening.close();
             }
             observability.close();
-            links.close();
+            peerClient.close();
             threads.close();
             throw failure;
         }
         observability.metrics().add(samples -> {
-            edge.tell(samples);
-            kafka.tell(samples);
-            security.tell(samples);
-            samples.tell(Metric.REQUEST_QUEUE, threads.requestsWaiting());
+            grpcListener.collect(samples);
+            kafka.collect(samples);
+            security.collect(samples);
+            samples.add(Metric.REQUEST_QUEUE, threads.requestsWaiting());
         });
         this.starter = new Thread(this::findCluster, "broker-" + config.nodeId() + "-start");
     }
 
     /**
-     * Takes the data folder and opens the gRPC port. The broker then finds or forms its cluster by itself, however long
-     * the other seeds take; see {@link #ready()}.
+     * Locks the data directory and opens the gRPC port. The broker then discovers or forms its cluster in the background, however
+     * long the other seeds take; see {@link #ready()}.
      *
-     * @throws ConfigException if the data folder is in use or belongs to another node, or as {@link OpenToAll}
-     * @throws IOException     if the data folder cannot be used or a port is taken; the message names the remedy
+     * @throws ConfigException if the data directory is in use or belongs to another node, or see
+     *     {@link InsecureListenerException}
+     * @throws IOException if the data directory cannot be used or a port is taken; the message names the remedy
      */
     public static Broker start(BrokerConfig config) throws IOException {
         return start(config, Broker::closeAfter);
     }
 
-    /** The same with connections that go through {@code network}. */
+    /** Starts a broker whose connections go through {@code network}. */
     public static Broker start(BrokerConfig config, BrokerNetwork network) throws IOException {
         return start(config, network, Broker::closeAfter);
     }
 
     /**
-     * The same with another end.
+     * Starts a broker with a custom reaction to fatal errors.
      *
-     * @param fatal told why the broker must stop by itself, when its disk or its metadata cannot be trusted any more; by
-     *     default it closes then
+     * @param fatal called with the reason when the broker can no longer trust its disk or its metadata; the default closes the
+     *     broker
      */
     static Broker start(BrokerConfig config, BiConsumer<Broker, Throwable> fatal) throws IOException {
         return start(config, BrokerNetwork.PLAIN, fatal);
@@ -157,22 +158,24 @@ public final class Broker implements AutoCloseable {
 
     private static Broker start(BrokerConfig config, BrokerNetwork network, BiConsumer<Broker, Throwable> fatal)
             throws IOException {
-        DataFolder folder = DataFolder.open(config.dataDirectory(), config.nodeId());
+        DataDirectory directory = DataDirectory.open(config.dataDirectory(), config.nodeId());
         Security security = null;
         Broker broker;
         try {
-            OpenToAll.check(config, folder.identity().membership().isPresent()).ifPresent(LOG::warn);
+            InsecureListenerException.check(
+                            config, directory.identity().membership().isPresent())
+                    .ifPresent(LOG::warn);
             if (config.security().tls().isPresent()) {
-                folder.makePrivate();
+                directory.makePrivate();
             }
             requireFree(config.listeners().internal());
             security = Security.open(config.security(), config.nodeId());
-            broker = new Broker(config, folder, network, security, fatal);
-        } catch (Throwable failure) { // the folder must be free again
+            broker = new Broker(config, directory, network, security, fatal);
+        } catch (Throwable failure) { // the directory must be unlocked again
             if (security != null) {
                 security.close();
             }
-            folder.close();
+            directory.close();
             throw failure;
         }
         broker.starter.start();
@@ -184,7 +187,7 @@ public final class Broker implements AutoCloseable {
         new Thread(() -> broker.close(Duration.ZERO), "broker-" + broker.nodeId() + "-fatal").start();
     }
 
-    /** Raft opens its port only after a cluster was formed, which is late to learn that it cannot. */
+    /** Fails early if the Raft port is taken. Raft itself binds it only after the cluster has formed. */
     private static void requireFree(HostPort address) throws IOException {
         InetSocketAddress wanted = address.host().equals("*")
                 ? new InetSocketAddress(address.port())
@@ -210,17 +213,17 @@ public final class Broker implements AutoCloseable {
                         .build());
     }
 
-    /** The starter's outermost loop: what goes wrong is told by {@link #ready()}. */
+    /** Runs on the start thread. Failures are reported through {@link #ready()}. */
     private void findCluster() {
         try {
-            ClusterSearch search = new ClusterSearch(config, folder, links);
+            ClusterDiscovery search = new ClusterDiscovery(config, directory, peerClient);
             Membership membership = search.run(stop);
             ClusterMember joined = ClusterMember.open(
                     config,
-                    folder,
+                    directory,
                     membership,
                     contacts,
-                    links,
+                    peerClient,
                     threads,
                     internal,
                     network,
@@ -229,7 +232,7 @@ public final class Broker implements AutoCloseable {
                     this::fatal);
             member = joined;
             observability.joined(joined);
-            joined.takePart(search::requireOwnCluster);
+            joined.register(search::requireOwnCluster);
             security.follow(joined.metadata());
             DataServices services = DataServices.of(
                     joined.metadata(),
@@ -239,13 +242,13 @@ public final class Broker implements AutoCloseable {
                     config.limits().readWaitingMax(),
                     threads.requests(),
                     threads.timer());
-            GroupAccess groups = new GroupAccess(joined.metadata(), joined.groups(), joined.groupLag());
-            edge.open(config, joined.metadata(), services, joined.partitions(), groups, links);
+            CoordinatorLookup groups = new CoordinatorLookup(joined.metadata(), joined.groups(), joined.groupLag());
+            grpcListener.open(config, joined.metadata(), services, joined.partitions(), groups, peerClient);
             kafka.open(
                     config,
                     joined.metadata(),
                     joined.partitions(),
-                    links,
+                    peerClient,
                     services,
                     groups,
                     observability.metrics().clients());
@@ -264,7 +267,7 @@ public final class Broker implements AutoCloseable {
             ready.complete(null);
         } catch (InterruptedException stopped) {
             ready.completeExceptionally(new IOException("the broker was stopped before it was ready", stopped));
-        } catch (IOException | RuntimeException | Error failure) { // whoever waits must learn of it, whatever it was
+        } catch (IOException | RuntimeException | Error failure) { // every failure must reach those who wait
             observability.health().failed(failure);
             ready.completeExceptionally(failure);
         }
@@ -275,7 +278,7 @@ public final class Broker implements AutoCloseable {
         fatal.accept(this, reason);
     }
 
-    /** Completes once the broker serves its clients; fails if it cannot, and the broker is then good only to close. */
+    /** Completes once the broker serves clients. If it fails, the broker can only be closed. */
     public CompletableFuture<Void> ready() {
         return ready.copy();
     }
@@ -291,32 +294,32 @@ public final class Broker implements AutoCloseable {
         } catch (TimeoutException late) {
             throw new IOException("broker " + config.nodeId() + " is not ready within " + timeout, late);
         } catch (ExecutionException failure) {
-            throw failure.getCause() instanceof IOException io ? io : unforeseen(failure);
+            throw failure.getCause() instanceof IOException io ? io : unexpected(failure);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while broker " + config.nodeId() + " was starting", interrupted);
         }
     }
 
-    private static IOException unforeseen(ExecutionException failure) {
-        return new IOException(StartFailure.of(failure).complaints().get(0).toString(), failure.getCause());
+    private static IOException unexpected(ExecutionException failure) {
+        return new IOException(StartFailure.of(failure).problems().get(0).toString(), failure.getCause());
     }
 
     public int nodeId() {
         return config.nodeId();
     }
 
-    /** Where clients reach it. */
+    /** Returns the advertised address of the gRPC listener. */
     public HostPort grpc() {
         return config.advertised().grpc();
     }
 
-    /** Where Kafka's clients reach it, if the configuration has that. */
+    /** Returns the advertised address of the Kafka listener, if one is configured. */
     public Optional<HostPort> kafka() {
         return config.advertised().kafka();
     }
 
-    /** Where it shows its metrics and its health, if the configuration has that. */
+    /** Returns the address of the HTTP listener for metrics and health checks, if one is configured. */
     public Optional<HostPort> http() {
         return config.listeners().http();
     }
@@ -326,7 +329,7 @@ public final class Broker implements AutoCloseable {
     }
 
     /**
-     * Term in which this broker believes that it leads a partition and may serve it; empty if it does not, and while it
+     * Returns the term in which this broker believes that it is the ready leader of a partition. Empty if it is not, or if it
      * does not know the partition.
      */
     public OptionalLong leadershipTerm(String topic, int partition) {
@@ -348,48 +351,48 @@ public final class Broker implements AutoCloseable {
         closed.await();
     }
 
-    /** Why the broker could not close its storage, once it is closed. The next start recovers as it does after a crash. */
+    /** Returns why the closed broker could not close its storage, if so. The next start then recovers as after a crash. */
     public Optional<Exception> closeFailure() {
         return Optional.ofNullable(member).flatMap(ClusterMember::closeFailure);
     }
 
-    /** Stops in order: hands leaderships over, tells streams to go away, closes everything. May be called twice. */
+    /** Shuts down gracefully: transfers leaderships, sends GoAway on all streams and closes everything. May be called twice. */
     @Override
     public void close() {
         close(config.shutdownTimeout());
     }
 
     /**
-     * The same with another limit.
+     * Shuts down gracefully with a custom timeout.
      *
-     * @param handOverAtMost longest time for handing leaderships over; zero does without, which is right when the whole
-     *     cluster stops
+     * @param transferTimeout limit for transferring leaderships; zero skips the transfers, which is right when the whole cluster
+     *     stops
      */
-    public void close(Duration handOverAtMost) {
+    public void close(Duration transferTimeout) {
         if (!closing.compareAndSet(false, true)) {
             return;
         }
         LOG.info("broker stopping node={}", config.nodeId());
         observability.health().stopping();
-        edge.retire();
+        grpcListener.markNotServing();
         stop.countDown();
         joinStarter();
         ClusterMember running = member;
-        if (running != null && !handOverAtMost.isZero() && ready.isDone() && !ready.isCompletedExceptionally()) {
-            running.prepareStop();
-            running.handOver(handOverAtMost);
+        if (running != null && !transferTimeout.isZero() && ready.isDone() && !ready.isCompletedExceptionally()) {
+            running.prepareShutdown();
+            running.transferLeaderships(transferTimeout);
         }
-        edge.goAway();
+        grpcListener.goAway();
         kafka.close();
-        edge.close();
+        grpcListener.close();
         release(running);
         LOG.info("broker stopped node={}", config.nodeId());
     }
 
     /**
-     * Ends as the process would if it were killed, as far as that is possible inside one that goes on: nothing is handed
-     * over, nobody is told, no last checkpoint is written. Whoever wants peers and clients to hear nothing more has to cut
-     * the connections before. May be called twice, and in place of {@link #close()}.
+     * Simulates a killed process, as far as that is possible inside a running JVM: no leadership is transferred, nobody is
+     * notified and no final checkpoint is written. Cut the connections first if peers and clients must receive nothing more. May
+     * be called twice, and in place of {@link #close()}.
      */
     public void kill() {
         if (!closing.compareAndSet(false, true)) {
@@ -403,7 +406,7 @@ public final class Broker implements AutoCloseable {
             running.abandon();
         }
         kafka.close();
-        edge.kill();
+        grpcListener.kill();
         release(running);
     }
 
@@ -412,10 +415,10 @@ public final class Broker implements AutoCloseable {
         if (running != null) {
             running.close();
         }
-        links.close();
+        peerClient.close();
         security.close();
         threads.close();
-        closeFolder();
+        closeDirectory();
         observability.close();
         closed.countDown();
     }
@@ -429,11 +432,11 @@ public final class Broker implements AutoCloseable {
         }
     }
 
-    private void closeFolder() {
+    private void closeDirectory() {
         try {
-            folder.close();
+            directory.close();
         } catch (IOException failure) {
-            LOG.warn("could not give the data folder free path={}", folder.path(), failure);
+            LOG.warn("could not give the data folder free path={}", directory.path(), failure);
         }
     }
 }

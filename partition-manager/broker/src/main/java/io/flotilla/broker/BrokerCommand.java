@@ -3,7 +3,7 @@ package io.flotilla.broker;
 import io.flotilla.broker.config.BrokerConfig;
 import io.flotilla.broker.config.ConfigException;
 import io.flotilla.broker.config.ConfigSources;
-import io.flotilla.broker.config.OpenToAll;
+import io.flotilla.broker.config.InsecureListenerException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -23,24 +23,24 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code broker start}: one broker of a cluster, until it is told to stop. */
+/** The {@code broker} command. {@code broker start} runs one broker until it is signaled to stop. */
 @Command(
         name = "broker",
         description = "Runs a broker.",
         mixinStandardHelpOptions = true,
         subcommands = BrokerCommand.Start.class)
 public final class BrokerCommand {
-    static final int STOPPED_IN_ORDER = 0;
+    static final int STOPPED_GRACEFULLY = 0;
     static final int FAILED = 1;
     static final int WRONG_SETTING = 2;
 
-    /** The data folder is another broker's, or of another cluster. */
-    static final int IN_THE_WAY = 6;
+    /** Exit code for a data directory that belongs to another broker or cluster. */
+    static final int DIRECTORY_CONFLICT = 6;
 
     /** {@code broker start}. */
     @Command(
             name = "start",
-            description = "Starts a broker and runs it until SIGTERM or SIGINT, which stop it in order.",
+            description = "Starts a broker. SIGTERM or SIGINT shuts it down gracefully.",
             mixinStandardHelpOptions = true)
     static final class Start implements Callable<Integer> {
         private static final Logger LOG = LoggerFactory.getLogger(Start.class);
@@ -51,20 +51,19 @@ public final class BrokerCommand {
         @Option(
                 names = "--set",
                 paramLabel = "KEY=VALUE",
-                description = "One setting; beats the environment (FLOTILLA_KEY), which beats the file.")
+                description = "One setting. It overrides the environment (FLOTILLA_KEY), which overrides the file.")
         private Map<String, String> settings = new LinkedHashMap<>();
 
         @Option(
                 names = "--print-config",
-                description =
-                        "Prints every setting with its value and where that comes from, or its default, and exits.")
+                description = "Prints every setting with its value and origin, or its default, and exits.")
         private boolean printConfig;
 
         @Spec
         @SuppressWarnings("NullAway.Init") // set by picocli before call
         private CommandSpec spec;
 
-        private final AtomicInteger exitCode = new AtomicInteger(STOPPED_IN_ORDER);
+        private final AtomicInteger exitCode = new AtomicInteger(STOPPED_GRACEFULLY);
         private volatile boolean stopping;
 
         @Override
@@ -84,14 +83,14 @@ public final class BrokerCommand {
             CompletableFuture<Object> lostThread = new CompletableFuture<>();
             Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
                 LOG.error("thread '{}' has ended", thread.getName(), failure);
-                if (failure instanceof Error) { // the start may wait for what the thread was to do
+                if (failure instanceof Error) { // startup may be waiting for that thread
                     lostThread.completeExceptionally(failure);
                 }
             });
             try (Broker broker = Broker.start(config, this::halt)) {
                 Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(broker), "broker-stop"));
                 return run(broker, lostThread);
-            } catch (IOException | RuntimeException | Error failure) { // whoever waits for the broker must learn why
+            } catch (IOException | RuntimeException | Error failure) { // every failure must be reported
                 return report(failure, codeOf(failure));
             }
         }
@@ -99,28 +98,28 @@ public final class BrokerCommand {
         private int run(Broker broker, CompletableFuture<Object> lostThread) throws InterruptedException {
             try {
                 CompletableFuture.anyOf(broker.ready(), lostThread).join();
-            } catch (CompletionException notReady) { // told before the broker is closed, which may take long
+            } catch (CompletionException notReady) { // reported before closing, which may take long
                 if (stopping) {
-                    return STOPPED_IN_ORDER;
+                    return STOPPED_GRACEFULLY;
                 }
                 Throwable failure = Objects.requireNonNullElse(notReady.getCause(), notReady);
                 return report(failure, codeOf(failure));
             }
             broker.awaitClosed();
-            return STOPPED_IN_ORDER;
+            return STOPPED_GRACEFULLY;
         }
 
         private static int codeOf(Throwable failure) {
-            if (failure instanceof OpenToAll) {
+            if (failure instanceof InsecureListenerException) {
                 return WRONG_SETTING;
             }
-            return failure instanceof ConfigException ? IN_THE_WAY : FAILED;
+            return failure instanceof ConfigException ? DIRECTORY_CONFLICT : FAILED;
         }
 
         private int report(Throwable failure, int code) {
             exitCode.set(code);
             StartFailure explained = StartFailure.of(failure);
-            if (explained.foreseen()) {
+            if (explained.expected()) {
                 LOG.debug("could not start", failure);
             } else {
                 LOG.error("could not start", failure);
@@ -132,28 +131,28 @@ public final class BrokerCommand {
         private void print(String failure) {
             PrintWriter err = spec.commandLine().getErr();
             err.print(failure);
-            err.flush(); // the process ends without
+            err.flush(); // exiting does not flush
         }
 
-        /** At once: an orderly stop would need the disk, and every moment longer this broker might still vote. */
+        /** Halts at once: a graceful shutdown would need the disk, and a broker that keeps running might still vote. */
         private void halt(Broker broker, Throwable reason) {
             LOG.error("broker stops by itself node={}", broker.nodeId(), reason);
             print(StartFailure.of(reason).text("the broker stops by itself"));
             Runtime.getRuntime().halt(FAILED);
         }
 
-        /** Without halt the process would end with the signal's own code, 143, although it stopped in order. */
+        /** The shutdown hook. Without halt the process would exit with the signal's code, 143, even after a graceful shutdown. */
         private void stop(Broker broker) {
             stopping = true;
             broker.close();
             broker.closeFailure().ifPresent(failure -> {
                 print(StartFailure.of(failure).text("the broker stopped, but could not close its storage"));
-                exitCode.compareAndSet(STOPPED_IN_ORDER, FAILED);
+                exitCode.compareAndSet(STOPPED_GRACEFULLY, FAILED);
             });
             Runtime.getRuntime().halt(exitCode.get());
         }
 
-        /** With settings it is also a check of them; without, it shows what there is to set. */
+        /** Prints all settings, and validates them if any were given. */
         private int printConfig(Optional<Path> source) {
             PrintWriter out = spec.commandLine().getOut();
             out.print(ConfigSources.show(source, System.getenv(), settings));
@@ -161,7 +160,7 @@ public final class BrokerCommand {
             if (source.isPresent() || !settings.isEmpty()) {
                 ConfigSources.load(source, System.getenv(), settings);
             }
-            return STOPPED_IN_ORDER;
+            return STOPPED_GRACEFULLY;
         }
     }
 }

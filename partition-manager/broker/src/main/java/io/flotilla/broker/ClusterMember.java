@@ -2,49 +2,49 @@ package io.flotilla.broker;
 
 import io.flotilla.broker.config.BrokerConfig;
 import io.flotilla.broker.config.RaftTls;
-import io.flotilla.broker.disk.DiskGuard;
+import io.flotilla.broker.disk.DiskMonitor;
 import io.flotilla.broker.group.GroupCoordinator;
 import io.flotilla.broker.group.GroupLag;
-import io.flotilla.broker.identity.DataFolder;
+import io.flotilla.broker.identity.DataDirectory;
 import io.flotilla.broker.identity.Membership;
 import io.flotilla.broker.metadata.BrokerMetadata;
 import io.flotilla.broker.metadata.ImageAwaiter;
-import io.flotilla.broker.metadata.InitialClusterTime;
 import io.flotilla.broker.metadata.VoterMetadata;
 import io.flotilla.broker.network.BrokerNetwork;
-import io.flotilla.broker.peer.BrokerLinks;
+import io.flotilla.broker.peer.ChangePeerHandler;
+import io.flotilla.broker.peer.DescribeMemberHandler;
 import io.flotilla.broker.peer.GroupBrokers;
+import io.flotilla.broker.peer.HighWatermarksHandler;
+import io.flotilla.broker.peer.InitialClusterTime;
 import io.flotilla.broker.peer.InternalEndpoint;
+import io.flotilla.broker.peer.LeaderRequestHandler;
+import io.flotilla.broker.peer.PeerClient;
 import io.flotilla.broker.peer.RemotePeerChanges;
 import io.flotilla.broker.peer.RemoteReplicas;
 import io.flotilla.broker.peer.RemoteSnapshots;
 import io.flotilla.broker.peer.RemoteVoters;
+import io.flotilla.broker.peer.ReplicaFilesHandler;
+import io.flotilla.broker.peer.ReplicaStatesHandler;
 import io.flotilla.broker.peer.ReplicaSurvey;
-import io.flotilla.broker.peer.ServedLeaders;
-import io.flotilla.broker.peer.ServedMembers;
-import io.flotilla.broker.peer.ServedOffsets;
-import io.flotilla.broker.peer.ServedPeerChanges;
-import io.flotilla.broker.peer.ServedReplicaStates;
-import io.flotilla.broker.peer.ServedReplicas;
 import io.flotilla.broker.peer.VoterContacts;
-import io.flotilla.broker.voter.MetadataSeat;
-import io.flotilla.broker.voter.VoterSeat;
+import io.flotilla.broker.voter.LocalVoter;
+import io.flotilla.broker.voter.MetadataRole;
 import io.flotilla.manager.DiskReporter;
-import io.flotilla.manager.Reconciler;
-import io.flotilla.manager.ReconcilerSettings;
-import io.flotilla.manager.ReplicaSet;
-import io.flotilla.manager.TopicPurger;
-import io.flotilla.manager.TopicPurgerSettings;
+import io.flotilla.manager.LocalReplicas;
+import io.flotilla.manager.ReplicaReconciler;
+import io.flotilla.manager.ReplicaReconcilerSettings;
+import io.flotilla.manager.controller.TopicPurger;
+import io.flotilla.manager.controller.TopicPurgerSettings;
 import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataImage;
-import io.flotilla.metadata.MetadataReplica;
 import io.flotilla.metadata.Topic;
+import io.flotilla.metadata.replica.MetadataReplica;
 import io.flotilla.protocol.address.HostPort;
 import io.flotilla.raftlog.background.BackgroundTask;
 import io.flotilla.raftlog.clock.ClockFile;
 import io.flotilla.raftlog.clock.ClusterClock;
-import io.flotilla.raftlog.partition.PartitionHost;
 import io.flotilla.raftlog.partition.StorageSettings;
+import io.flotilla.raftlog.partition.replica.PartitionHost;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.LogSharing;
 import io.flotilla.raftlog.raft.PeerChanges;
@@ -54,7 +54,7 @@ import io.flotilla.raftlog.raft.RaftObserver;
 import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.raft.ReplicatedStateFactory;
 import io.flotilla.raftlog.raft.ratis.RatisHost;
-import io.flotilla.raftlog.raft.tls.UnusableTlsFile;
+import io.flotilla.raftlog.tls.UnusableTlsFile;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -72,49 +72,49 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a broker runs once it knows its cluster: its replicas, its Raft members, its view of the metadata, and the loops
- * that keep replicas and metadata in step.
+ * The components that a broker runs once it knows its cluster: its replicas, its Raft members, its view of the metadata, and the
+ * loops that reconcile the replicas with the metadata.
  */
 final class ClusterMember implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMember.class);
 
-    /** Longest time from the registration until this broker has seen it. */
+    /** How long this broker waits for the image that contains its registration. */
     private static final Duration IMAGE_TIMEOUT = Duration.ofMinutes(1);
 
     private final BrokerConfig config;
-    private final DataFolder folder;
+    private final DataDirectory directory;
     private final Membership membership;
     private final VoterContacts contacts;
-    private final BrokerLinks links;
+    private final PeerClient peerClient;
     private final BrokerThreads threads;
     private final PeerId self;
 
-    /** Closed from the newest to the oldest. */
+    /** Closed in the reverse order of opening. */
     private final Deque<AutoCloseable> resources = new ArrayDeque<>();
 
     private final RaftObserver raftObserver;
     private final CountDownLatch stop;
-    private final GroupBrokers neighbours;
+    private final GroupBrokers groupBrokers;
     private final PeerChanges peerChanges;
     private final ClusterClock clock;
     private final PartitionHost partitions;
-    private final MetadataSeat seat;
+    private final MetadataRole role;
     private final BrokerNetwork network;
-    private volatile @Nullable VoterSeat voterSeat;
+    private volatile @Nullable LocalVoter localVoter;
     private final BrokerMetadata metadata;
-    private final DiskGuard disk;
+    private final DiskMonitor disk;
     private final InternalEndpoint internal;
-    private volatile @Nullable ClusterDuties duties;
+    private volatile @Nullable ControlPlaneTasks duties;
     private volatile @Nullable GroupCoordinator groups;
     private volatile @Nullable GroupLag groupLag;
     private volatile @Nullable Exception closeFailure;
 
     private ClusterMember(
             BrokerConfig config,
-            DataFolder folder,
+            DataDirectory directory,
             Membership membership,
             VoterContacts contacts,
-            BrokerLinks links,
+            PeerClient peerClient,
             BrokerThreads threads,
             InternalEndpoint internal,
             BrokerNetwork network,
@@ -123,41 +123,41 @@ final class ClusterMember implements AutoCloseable {
             Consumer<Throwable> fatal)
             throws IOException {
         this.config = config;
-        this.folder = folder;
+        this.directory = directory;
         this.membership = membership;
         this.contacts = contacts;
-        this.links = links;
+        this.peerClient = peerClient;
         this.threads = threads;
         this.internal = internal;
         this.network = network;
         this.raftObserver = raftObserver;
         this.stop = stop;
-        this.self = folder.identity().peerId();
+        this.self = directory.identity().peerId();
         try {
-            this.neighbours = new GroupBrokers(config.nodeId(), membership, contacts);
+            this.groupBrokers = new GroupBrokers(config.nodeId(), membership, contacts);
             this.peerChanges = new RemotePeerChanges(
                     self,
                     config.advertised().internal(),
                     isSeed() ? config.seeds().seeds().size() : 0,
-                    neighbours,
-                    links);
+                    groupBrokers,
+                    peerClient);
             this.clock = openClock();
             this.partitions = own(PartitionHost.open(
-                    folder.path(),
+                    directory.path(),
                     StorageSettings.DEFAULT.withRetentionCheckInterval(config.retentionCheckInterval()),
                     clock,
-                    new RemoteReplicas(neighbours, links),
+                    new RemoteReplicas(groupBrokers, peerClient),
                     config.catchUp().files()));
-            internal.serve(own(new ServedReplicas(membership.clusterId(), partitions.exports())));
-            internal.serve(new ServedMembers(membership.clusterId(), partitions::statistics));
-            internal.serve(new ServedOffsets(membership.clusterId(), partitions::find, System::nanoTime));
-            internal.serve(new ServedLeaders(membership.clusterId(), partitions::find));
-            this.seat = own(startRaft(internal));
-            internal.serve(new ServedReplicaStates(membership.clusterId(), partitions));
-            this.metadata = seat.metadata();
-            neighbours.know(metadata::image);
-            this.disk = own(DiskGuard.start(
-                    folder.path(),
+            internal.serve(own(new ReplicaFilesHandler(membership.clusterId(), partitions.exports())));
+            internal.serve(new DescribeMemberHandler(membership.clusterId(), partitions::statistics));
+            internal.serve(new HighWatermarksHandler(membership.clusterId(), partitions::find, System::nanoTime));
+            internal.serve(new LeaderRequestHandler(membership.clusterId(), partitions::find));
+            this.role = own(startRaft(internal));
+            internal.serve(new ReplicaStatesHandler(membership.clusterId(), partitions));
+            this.metadata = role.metadata();
+            groupBrokers.attach(metadata::image);
+            this.disk = own(DiskMonitor.start(
+                    directory.path(),
                     config.disk().reserveBytes(),
                     config.disk().checkInterval(),
                     partitions,
@@ -171,20 +171,20 @@ final class ClusterMember implements AutoCloseable {
     }
 
     /**
-     * Opens everything this broker has on its disk, and its Raft port. Waits for the other voters of the metadata if this
-     * broker's own is damaged. The caller owns the result.
+     * Opens this broker's storage and its Raft port. If the local metadata voter is damaged, this waits for the other voters. The
+     * caller owns the result.
      *
-     * @param network that connections of Raft members go through
-     * @param stop    ends that wait, and the one for the registration, when it reaches zero
-     * @param fatal   told when this broker must stop because its disk or its metadata cannot be trusted
+     * @param network carries the connections between Raft members
+     * @param stop ends that wait, and the wait for registration, when it reaches zero
+     * @param fatal called when this broker must stop because its disk or its metadata cannot be trusted
      * @throws IOException if files cannot be trusted or the port is taken
      */
     static ClusterMember open(
             BrokerConfig config,
-            DataFolder folder,
+            DataDirectory directory,
             Membership membership,
             VoterContacts contacts,
-            BrokerLinks links,
+            PeerClient peerClient,
             BrokerThreads threads,
             InternalEndpoint internal,
             BrokerNetwork network,
@@ -193,7 +193,17 @@ final class ClusterMember implements AutoCloseable {
             Consumer<Throwable> fatal)
             throws IOException {
         return new ClusterMember(
-                config, folder, membership, contacts, links, threads, internal, network, raftObserver, stop, fatal);
+                config,
+                directory,
+                membership,
+                contacts,
+                peerClient,
+                threads,
+                internal,
+                network,
+                raftObserver,
+                stop,
+                fatal);
     }
 
     private <T extends AutoCloseable> T own(T resource) {
@@ -202,36 +212,36 @@ final class ClusterMember implements AutoCloseable {
     }
 
     private ClusterClock openClock() throws IOException {
-        ClockFile file = own(ClockFile.open(folder.path()));
+        ClockFile file = own(ClockFile.open(directory.path()));
         long millis = ClockFile.INTERVAL.toMillis();
-        BackgroundTask note = new BackgroundTask("noting the time", file::note);
+        BackgroundTask note = new BackgroundTask("noting the time", file::save);
         ScheduledFuture<?> noting = threads.timer().scheduleWithFixedDelay(note, millis, millis, TimeUnit.MILLISECONDS);
         own(() -> noting.cancel(false));
         return file.clock();
     }
 
-    private MetadataSeat startRaft(InternalEndpoint internal) throws IOException {
+    private MetadataRole startRaft(InternalEndpoint internal) throws IOException {
         GroupId metadataGroup = MetadataReplica.groupIdOf(membership.clusterId());
-        VoterSeat opened = own(new VoterSeat(
-                folder,
+        LocalVoter opened = own(new LocalVoter(
+                directory,
                 membership,
-                new RemoteSnapshots(metadataGroup, neighbours, links),
+                new RemoteSnapshots(metadataGroup, groupBrokers, peerClient),
                 clock,
-                new RemoteVoters(config.nodeId(), contacts, links),
+                new RemoteVoters(config.nodeId(), contacts, peerClient),
                 peerChanges,
-                links,
+                peerClient,
                 threads.timer(),
                 threads.requests(),
                 stop));
-        voterSeat = opened;
+        localVoter = opened;
         boolean votes = opened.prepare(isSeed());
         RaftHost host = own(openHost(id -> id.equals(metadataGroup) ? opened.state() : partitions.stateOf(id)));
-        neighbours.know(host);
+        groupBrokers.attach(host);
         host.start();
-        internal.serve(new ServedPeerChanges(membership.clusterId(), host, neighbours));
+        internal.serve(new ChangePeerHandler(membership.clusterId(), host, groupBrokers));
         partitions.attach(host, peerChanges);
-        return MetadataSeat.take(
-                membership, opened, host, internal, links, contacts, threads.timer(), threads.requests(), votes);
+        return MetadataRole.start(
+                membership, opened, host, internal, peerClient, contacts, threads.timer(), threads.requests(), votes);
     }
 
     private boolean isSeed() {
@@ -243,7 +253,7 @@ final class ClusterMember implements AutoCloseable {
         try {
             return RatisHost.open(settings, self, states, raftObserver);
         } catch (UnusableTlsFile unusable) {
-            throw new IOException(RaftTls.complaint(config, unusable), unusable);
+            throw new IOException(RaftTls.errorMessage(config, unusable), unusable);
         }
     }
 
@@ -253,7 +263,7 @@ final class ClusterMember implements AutoCloseable {
                 .withRealm(membership.clusterId())
                 .withLinks(network.raft());
         HostPort bound = config.listeners().internal();
-        return RaftSettings.in(folder.path().resolve("raft"))
+        return RaftSettings.in(directory.path().resolve("raft"))
                 .withAddress(
                         bound.host().equals("*") ? "0.0.0.0" : bound.host(),
                         config.advertised().internal().host(),
@@ -261,7 +271,7 @@ final class ClusterMember implements AutoCloseable {
                 .withElectionTimeout(
                         config.raftTimeouts().electionMin(),
                         config.raftTimeouts().electionMax())
-                .withTransport(RaftTls.protect(config, plain))
+                .withTransport(RaftTls.applyTo(config, plain))
                 .withLog(new RaftSettings.Log(
                         RaftSettings.Log.DEFAULT.entryBytesMax(),
                         config.capacity().raftSegmentBytes(),
@@ -270,49 +280,50 @@ final class ClusterMember implements AutoCloseable {
     }
 
     /**
-     * Tells whether a group writes to the shared log. The metadata never does, so that it waits behind no records. Partitions do
-     * once the first release refuses the folder, which would overlook their entries after a crash.
+     * Returns whether a Raft group uses the shared write-ahead log. The metadata group never does, so that it does not queue
+     * behind records. Partitions do once the directory's format version locks out the first release, which would miss their
+     * entries after a crash.
      */
     private boolean sharesLog(GroupId group) {
-        return folder.identity().formatVersion() > 1
+        return directory.identity().formatVersion() > 1
                 && !group.equals(MetadataReplica.groupIdOf(membership.clusterId()));
     }
 
     /**
-     * Makes this broker known to the cluster, however long that takes, and then keeps its replicas as the cluster wants
-     * them.
+     * Registers this broker with the cluster, however long that takes, and then starts reconciling its replicas.
      *
-     * @param requireOwnCluster fails if the seeds turn out to be of another cluster; asked while none lets this broker register
-     * @throws IOException if the cluster refuses this broker
+     * @param requireOwnCluster throws if the seeds belong to another cluster; called after each failed registration
+     * @throws IOException if the cluster rejects this broker
      */
-    void takePart(Runnable requireOwnCluster) throws IOException, InterruptedException {
+    void register(Runnable requireOwnCluster) throws IOException, InterruptedException {
         Registration registration = registration(config.capacity().replicasMax());
-        long registeredAt = registration.make(stop, requireOwnCluster);
+        long registeredAt = registration.register(stop, requireOwnCluster);
         awaitImage(registeredAt);
         if (metadata.image().featureLevel()
-                < FeatureLevels.SECOND) { // replicas cannot share a log yet, and take more memory
+                < FeatureLevels.SECOND) { // replicas cannot share a log yet, so need more memory
             registration = registration(config.capacity().unsharedReplicasMax());
-            awaitImage(registration.make(stop, requireOwnCluster));
+            awaitImage(registration.register(stop, requireOwnCluster));
         }
-        InitialClusterTime.of(metadata, self, links).await(clock, stop);
-        own(metadata.listen(new LevelFollower(folder, partitions, threads.requests())::follow));
-        own(metadata.listen(registration::follow));
-        ReplicaSet replicas = ReplicaSet.of(partitions);
-        own(Reconciler.start(
-                metadata, replicas, self, membership.clusterId(), registeredAt, ReconcilerSettings.DEFAULT));
+        InitialClusterTime.of(metadata, self, peerClient).await(clock, stop);
+        own(metadata.listen(new FeatureLevelUpdater(directory, partitions, threads.requests())::onImage));
+        own(metadata.listen(registration::onImage));
+        LocalReplicas replicas = LocalReplicas.of(partitions);
+        own(ReplicaReconciler.start(
+                metadata, replicas, self, membership.clusterId(), registeredAt, ReplicaReconcilerSettings.DEFAULT));
         own(partitions.startScrubbing(config.scrubbing(), List.of(MetadataReplica.groupIdOf(membership.clusterId()))));
         own(partitions.startRetention(id -> metadata.image().topic(id.topicId()).map(Topic::retention)));
         own(partitions.startCleanup(
                 id -> metadata.image().topic(id.topicId()).map(Topic::cleanup), config.cleanupInterval()));
-        duties = own(ClusterDuties.start(config, self, metadata, seat, replicas, links, internal, clock, threads));
-        own(TopicPurger.start(metadata, seat::isReadyLeader, TopicPurgerSettings.DEFAULT, clock));
+        duties = own(
+                ControlPlaneTasks.start(config, self, metadata, role, replicas, peerClient, internal, clock, threads));
+        own(TopicPurger.start(metadata, role::isReadyLeader, TopicPurgerSettings.DEFAULT, clock));
         GroupCoordinator coordinator =
-                own(GroupCoordinator.start(seat.groups(), config.groups(), clock, threads.timer()));
+                own(GroupCoordinator.start(role.groups(), config.groups(), clock, threads.timer()));
         groups = coordinator;
-        GroupLag lag = own(new GroupLag(coordinator, links::readHighWatermarks, Clock.systemUTC()));
+        GroupLag lag = own(new GroupLag(coordinator, peerClient::readHighWatermarks, Clock.systemUTC()));
         groupLag = lag;
-        if (config.listeners().http().or(config.listeners()::https).isPresent()) { // else nobody sees what it finds
-            lag.look(threads.timer());
+        if (config.listeners().http().or(config.listeners()::https).isPresent()) { // only the metrics need it
+            lag.refresh(threads.timer());
         }
     }
 
@@ -320,7 +331,7 @@ final class ClusterMember implements AutoCloseable {
         return new Registration(config, self.directoryId(), replicasMax, metadata, clock.millis(), threads.timer());
     }
 
-    /** An image from before the last stop would make this broker deny topics that exist. */
+    /** Waits for a current image. With one from before the restart, this broker would report existing topics as unknown. */
     private void awaitImage(long version) throws IOException, InterruptedException {
         try {
             long seen =
@@ -344,28 +355,28 @@ final class ClusterMember implements AutoCloseable {
     }
 
     ReplicaSurvey survey() {
-        return new ReplicaSurvey(config.nodeId(), partitions, links);
+        return new ReplicaSurvey(config.nodeId(), partitions, peerClient);
     }
 
-    /** Gives leaderships to the brokers that should have them no more, before this one {@link #handOver hands all over}. */
-    void prepareStop() {
-        ClusterDuties running = duties;
+    /** Stops balancing leaders, ahead of {@link #transferLeaderships}. */
+    void prepareShutdown() {
+        ControlPlaneTasks running = duties;
         if (running != null) {
             running.stopLeaderWork();
         }
     }
 
-    /** The coordinator of consumer groups, which coordinates while this broker leads the metadata; empty before it takes part. */
+    /** Returns the group coordinator, which is active while this broker leads the metadata group; empty before registration. */
     Optional<GroupCoordinator> groups() {
         return Optional.ofNullable(groups);
     }
 
-    /** How far consumer groups are behind, while this broker coordinates them; empty before it takes part. */
+    /** Returns the lag tracker of consumer groups; empty before registration. */
     Optional<GroupLag> groupLag() {
         return Optional.ofNullable(groupLag);
     }
 
-    DiskGuard disk() {
+    DiskMonitor disk() {
         return disk;
     }
 
@@ -373,44 +384,44 @@ final class ClusterMember implements AutoCloseable {
         return self;
     }
 
-    /** The metadata's replica on this broker, if it is a voter. */
+    /** Returns the local metadata replica, if this broker is a voter. */
     Optional<VoterMetadata> voter() {
-        return seat.voter();
+        return role.voter();
     }
 
-    /** Why the metadata's replica on this broker has stopped, if it is to vote and has failed. */
+    /** Returns why the local metadata replica has stopped, if this broker should be a voter and the replica has failed. */
     Optional<Throwable> metadataFailure() {
-        return seat.failure();
+        return role.failure();
     }
 
     String clusterId() {
         return membership.clusterId();
     }
 
-    /** Hands the leaderships that this broker has to others, and takes its leave of the cluster. */
-    void handOver(Duration atMost) {
-        LeadershipHandover handover =
-                new LeadershipHandover(config.control().leaderWork().handOversMax());
+    /** Transfers this broker's leaderships to other brokers and announces the shutdown to the cluster. */
+    void transferLeaderships(Duration atMost) {
+        LeadershipTransfers transfers =
+                new LeadershipTransfers(config.control().leaderWork().transfersMax());
         MetadataImage image = metadata.image();
-        // First, since all others need it.
-        voter().ifPresent(voter -> handover.add(
+        // The metadata group goes first, because all other groups depend on it.
+        voter().ifPresent(voter -> transfers.add(
                 "metadata",
                 voter.leadership(),
-                () -> LeadershipHandover.successors(
-                        voter.voters(), voter.votersInStep(), LeadershipHandover.isInService(image)),
+                () -> LeadershipTransfers.successors(
+                        voter.voters(), voter.votersInStep(), LeadershipTransfers.isInService(image)),
                 voter::transferLeadership));
-        handover.addPartitions(partitions.all(), image);
-        handover.run(atMost);
-        ClusterDuties running = duties;
+        transfers.addPartitions(partitions.all(), image);
+        transfers.run(atMost);
+        ControlPlaneTasks running = duties;
         if (running != null) {
-            running.sayGoodbye();
+            running.announceShutdown();
         }
     }
 
-    /** Has {@link #close} leave files as a killed process would: without the last checkpoints and snapshots. */
+    /** Makes {@link #close} leave the files as a killed process would, without final checkpoints and snapshots. */
     void abandon() {
         partitions.abandon();
-        VoterSeat abandoned = voterSeat;
+        LocalVoter abandoned = localVoter;
         if (abandoned != null) {
             abandoned.abandon();
         }
@@ -423,7 +434,7 @@ final class ClusterMember implements AutoCloseable {
         }
     }
 
-    /** The first failure of {@link #close}. */
+    /** Returns the first failure of {@link #close}. */
     Optional<Exception> closeFailure() {
         return Optional.ofNullable(closeFailure);
     }

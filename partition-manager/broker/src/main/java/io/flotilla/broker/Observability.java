@@ -2,12 +2,12 @@ package io.flotilla.broker;
 
 import io.flotilla.broker.access.Security;
 import io.flotilla.broker.config.BrokerConfig;
-import io.flotilla.broker.config.OpenToAll;
+import io.flotilla.broker.config.InsecureListenerException;
 import io.flotilla.broker.health.HealthReport;
-import io.flotilla.broker.http.HttpAnswer;
-import io.flotilla.broker.http.HttpEdge;
-import io.flotilla.broker.http.HttpVisitor;
-import io.flotilla.broker.http.PageGate;
+import io.flotilla.broker.http.HttpAuthorizer;
+import io.flotilla.broker.http.HttpCaller;
+import io.flotilla.broker.http.HttpListener;
+import io.flotilla.broker.http.PageResponse;
 import io.flotilla.broker.metrics.BrokerMetrics;
 import io.flotilla.broker.metrics.Metric;
 import io.flotilla.broker.metrics.Samples;
@@ -23,8 +23,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * How a broker shows itself: its metrics, its health, and the HTTP and HTTPS ports that tell both if the configuration names any.
- * Open from before the broker looks for its cluster until all else is closed.
+ * A broker's metrics and health checks, and the HTTP and HTTPS listeners that serve them if configured. It opens before cluster
+ * discovery and closes last.
  *
  * <p>Threading: every method may be called by any thread.
  */
@@ -34,17 +34,17 @@ final class Observability implements AutoCloseable {
     private final BrokerConfig config;
     private final BrokerMetrics metrics;
     private final BrokerHealth health = new BrokerHealth();
-    private final List<HttpEdge> ports = new CopyOnWriteArrayList<>();
+    private final List<HttpListener> ports = new CopyOnWriteArrayList<>();
     private volatile Runnable forgetMember = () -> {};
 
     private Observability(BrokerConfig config, BrokerMetrics metrics) {
         this.config = config;
         this.metrics = metrics;
-        metrics.add(this::tell);
+        metrics.add(this::collect);
     }
 
     /**
-     * Opens the ports, if there are to be any. The caller owns the result.
+     * Opens the configured ports. The caller owns the result.
      *
      * @throws IOException if the port cannot be opened; the message names the remedy
      */
@@ -53,7 +53,7 @@ final class Observability implements AutoCloseable {
         try {
             opened.listen(security);
             return opened;
-        } catch (Throwable failure) { // the JVM knows the metrics and would keep them
+        } catch (Throwable failure) { // the JVM's listeners would retain the metrics
             opened.close();
             throw failure;
         }
@@ -62,37 +62,43 @@ final class Observability implements AutoCloseable {
     private void listen(Security security) throws IOException {
         Optional<HostPort> plain = config.listeners().http();
         if (plain.isPresent()) {
-            ports.add(HttpEdge.listen(plain.get(), pages(new PageGate(security, OpenToAll.isLoopback(plain.get())))));
+            ports.add(HttpListener.listen(
+                    plain.get(),
+                    pages(new HttpAuthorizer(security, InsecureListenerException.isLoopback(plain.get())))));
         }
         Optional<HostPort> encrypted = config.listeners().https();
         if (encrypted.isPresent()) {
-            ports.add(HttpEdge.listen(
-                    encrypted.get(), security.tls().orElseThrow()::newEngine, pages(new PageGate(security, false))));
+            ports.add(HttpListener.listen(
+                    encrypted.get(),
+                    security.tls().orElseThrow()::newEngine,
+                    pages(new HttpAuthorizer(security, false))));
         }
     }
 
-    private SortedMap<String, Function<HttpVisitor, HttpAnswer>> pages(PageGate gate) {
-        SortedMap<String, Function<HttpVisitor, HttpAnswer>> pages = new TreeMap<>();
-        pages.put("/metrics", visitor -> gate.refusal(visitor)
-                .orElseGet(() -> new HttpAnswer(200, BrokerMetrics.CONTENT_TYPE, metrics.scrape())));
-        pages.put("/healthz", visitor -> answer(health.alive(), gate, visitor));
-        pages.put("/readyz", visitor -> answer(health.ready(), gate, visitor));
+    private SortedMap<String, Function<HttpCaller, PageResponse>> pages(HttpAuthorizer authorizer) {
+        SortedMap<String, Function<HttpCaller, PageResponse>> pages = new TreeMap<>();
+        pages.put("/metrics", caller -> authorizer
+                .authorize(caller)
+                .orElseGet(() -> new PageResponse(200, BrokerMetrics.CONTENT_TYPE, metrics.scrape())));
+        pages.put("/healthz", caller -> healthResponse(health.alive(), authorizer, caller));
+        pages.put("/readyz", caller -> healthResponse(health.ready(), authorizer, caller));
         return pages;
     }
 
-    private static HttpAnswer answer(HealthReport report, PageGate gate, HttpVisitor visitor) {
+    private static PageResponse healthResponse(HealthReport report, HttpAuthorizer authorizer, HttpCaller caller) {
         if (report.isGood()) {
-            return HttpAnswer.json(200, report.toJson());
+            return PageResponse.json(200, report.toJson());
         }
-        return HttpAnswer.json(503, report.toJson(gate.showsDetails(visitor) ? HealthReport.PROBLEMS_TOLD_MAX : 0));
+        return PageResponse.json(
+                503, report.toJson(authorizer.showsDetails(caller) ? HealthReport.PROBLEMS_LISTED_MAX : 0));
     }
 
-    private void tell(Samples samples) {
-        samples.tell(Metric.BUILD_INFO, 1, version());
-        samples.tell(Metric.PROCESSORS, Runtime.getRuntime().availableProcessors());
-        samples.tell(Metric.READY, health.ready().isGood());
+    private void collect(Samples samples) {
+        samples.add(Metric.BUILD_INFO, 1, version());
+        samples.add(Metric.PROCESSORS, Runtime.getRuntime().availableProcessors());
+        samples.add(Metric.READY, health.ready().isGood());
         if (ManagementFactory.getOperatingSystemMXBean() instanceof com.sun.management.OperatingSystemMXBean system) {
-            samples.tell(Metric.CPU_SECONDS, system.getProcessCpuTime() / NANOS_PER_SECOND);
+            samples.add(Metric.CPU_SECONDS, system.getProcessCpuTime() / NANOS_PER_SECOND);
         }
     }
 
@@ -109,15 +115,15 @@ final class Observability implements AutoCloseable {
         return health;
     }
 
-    /** From now on the member is shown too. */
+    /** Includes the member in metrics and health checks. */
     void joined(ClusterMember member) {
         health.joined(member);
-        MemberSamples whole = new MemberSamples(config, member);
-        ReplicaSamples replicas = new ReplicaSamples(config.metricsPartitionsMax());
+        ClusterMetricsCollector whole = new ClusterMetricsCollector(config, member);
+        ReplicaMetricsCollector replicas = new ReplicaMetricsCollector(config.metricsPartitionsMax());
         Consumer<Samples> source = samples -> {
-            whole.tell(samples);
-            samples.tell(Metric.OFFLINE, OfflinePartitions.countedBy(member));
-            replicas.tell(
+            whole.collect(samples);
+            samples.add(Metric.OFFLINE, OfflinePartitions.countedBy(member));
+            replicas.collect(
                     samples,
                     member.metadata().image(),
                     member.partitions().statistics(),
@@ -126,7 +132,7 @@ final class Observability implements AutoCloseable {
         forgetMember = metrics.add(source);
     }
 
-    /** The member is about to be closed. */
+    /** Removes the member, which is about to be closed. */
     void stopping() {
         health.stopping();
         forgetMember.run();
@@ -134,7 +140,7 @@ final class Observability implements AutoCloseable {
 
     @Override
     public void close() {
-        ports.forEach(HttpEdge::close);
+        ports.forEach(HttpListener::close);
         metrics.close();
     }
 }

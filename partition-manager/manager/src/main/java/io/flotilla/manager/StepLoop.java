@@ -10,16 +10,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A thread that takes steps: one after each wake, and one when the pause that the step before asked for is over. Wakes
- * that come before a step begins share that step.
+ * A control loop on its own thread. It runs a step after each wake-up, and when the delay that the previous step
+ * returned has passed. Wake-ups that arrive before a step starts are coalesced.
  *
  * <p>Threading: {@link #wake} and {@link #close} may be called by any thread.
  */
-final class StepLoop implements AutoCloseable {
+public final class StepLoop implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StepLoop.class);
-    private static final int GATHERING_PARTITIONS_MIN = 200;
+    private static final int DEBOUNCE_PARTITIONS_MIN = 200;
     private static final int PARTITIONS_PER_MILLI = 2;
-    private static final long GATHERING_MILLIS_MAX = 1_000;
+    private static final long DEBOUNCE_MILLIS_MAX = 1_000;
 
     private final Step step;
     private final long pauseAfterBugMillis;
@@ -28,22 +28,22 @@ final class StepLoop implements AutoCloseable {
     private @Nullable ScheduledFuture<?> next;
     private boolean closed;
 
-    /** What is done again and again. */
-    interface Step {
+    /** One iteration of the loop. */
+    public interface Step {
         /**
-         * @param nowMillis from a clock that never goes back
-         * @param wake      has another step taken after this one; may be kept and called by any thread
-         * @return longest pause before the next step in milliseconds
+         * @param nowMillis from a monotonic clock
+         * @param wake requests another step after this one; may be kept and called by any thread
+         * @return the longest delay before the next step, in milliseconds
          */
         long take(long nowMillis, Runnable wake);
     }
 
     /**
-     * Starts with a first step.
+     * Starts the loop with a first step.
      *
-     * @param pauseAfterBugMillis pause after a step that threw
+     * @param pauseAfterBugMillis the delay after a step that threw
      */
-    static StepLoop start(String threadName, long pauseAfterBugMillis, Step step) {
+    public static StepLoop start(String threadName, long pauseAfterBugMillis, Step step) {
         StepLoop loop = new StepLoop(threadName, pauseAfterBugMillis, step);
         loop.wake();
         return loop;
@@ -59,32 +59,35 @@ final class StepLoop implements AutoCloseable {
             return worker;
         });
         thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        thread.setRemoveOnCancelPolicy(true); // else a cancelled pause would stay queued until it is over
+        thread.setRemoveOnCancelPolicy(true); // otherwise a canceled step would stay queued until its delay ends
     }
 
-    /** The clock that steps are told. It goes on while the machine sleeps. */
-    static long nowMillis() {
+    /** Returns the time that steps are given. It advances while the machine is suspended. */
+    public static long nowMillis() {
         return LeaseClock.system().millis();
     }
 
-    /** Has a step taken as soon as the present one, if any, is done. Does nothing once closed. */
-    void wake() {
+    /** Runs a step as soon as the current one, if any, has finished. Does nothing once closed. */
+    public void wake() {
         schedule(0);
     }
 
     /**
-     * Has a step taken for a new image, together with those that follow shortly. A step looks at all partitions, and while many are made
-     * each new leader is another image.
+     * Schedules one step for a new image and those that follow shortly. A step examines all partitions, and while many
+     * are being created each new leader produces another image.
      */
-    void wakeFor(MetadataImage image) {
-        schedule(gatheringMillis(image.partitionCount()));
+    public void wakeFor(MetadataImage image) {
+        schedule(debounceMillis(image.partitionCount()));
     }
 
-    /** Returns how long images are gathered: not at all in small clusters, and in large ones long enough to keep a loop at 1 or 2 % of a core. */
-    static long gatheringMillis(int partitions) {
-        return partitions < GATHERING_PARTITIONS_MIN
+    /**
+     * Returns how long images are debounced: not at all in small clusters, and in large ones long enough to keep a loop
+     * at 1 or 2 % of a core.
+     */
+    static long debounceMillis(int partitions) {
+        return partitions < DEBOUNCE_PARTITIONS_MIN
                 ? 0
-                : Math.min(GATHERING_MILLIS_MAX, partitions / PARTITIONS_PER_MILLI);
+                : Math.min(DEBOUNCE_MILLIS_MAX, partitions / PARTITIONS_PER_MILLI);
     }
 
     private synchronized void schedule(long delayMillis) {
@@ -103,18 +106,18 @@ final class StepLoop implements AutoCloseable {
 
     private void run() {
         synchronized (this) {
-            next = null; // wakes from here on want another step
+            next = null; // a wake-up from here on needs another step
         }
         long pauseMillis = pauseAfterBugMillis;
         try {
             pauseMillis = step.take(nowMillis(), this::wake);
-        } catch (RuntimeException | Error bug) { // the next step must come
+        } catch (RuntimeException | Error bug) { // the loop must continue
             LOG.error("a step of {} failed, next one in {} ms", name, pauseMillis, bug);
         }
         schedule(pauseMillis);
     }
 
-    /** Waits for the step being taken. May be called twice, but not by a step. */
+    /** Waits for the running step. May be called twice, but not by a step. */
     @Override
     public void close() {
         synchronized (this) {

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.flotilla.metadata.Endpoint;
 import io.flotilla.metadata.Topic;
-import io.flotilla.raftlog.partition.PartitionHost;
 import io.flotilla.raftlog.partition.StorageSettings;
+import io.flotilla.raftlog.partition.replica.PartitionHost;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerId;
 import io.flotilla.raftlog.raft.RaftSettings;
@@ -26,9 +26,9 @@ class RealReplicasTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final PeerId SELF = new PeerId("1-d1");
 
-    private static List<Path> replicaFolders(Path data) throws IOException {
-        try (Stream<Path> folders = Files.list(data.resolve("partitions"))) {
-            return folders.toList();
+    private static List<Path> replicaDirectories(Path data) throws IOException {
+        try (Stream<Path> directories = Files.list(data.resolve("partitions"))) {
+            return directories.toList();
         }
     }
 
@@ -41,10 +41,10 @@ class RealReplicasTest {
             partitions.attach(raft);
             Peer peer = raft.peer();
             metadata.register(1, "d1", new Endpoint(peer.host(), peer.port()));
-            ReplicaSet replicas = ReplicaSet.of(partitions);
+            LocalReplicas replicas = LocalReplicas.of(partitions);
 
-            try (Reconciler reconciler = Reconciler.start(
-                            metadata, replicas, SELF, FakeMetadata.CLUSTER, 1, ReconcilerSettings.DEFAULT);
+            try (ReplicaReconciler replicaReconciler = ReplicaReconciler.start(
+                            metadata, replicas, SELF, FakeMetadata.CLUSTER, 1, ReplicaReconcilerSettings.DEFAULT);
                     LeaderReporter reporter =
                             LeaderReporter.start(metadata, replicas, 1, LeaderReporterSettings.DEFAULT)) {
                 Topic topic = metadata.create("t", 2, 1);
@@ -53,12 +53,12 @@ class RealReplicasTest {
                         .allSatisfy(partition -> assertThat(partition.leader()).isEqualTo(Optional.of(1))));
                 assertThat(replicas.present()).containsExactlyInAnyOrder(topic.partitionId(0), topic.partitionId(1));
                 assertThat(replicas.led().keySet()).isEqualTo(replicas.present());
-                assertThat(replicaFolders(data)).hasSize(2);
+                assertThat(replicaDirectories(data)).hasSize(2);
 
                 metadata.delete("t");
 
-                await().atMost(PATIENCE)
-                        .untilAsserted(() -> assertThat(replicaFolders(data)).isEmpty());
+                await().atMost(PATIENCE).untilAsserted(() -> assertThat(replicaDirectories(data))
+                        .isEmpty());
                 assertThat(replicas.present()).isEmpty();
             }
         }

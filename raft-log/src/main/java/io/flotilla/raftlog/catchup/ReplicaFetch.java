@@ -5,10 +5,10 @@ import io.flotilla.raftlog.catchup.plan.LocalSegment;
 import io.flotilla.raftlog.catchup.plan.SegmentStep;
 import io.flotilla.raftlog.catchup.plan.SegmentStep.Action;
 import io.flotilla.raftlog.catchup.plan.SegmentSummary;
+import io.flotilla.raftlog.io.DurableFiles;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.LogPosition;
-import io.flotilla.raftlog.segment.DurableFiles;
-import io.flotilla.raftlog.segment.SegmentCheck;
+import io.flotilla.raftlog.segment.SegmentVerifier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One attempt to fetch a replica. What it gathered stays on the disk, so the next one goes on where it broke off, be it
- * with another source.
+ * One attempt to fetch a replica. The downloaded bytes stay on disk, so the next attempt resumes where this one
+ * stopped, even from another source.
  */
 final class ReplicaFetch {
     private static final Logger log = LoggerFactory.getLogger(ReplicaFetch.class);
@@ -39,8 +39,8 @@ final class ReplicaFetch {
     }
 
     /**
-     * @return position of the checkpoint that is complete now
-     * @throws IOException if source or disk fail
+     * @return the position of the checkpoint that is now completely staged
+     * @throws IOException if the source or the disk fails
      */
     LogPosition run() throws IOException {
         ReplicaManifest manifest = offer.manifest();
@@ -59,7 +59,7 @@ final class ReplicaFetch {
                 manifest.segments().size(),
                 manifest.bytes(),
                 plan.bytesToFetch());
-        gather(request.compacted().test(manifest) ? plan.copying() : plan, endOffset);
+        download(request.compacted().test(manifest) ? plan.copying() : plan, endOffset);
         request.staged().complete(manifest, request.repair());
         return manifest.position();
     }
@@ -67,19 +67,19 @@ final class ReplicaFetch {
     private List<LocalSegment> localSegments(ReplicaManifest manifest) throws IOException {
         Map<Long, SegmentSummary> wanted =
                 manifest.segments().stream().collect(Collectors.toMap(SegmentSummary::baseOffset, Function.identity()));
-        Path folder = request.staged().folder();
+        Path directory = request.staged().directory();
         List<LocalSegment> local = new ArrayList<>();
-        for (long base : StagedReplica.segmentsIn(folder)) {
-            Path file = folder.resolve(SegmentCheck.nameOf(base));
+        for (long base : StagedReplica.segmentsIn(directory)) {
+            Path file = directory.resolve(SegmentVerifier.nameOf(base));
             int bytes = Math.toIntExact(Files.size(file));
             SegmentSummary there = wanted.get(base);
-            int crc = there != null && bytes >= there.bytes() ? SegmentCheck.crcOf(file, there.bytes()) : 0;
+            int crc = there != null && bytes >= there.bytes() ? SegmentVerifier.crcOf(file, there.bytes()) : 0;
             local.add(new LocalSegment(base, bytes, crc));
         }
         return local;
     }
 
-    private void gather(CatchUpPlan plan, long endOffset) throws IOException {
+    private void download(CatchUpPlan plan, long endOffset) throws IOException {
         List<SegmentStep> wanted = plan.steps().stream()
                 .filter(step -> step.action() != Action.DELETE)
                 .toList();
@@ -89,7 +89,7 @@ final class ReplicaFetch {
                 .collect(Collectors.toSet());
         StagedReplica staged = request.staged();
         staged.begin();
-        staged.keepOnly(fetched);
+        staged.retainOnly(fetched);
         for (int i = 0; i < wanted.size(); i++) {
             SegmentStep step = wanted.get(i);
             if (step.action() == Action.KEEP) {
@@ -102,6 +102,6 @@ final class ReplicaFetch {
                         + end + ", but the next record has offset " + expected);
             }
         }
-        DurableFiles.syncFolder(staged.incoming(0).resolveSibling("."));
+        DurableFiles.syncDirectory(staged.incoming(0).resolveSibling("."));
     }
 }

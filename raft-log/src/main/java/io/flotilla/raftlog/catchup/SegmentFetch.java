@@ -5,16 +5,19 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.flotilla.raftlog.catchup.plan.SegmentStep;
-import io.flotilla.raftlog.segment.DiskFile;
-import io.flotilla.raftlog.segment.SegmentCheck;
+import io.flotilla.raftlog.io.DiskFile;
+import io.flotilla.raftlog.segment.SegmentVerifier;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Gathers one segment in the staging folder: what is there already, what the replica has, and the rest from afar. */
+/**
+ * Assembles one segment in the staging directory from the bytes already staged, the local replica's bytes and the
+ * remote source.
+ */
 final class SegmentFetch {
-    /** Told of every chunk before it is asked for, and after it came; may wait, or throw to end the fetch. */
+    /** Called before each chunk is requested and after it arrives. It may block, or throw to end the fetch. */
     interface Meter {
         void before(int bytes) throws IOException;
 
@@ -34,29 +37,29 @@ final class SegmentFetch {
     }
 
     /**
-     * Makes the whole segment durable in the staging folder, every batch checked.
+     * Makes the whole segment durable in the staging directory and verifies every batch.
      *
-     * @return offset behind its last record
-     * @throws IOException if the source fails, or what it sends is not what its manifest says
+     * @return the offset after its last record
+     * @throws IOException if the source fails, or if its bytes do not match its manifest
      */
     long run(SegmentStep step) throws IOException {
         Path file = staged.incoming(step.baseOffset());
         boolean begun = Files.exists(file) || step.reusedBytes() > 0;
-        gather(step, file);
+        download(step, file);
         try {
             return check(step, file);
         } catch (IOException otherContent) {
             if (!begun) {
                 throw otherContent;
             }
-            // The beginning on this disk, or what a power cut left of an earlier fetch, was not the source's.
+            // The local prefix, or what a power loss left of an earlier fetch, differs from the source's bytes.
             Files.delete(file);
-            gather(step.whole(), file);
+            download(step.asFullFetch(), file);
             return check(step, file);
         }
     }
 
-    private void gather(SegmentStep step, Path file) throws IOException {
+    private void download(SegmentStep step, Path file) throws IOException {
         try (DiskFile target = DiskFile.open(file, CREATE, READ, WRITE)) {
             if (target.size() > step.bytes()) {
                 target.truncate(step.bytes());
@@ -81,7 +84,10 @@ final class SegmentFetch {
         }
     }
 
-    /** What a sync has lost can still be read, so the next attempt would take it for fetched. */
+    /**
+     * Deletes the file if the sync fails: lost bytes can still be read, so the next attempt would treat them as
+     * fetched.
+     */
     private static void makeDurable(DiskFile target, Path file) throws IOException {
         try {
             target.force();
@@ -92,7 +98,7 @@ final class SegmentFetch {
     }
 
     private void reuse(SegmentStep step, DiskFile target) throws IOException {
-        Path own = staged.folder().resolve(SegmentCheck.nameOf(step.baseOffset()));
+        Path own = staged.directory().resolve(SegmentVerifier.nameOf(step.baseOffset()));
         try (DiskFile source = DiskFile.open(own, READ)) {
             ByteBuffer buffer = ByteBuffer.allocate(chunkBytes);
             for (long at = target.size(); at < step.reusedBytes(); ) {
@@ -100,7 +106,7 @@ final class SegmentFetch {
                 source.readUpTo(buffer, at);
                 int count = buffer.flip().remaining();
                 if (count == 0) {
-                    return; // it was cut meanwhile; the rest is fetched
+                    return; // it was truncated meanwhile; the rest is fetched
                 }
                 target.write(buffer, at);
                 at += count;
@@ -109,7 +115,7 @@ final class SegmentFetch {
     }
 
     private long check(SegmentStep step, Path file) throws IOException {
-        SegmentCheck.Checked checked = SegmentCheck.check(file, step.baseOffset(), step.bytes());
+        SegmentVerifier.Checked checked = SegmentVerifier.check(file, step.baseOffset(), step.bytes());
         if (checked.crc() != step.crc()) {
             throw new IOException("segment " + file + " has CRC-32C " + Integer.toHexString(checked.crc())
                     + ", the manifest of " + offer.origin() + " says " + Integer.toHexString(step.crc()));

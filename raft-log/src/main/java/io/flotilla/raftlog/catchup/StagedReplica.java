@@ -3,10 +3,10 @@ package io.flotilla.raftlog.catchup;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
 import io.flotilla.raftlog.catchup.plan.SegmentSummary;
+import io.flotilla.raftlog.io.DurableFiles;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.segment.CorruptLog;
-import io.flotilla.raftlog.segment.DurableFiles;
-import io.flotilla.raftlog.segment.SegmentCheck;
+import io.flotilla.raftlog.segment.SegmentVerifier;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -22,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What was fetched, beside the replica it is for. It grows in {@code incoming}; renamed to {@code fetched} it is
- * complete, and {@link #install} moves it into the replica's place. A crash in between is of no consequence:
- * {@code install} can be run again from its beginning, and the checkpoint is replaced last.
+ * Fetched files, staged beside the replica that they will replace. They accumulate in {@code incoming}, which is
+ * renamed to {@code fetched} when it is complete; {@link #install} then moves them into place. A crash during the
+ * installation is harmless: {@code install} is idempotent and replaces the checkpoint last.
  *
  * <p>Threading: one thread at a time.
  */
@@ -36,26 +36,26 @@ public final class StagedReplica {
     private static final String MANIFEST = "manifest";
     private static final String REPAIR = "repair";
 
-    private final Path folder;
+    private final Path directory;
     private final Path incoming;
     private final Path fetched;
     private final String checkpointName;
 
     /**
-     * @param folder         of the replica
-     * @param checkpointName of the file in it that holds the checkpoint
+     * @param directory the replica's directory
+     * @param checkpointName the name of the checkpoint file in it
      */
-    public StagedReplica(Path folder, String checkpointName) {
-        this.folder = folder;
-        this.incoming = folder.resolve(INCOMING);
-        this.fetched = folder.resolve(FETCHED);
+    public StagedReplica(Path directory, String checkpointName) {
+        this.directory = directory;
+        this.incoming = directory.resolve(INCOMING);
+        this.fetched = directory.resolve(FETCHED);
         this.checkpointName = checkpointName;
     }
 
-    /** The replica's own segments: base offsets, ascending. */
-    static List<Long> segmentsIn(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.map(SegmentCheck::baseOffsetOf)
+    /** Returns the base offsets of the segments in a directory, ascending. */
+    static List<Long> segmentsIn(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.map(SegmentVerifier::baseOffsetOf)
                     .flatMapToLong(OptionalLong::stream)
                     .sorted()
                     .boxed()
@@ -63,32 +63,32 @@ public final class StagedReplica {
         }
     }
 
-    Path folder() {
-        return folder;
+    Path directory() {
+        return directory;
     }
 
-    /** Where a segment is gathered. */
+    /** Returns the path at which a segment is staged. */
     Path incoming(long baseOffset) {
-        return incoming.resolve(SegmentCheck.nameOf(baseOffset));
+        return incoming.resolve(SegmentVerifier.nameOf(baseOffset));
     }
 
-    /** Begins to fetch, with whatever earlier fetches left. */
+    /** Starts a fetch, reusing whatever earlier fetches left. */
     void begin() throws IOException {
         if (Files.exists(fetched)) {
             if (Files.exists(incoming)) {
-                DurableFiles.deleteFolder(incoming);
+                DurableFiles.deleteDirectory(incoming);
             }
             Files.move(fetched, incoming, ATOMIC_MOVE);
             Files.deleteIfExists(incoming.resolve(MANIFEST));
             Files.deleteIfExists(incoming.resolve(REPAIR));
-            DurableFiles.syncFolder(incoming);
-            DurableFiles.syncFolder(folder);
+            DurableFiles.syncDirectory(incoming);
+            DurableFiles.syncDirectory(directory);
         }
-        DurableFiles.createFolder(incoming);
+        DurableFiles.createDirectory(incoming);
     }
 
-    /** Drops what was gathered of segments that are not to be fetched (any more). */
-    void keepOnly(Set<Long> baseOffsets) throws IOException {
+    /** Deletes the staged segments that are no longer wanted. */
+    void retainOnly(Set<Long> baseOffsets) throws IOException {
         for (long base : segmentsIn(incoming)) {
             if (!baseOffsets.contains(base)) {
                 Files.delete(incoming(base));
@@ -97,9 +97,9 @@ public final class StagedReplica {
     }
 
     /**
-     * Declares what was gathered, every file of it durable, to be complete.
+     * Marks the staged files as complete. All of them must be durable.
      *
-     * @param repair whether it takes the place of damaged files
+     * @param repair whether they replace damaged files
      */
     void complete(ReplicaManifest manifest, boolean repair) throws IOException {
         if (repair) {
@@ -107,11 +107,11 @@ public final class StagedReplica {
         }
         DurableFiles.replace(incoming.resolve(MANIFEST), manifest.encode());
         Files.move(incoming, fetched, ATOMIC_MOVE);
-        DurableFiles.syncFolder(folder);
+        DurableFiles.syncDirectory(directory);
     }
 
     /**
-     * The manifest of what is complete and waits for {@link #install}; empty if there is nothing.
+     * Returns the manifest of the complete fetch that waits for {@link #install}, or empty if there is none.
      *
      * @throws IOException if it is corrupt
      */
@@ -122,68 +122,70 @@ public final class StagedReplica {
                 : Optional.empty();
     }
 
-    /** Whether what is complete takes the place of damaged files, so that it is installed even if it is no newer. */
+    /**
+     * Returns whether the complete fetch replaces damaged files, in which case it is installed even if it is not newer.
+     */
     public boolean isRepair() {
         return Files.exists(fetched.resolve(REPAIR));
     }
 
-    /** The position of the fetched checkpoint that was installed last, {@link LogPosition#NONE} if none was. */
+    /** Returns the position of the last installed checkpoint, or {@link LogPosition#NONE}. */
     public LogPosition installed() throws IOException {
-        return InstalledMark.read(folder);
+        return InstalledMarker.read(directory);
     }
 
     /**
-     * Moves what is complete into the replica's place. The replica's files must not be open.
+     * Moves the complete fetch into the replica's directory. The replica's files must not be open.
      *
-     * @param marked     whether the Raft log need not reach the fetched checkpoint; see {@link #installed}
-     * @param quarantine where files go that are replaced; empty to drop them
-     * @throws IOException if the disk fails, or files of the replica that were to be kept are not there
+     * @param marked whether the Raft log may end before the fetched checkpoint; see {@link #installed}
+     * @param quarantine the directory for replaced files; empty to delete them
+     * @throws IOException if the disk fails, or if local files that were to be kept are missing
      */
     public LogPosition install(boolean marked, Optional<Path> quarantine) throws IOException {
         ReplicaManifest manifest =
-                complete().orElseThrow(() -> new IOException("nothing complete was fetched for " + folder));
+                complete().orElseThrow(() -> new IOException("nothing complete was fetched for " + directory));
         if (quarantine.isPresent()) {
-            DurableFiles.createFolder(quarantine.get());
-            keepCheckpoint(quarantine.get());
+            DurableFiles.createDirectory(quarantine.get());
+            quarantineCheckpoint(quarantine.get());
         }
         for (SegmentSummary segment : manifest.segments()) {
             moveIn(segment, quarantine);
         }
         Set<Long> wanted =
                 manifest.segments().stream().map(SegmentSummary::baseOffset).collect(Collectors.toSet());
-        for (long base : segmentsIn(folder)) {
+        for (long base : segmentsIn(directory)) {
             if (!wanted.contains(base)) {
-                drop(folder.resolve(SegmentCheck.nameOf(base)), quarantine);
+                drop(directory.resolve(SegmentVerifier.nameOf(base)), quarantine);
             }
         }
-        DurableFiles.syncFolder(folder);
+        DurableFiles.syncDirectory(directory);
         if (marked) {
-            InstalledMark.write(folder, manifest.position());
+            InstalledMarker.write(directory, manifest.position());
         } else {
-            InstalledMark.delete(folder);
+            InstalledMarker.delete(directory);
         }
-        DurableFiles.replace(folder.resolve(checkpointName), manifest.checkpoint());
-        DurableFiles.deleteFolder(fetched);
+        DurableFiles.replace(directory.resolve(checkpointName), manifest.checkpoint());
+        DurableFiles.deleteDirectory(fetched);
         log.info(
                 "installed a fetched replica folder={} index={} segments={}",
-                folder,
+                directory,
                 manifest.position().index(),
                 manifest.segments().size());
         return manifest.position();
     }
 
-    /** A copy, since the replica has a checkpoint at every moment. */
-    private void keepCheckpoint(Path quarantine) throws IOException {
-        Path own = folder.resolve(checkpointName);
+    /** Copies instead of moving, because the replica must have a checkpoint at all times. */
+    private void quarantineCheckpoint(Path quarantine) throws IOException {
+        Path own = directory.resolve(checkpointName);
         if (Files.exists(own)) {
             DurableFiles.replace(quarantine.resolve(checkpointName), ByteBuffer.wrap(Files.readAllBytes(own)));
         }
     }
 
     private void moveIn(SegmentSummary segment, Optional<Path> quarantine) throws IOException {
-        String name = SegmentCheck.nameOf(segment.baseOffset());
+        String name = SegmentVerifier.nameOf(segment.baseOffset());
         Path staged = fetched.resolve(name);
-        Path target = folder.resolve(name);
+        Path target = directory.resolve(name);
         if (Files.exists(staged)) {
             drop(target, quarantine);
             Files.move(staged, target, ATOMIC_MOVE);
@@ -200,16 +202,16 @@ public final class StagedReplica {
             Files.deleteIfExists(file);
         } else if (Files.exists(file)) {
             Files.move(file, quarantine.get().resolve(String.valueOf(file.getFileName())), ATOMIC_MOVE);
-            DurableFiles.syncFolder(quarantine.get());
+            DurableFiles.syncDirectory(quarantine.get());
         }
     }
 
-    /** Drops what was fetched and is older than what the replica has by now. */
+    /** Deletes staged files that are older than the replica's current state. */
     public void discard() throws IOException {
         List<Path> stale = new ArrayList<>(List.of(incoming, fetched));
         stale.removeIf(Files::notExists);
         for (Path path : stale) {
-            DurableFiles.deleteFolder(path);
+            DurableFiles.deleteDirectory(path);
         }
     }
 }

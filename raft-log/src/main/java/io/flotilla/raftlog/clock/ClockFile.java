@@ -46,19 +46,19 @@ public final class ClockFile implements AutoCloseable {
     }
 
     /** Opens the file of a data directory, or creates it. */
-    public static ClockFile open(Path folder) throws IOException {
-        return open(folder, Clock.systemUTC(), System::nanoTime);
+    public static ClockFile open(Path directory) throws IOException {
+        return open(directory, Clock.systemUTC(), System::nanoTime);
     }
 
-    static ClockFile open(Path folder, Clock wall, LongSupplier nanoTime) throws IOException {
-        Path file = folder.resolve("clock");
+    static ClockFile open(Path directory, Clock wall, LongSupplier nanoTime) throws IOException {
+        Path file = directory.resolve("clock");
         if (!Files.exists(file)) {
             Files.createFile(file);
-            ClockFile created = new ClockFile(file, ClusterClock.believing(wall, nanoTime));
-            created.note();
+            ClockFile created = new ClockFile(file, ClusterClock.startingAtWallTime(wall, nanoTime));
+            created.save();
             return created;
         }
-        return new ClockFile(file, ClusterClock.goingOnFrom(read(file), wall, nanoTime));
+        return new ClockFile(file, ClusterClock.resumingFrom(read(file), wall, nanoTime));
     }
 
     private static SavedTime read(Path file) throws IOException {
@@ -67,7 +67,7 @@ public final class ClockFile implements AutoCloseable {
         try (InputStream in = Files.newInputStream(file)) {
             content = SavedTime.decode(in.readNBytes(SavedTime.BYTES));
         }
-        return content.orElseGet(() -> new SavedTime(modifiedMillis, WallOffsets.ZERO));
+        return content.orElseGet(() -> new SavedTime(modifiedMillis, WallClockOffsets.ZERO));
     }
 
     public ClusterClock clock() {
@@ -75,7 +75,7 @@ public final class ClockFile implements AutoCloseable {
     }
 
     /** Saves the time, and logs when its difference from the wall clock has changed. Call it every {@link #INTERVAL}. */
-    public synchronized void note() throws IOException {
+    public synchronized void save() throws IOException {
         SavedTime now = clock.save();
         long offsetMillis = now.offsets().offsetAt(Long.MAX_VALUE);
         if (Math.abs(offsetMillis - loggedOffsetMillis) > LOGGED_CHANGE_MIN.toMillis()) {
@@ -87,7 +87,7 @@ public final class ClockFile implements AutoCloseable {
         }
         try {
             Files.write(file, now.encode(), CREATE, WRITE);
-        } catch (IOException failed) { // a full disk, which the disk guard reports, still takes the modification time
+        } catch (IOException failed) { // a full disk, which is reported elsewhere, still accepts the modification time
             log.debug("could not write the cluster time file={}", file, failed);
         }
         Files.setLastModifiedTime(file, FileTime.fromMillis(now.millis()));
@@ -95,6 +95,6 @@ public final class ClockFile implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        note();
+        save();
     }
 }

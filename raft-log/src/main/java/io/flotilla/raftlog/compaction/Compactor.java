@@ -8,41 +8,42 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * This class carries out one compaction. If the keys do not fit into its memory, it reads the log once for each share of them.
- * Besides that memory it takes one bit for each record. Records without a key stay.
+ * Runs one compaction. If the keys do not fit in its memory, it divides them into hash buckets and reads the log once
+ * for each range of buckets. In addition it needs one bit per record. Records without a key are retained.
  *
  * <p>Threading: confined to one thread.
  */
 public final class Compactor {
-    /** This reads a log. */
+    /** The log to compact. */
     public interface Source {
         /** Returns the batch that holds an offset, with its checksum checked. */
         RecordBatch batchAt(long offset) throws IOException;
     }
 
-    /** This gets the batches of the result, in order. */
+    /** Receives the resulting batches in order. */
     public interface Sink {
         void add(RecordBatch batch) throws IOException;
     }
 
-    private static final int SHARE_BITS = 16;
-    private static final int SHARES = 1 << SHARE_BITS;
+    private static final int BUCKET_BITS = 16;
+    private static final int BUCKETS = 1 << BUCKET_BITS;
 
-    private final Compaction order;
+    private final Compaction compaction;
     private final Source source;
     private final long keyBytesMax;
     private final long salt;
-    private final Dropped dropped = new Dropped();
+    private final DiscardedRecords discarded = new DiscardedRecords();
 
-    /** The next record has this number among all that are read. */
+    /** The ordinal of the next record among all records that are read. */
     private long number;
 
     /**
-     * @param keyBytesMax of the heap for keys; half as much again is taken for a moment
-     * @param salt any number that producers cannot guess, so that they cannot choose keys that are slow; the result is the same for all
+     * @param keyBytesMax the heap for keys; 50 % more is needed briefly
+     * @param salt a number that producers cannot guess, so that they cannot choose colliding keys; it does not affect
+     *     the result
      */
-    public Compactor(Compaction order, Source source, long keyBytesMax, long salt) {
-        this.order = order;
+    public Compactor(Compaction compaction, Source source, long keyBytesMax, long salt) {
+        this.compaction = compaction;
         this.source = source;
         this.keyBytesMax = keyBytesMax;
         this.salt = salt;
@@ -55,19 +56,19 @@ public final class Compactor {
      */
     public void filterTo(Sink sink, int batchBytesMax) throws IOException {
         markAll();
-        GapBridge batches = new GapBridge(sink);
+        OffsetGapFiller batches = new OffsetGapFiller(sink);
         number = 0;
-        for (long offset = order.from(); offset < order.upTo(); ) {
+        for (long offset = compaction.from(); offset < compaction.upTo(); ) {
             RecordBatch batch = source.batchAt(offset);
             long first = number;
-            int going = dropped.countAmong(first, batch.recordCount());
-            if (going == batch.recordCount()) {
+            int discardedCount = discarded.countAmong(first, batch.recordCount());
+            if (discardedCount == batch.recordCount()) {
                 batches.skip(offset, batch.lastOffset(), batch.partitionLeaderEpoch());
-            } else if (going == 0 && offset == batch.baseOffset()) {
+            } else if (discardedCount == 0 && offset == batch.baseOffset()) {
                 batches.add(batch);
             } else {
-                for (RecordBatch rest :
-                        BatchRewriter.filter(batch, offset, index -> !dropped.contains(first + index), batchBytesMax)) {
+                for (RecordBatch rest : BatchRewriter.filter(
+                        batch, offset, index -> !discarded.contains(first + index), batchBytesMax)) {
                     batches.add(rest);
                 }
             }
@@ -77,41 +78,44 @@ public final class Compactor {
         batches.flush();
     }
 
-    /** Writes exactly the bytes that 0.2.0 writes, in which what is left of a compressed batch is uncompressed. */
+    /** Writes exactly the bytes that 0.2.0 writes, in which the remainder of a compressed batch is uncompressed. */
     public void writeTo(Sink sink) throws IOException {
         markAll();
-        pack(new Packer(order.from(), sink));
+        pack(new LegacyBatchPacker(compaction.from(), sink));
     }
 
     private void markAll() throws IOException {
-        int width = SHARES;
-        for (int first = 0; first < SHARES; ) {
+        int width = BUCKETS;
+        for (int first = 0; first < BUCKETS; ) {
             if (mark(first, first + width)) {
                 first += width;
             } else if (width > 1) {
                 width /= 2;
             } else {
-                throw new IOException("the keys of " + order + " do not fit into " + keyBytesMax
+                throw new IOException("the keys of " + compaction + " do not fit into " + keyBytesMax
                         + " bytes; give the broker more heap");
             }
         }
     }
 
-    /** Marks what goes of the keys of some shares; returns false if they are too many. What is marked until then is right. */
-    private boolean mark(int firstShare, int endShare) throws IOException {
-        NewestValues newest = new NewestValues(dropped, salt);
+    /**
+     * Marks the superseded records of the keys in a range of buckets. Returns false if there are too many keys; the
+     * marks made so far remain valid.
+     */
+    private boolean mark(int firstBucket, int endBucket) throws IOException {
+        LatestValueTracker newest = new LatestValueTracker(discarded, salt);
         number = 0;
-        for (long offset = order.from(); offset < order.upTo() && newest.bytes() <= keyBytesMax; ) {
+        for (long offset = compaction.from(); offset < compaction.upTo() && newest.bytes() <= keyBytesMax; ) {
             RecordBatch batch = source.batchAt(offset);
             StoredRecord.forEachIn(batch, record -> {
                 byte[] key = record.key();
-                if (record.offset() < order.from()) {
-                    dropped.add(number);
+                if (record.offset() < compaction.from()) {
+                    discarded.add(number);
                 } else if (key != null && newest.bytes() <= keyBytesMax) {
-                    KeyPrint print = KeyPrint.of(key);
-                    long share = print.spread(salt) >>> (Long.SIZE - SHARE_BITS);
-                    if (share >= firstShare && share < endShare) {
-                        follow(record, print, newest);
+                    KeyFingerprint fingerprint = KeyFingerprint.of(key);
+                    long bucket = fingerprint.hash(salt) >>> (Long.SIZE - BUCKET_BITS);
+                    if (bucket >= firstBucket && bucket < endBucket) {
+                        track(record, fingerprint, newest);
                     }
                 }
                 number++;
@@ -121,39 +125,39 @@ public final class Compactor {
         return newest.bytes() <= keyBytesMax;
     }
 
-    private void follow(StoredRecord record, KeyPrint key, NewestValues newest) {
+    private void track(StoredRecord record, KeyFingerprint key, LatestValueTracker newest) {
         Optional<ValuePart> part = ValuePart.of(record);
         if (part.isPresent()) {
-            newest.take(key, number, part.get());
+            newest.add(key, number, part.get());
             return;
         }
-        newest.take(key, number);
-        if (record.isTombstone() && record.offset() < order.tombstonesUpTo()) {
-            dropped.add(number);
+        newest.add(key, number);
+        if (record.isTombstone() && record.offset() < compaction.tombstonesUpTo()) {
+            discarded.add(number);
         }
     }
 
-    private void pack(Packer packer) throws IOException {
+    private void pack(LegacyBatchPacker legacyBatchPacker) throws IOException {
         number = 0;
         int lastEpoch = 0;
-        for (long offset = order.from(); offset < order.upTo(); ) {
+        for (long offset = compaction.from(); offset < compaction.upTo(); ) {
             RecordBatch batch = source.batchAt(offset);
-            int going = dropped.countAmong(number, batch.recordCount());
-            if (going == batch.recordCount()) {
-                number += going;
-            } else if (going == 0 && batch.compression() != Compression.NONE) {
-                packer.addWhole(batch);
+            int discardedCount = discarded.countAmong(number, batch.recordCount());
+            if (discardedCount == batch.recordCount()) {
+                number += discardedCount;
+            } else if (discardedCount == 0 && batch.compression() != Compression.NONE) {
+                legacyBatchPacker.addWhole(batch);
                 number += batch.recordCount();
             } else {
                 StoredRecord.forEachIn(batch, record -> {
-                    if (!dropped.contains(number++)) {
-                        packer.add(record, batch.partitionLeaderEpoch());
+                    if (!discarded.contains(number++)) {
+                        legacyBatchPacker.add(record, batch.partitionLeaderEpoch());
                     }
                 });
             }
             lastEpoch = batch.partitionLeaderEpoch();
             offset = batch.lastOffset() + 1;
         }
-        packer.fillUpTo(order.upTo(), lastEpoch);
+        legacyBatchPacker.fillUpTo(compaction.upTo(), lastEpoch);
     }
 }

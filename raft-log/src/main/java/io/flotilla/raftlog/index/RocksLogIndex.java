@@ -17,7 +17,7 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
 import org.rocksdb.WriteBatch;
 
-/** One log's rows; {@link RocksIndexStore} has the table of their form. */
+/** The offset and time rows of one log; {@link RocksIndexStore} documents their format. */
 final class RocksLogIndex implements LogIndex {
     private static final int PREFIX_BYTES = 16;
     private static final int OFFSET_ROW_BYTES = Long.BYTES + Integer.BYTES + Long.BYTES;
@@ -35,15 +35,15 @@ final class RocksLogIndex implements LogIndex {
     }
 
     @Override
-    public void add(List<IndexPoint> points) throws IOException {
-        if (points.isEmpty()) {
+    public void add(List<IndexEntry> entries) throws IOException {
+        if (entries.isEmpty()) {
             return;
         }
         store.run(rocks -> {
             try (WriteBatch rows = new WriteBatch()) {
-                for (IndexPoint point : points) {
-                    rows.put(rocks.offsets, offsetKey(point.offset()), offsetRow(point));
-                    rows.put(rocks.times, timeKey(point.maxTimestampBefore(), point.offset()), EMPTY);
+                for (IndexEntry entry : entries) {
+                    rows.put(rocks.offsets, offsetKey(entry.offset()), offsetRow(entry));
+                    rows.put(rocks.times, timeKey(entry.maxTimestampBefore(), entry.offset()), EMPTY);
                 }
                 rocks.db.write(rocks.unsynced, rows);
             }
@@ -51,21 +51,21 @@ final class RocksLogIndex implements LogIndex {
     }
 
     @Override
-    public Optional<IndexPoint> atOrBefore(long offset) throws IOException {
+    public Optional<IndexEntry> atOrBefore(long offset) throws IOException {
         return store.call(rocks -> atOrBefore(rocks, offset));
     }
 
-    private Optional<IndexPoint> atOrBefore(RocksDatabase rocks, long offset) throws RocksDBException {
+    private Optional<IndexEntry> atOrBefore(RocksDatabase rocks, long offset) throws RocksDBException {
         return find(
                 rocks,
                 rocks.offsets,
                 rows -> rows.seekForPrev(offsetKey(offset)),
-                rows -> pointOf(ByteBuffer.wrap(rows.key()), ByteBuffer.wrap(rows.value())));
+                rows -> entryOf(ByteBuffer.wrap(rows.key()), ByteBuffer.wrap(rows.value())));
     }
 
     @Override
     public OptionalLong lastBeforeTime(long timestampMillis) throws IOException {
-        // Offset 0 is never behind an older record, so this key lies behind all points of smaller timestamps.
+        // No record precedes offset 0, so this key sorts after all entries with smaller timestamps.
         return store.call(rocks -> find(
                         rocks,
                         rocks.times,
@@ -82,7 +82,7 @@ final class RocksLogIndex implements LogIndex {
             Function<RocksIterator, T> read)
             throws RocksDBException {
         try (Slice lower = new Slice(prefix);
-                Slice upper = new Slice(behindAllKeys(prefix));
+                Slice upper = new Slice(afterAllKeys(prefix));
                 ReadOptions bounds =
                         new ReadOptions().setIterateLowerBound(lower).setIterateUpperBound(upper);
                 RocksIterator rows = rocks.db.newIterator(family, bounds)) {
@@ -92,14 +92,14 @@ final class RocksLogIndex implements LogIndex {
         }
     }
 
-    static byte[] behindAllKeys(byte[] prefix) {
+    static byte[] afterAllKeys(byte[] prefix) {
         byte[] last = Arrays.copyOf(prefix, PREFIX_BYTES + 2 * Long.BYTES + 1);
         Arrays.fill(last, PREFIX_BYTES, last.length, (byte) 0xFF); // longer than any key
         return last;
     }
 
     @Override
-    public void cutTo(long endOffset, long maxTimestampBefore) throws IOException {
+    public void truncateTo(long endOffset, long maxTimestampBefore) throws IOException {
         store.run(rocks -> {
             deleteFrom(rocks, rocks.offsets, offsetKey(endOffset));
             deleteFrom(rocks, rocks.times, timeKey(maxTimestampBefore, endOffset));
@@ -109,7 +109,7 @@ final class RocksLogIndex implements LogIndex {
     /** Deletes this log's rows from a key on, leaving no tombstone where there is none. */
     private void deleteFrom(RocksDatabase rocks, ColumnFamilyHandle family, byte[] from) throws RocksDBException {
         if (find(rocks, family, rows -> rows.seek(from), RocksIterator::key).isPresent()) {
-            rocks.db.deleteRange(family, rocks.unsynced, from, behindAllKeys(prefix));
+            rocks.db.deleteRange(family, rocks.unsynced, from, afterAllKeys(prefix));
         }
     }
 
@@ -119,8 +119,8 @@ final class RocksLogIndex implements LogIndex {
             return;
         }
         store.run(rocks -> {
-            // The last point that goes bounds the rows by time, since an empty log has no first point that stays.
-            Optional<IndexPoint> last = atOrBefore(rocks, startOffset - 1);
+            // The last removed entry bounds the time rows, because an empty log has no first remaining entry.
+            Optional<IndexEntry> last = atOrBefore(rocks, startOffset - 1);
             if (last.isPresent()) {
                 deleteBefore(rocks, rocks.times, timeKey(last.get().maxTimestampBefore(), startOffset));
                 deleteBefore(rocks, rocks.offsets, offsetKey(startOffset));
@@ -186,15 +186,15 @@ final class RocksLogIndex implements LogIndex {
                 .array();
     }
 
-    private static byte[] offsetRow(IndexPoint point) {
+    private static byte[] offsetRow(IndexEntry entry) {
         return ByteBuffer.allocate(OFFSET_ROW_BYTES)
-                .putLong(point.segmentBase())
-                .putInt(point.position())
-                .putLong(point.maxTimestampBefore())
+                .putLong(entry.segmentBase())
+                .putInt(entry.position())
+                .putLong(entry.maxTimestampBefore())
                 .array();
     }
 
-    private static IndexPoint pointOf(ByteBuffer key, ByteBuffer row) {
-        return new IndexPoint(key.getLong(PREFIX_BYTES), row.getLong(), row.getInt(), row.getLong());
+    private static IndexEntry entryOf(ByteBuffer key, ByteBuffer row) {
+        return new IndexEntry(key.getLong(PREFIX_BYTES), row.getLong(), row.getInt(), row.getLong());
     }
 }

@@ -35,7 +35,7 @@ public final class AppendChain {
      * @return whether the failure is retriable; only such a failure breaks the chain
      */
     public boolean failed(Throwable cause) {
-        LogException known = Proposals.asLogException(cause);
+        LogException known = ProposalErrors.asLogException(cause);
         if (known.code().retriable()) {
             failure.compareAndSet(null, known);
         }

@@ -6,7 +6,7 @@ import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.record.LogRecord;
 import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.protocol.record.StoredRecord;
-import io.flotilla.raftlog.compaction.KeyPrint;
+import io.flotilla.raftlog.compaction.KeyFingerprint;
 import io.flotilla.raftlog.compaction.ValuePart;
 import io.flotilla.raftlog.index.KeyIndex;
 import java.io.IOException;
@@ -17,10 +17,10 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * This class finds the newest record of a key. Each call first adds to the index what was appended since the last one, so a log in
- * which nobody looks keys up pays nothing.
+ * Finds the latest record of a key. Each call first indexes the records appended since the previous call, so a log
+ * without key lookups pays nothing.
  *
- * <p>Threading: safe for all threads, which take turns.
+ * <p>Threading: thread-safe; indexing is serialized.
  */
 public final class KeyLookup {
     private static final Duration CALL_MAX = Duration.ofSeconds(1);
@@ -42,19 +42,19 @@ public final class KeyLookup {
         this.tombstonesRemovedUpTo = tombstonesRemovedUpTo;
     }
 
-    /** @throws Refused LEADER_NOT_READY if the index is too far behind; the next call goes on */
+    /** @throws Refused LEADER_NOT_READY if the index is too far behind; the next call continues to build it */
     public Optional<LogRecord> newestOf(byte[] key) throws IOException {
         long beganNanos = System.nanoTime();
-        KeyPrint print = KeyPrint.of(key);
+        KeyFingerprint fingerprint = KeyFingerprint.of(key);
         do {
             long compaction = log.cleaned().number();
             long start = log.startOffset();
             long end = log.end().endOffset();
             try {
-                KeyIndex.Found found = findAfterStep(print, end);
+                KeyIndex.Found found = findAfterStep(fingerprint, end);
                 if (found.coveredUpTo() >= end) {
                     Optional<LogRecord> record = recordAt(found.offset());
-                    // A record that is gone may have given way to one behind the end that was looked up to.
+                    // A missing record may have been superseded by one after the end of this lookup.
                     if (record.isPresent() || (log.cleaned().number() == compaction && log.startOffset() == start)) {
                         record.ifPresent(KeyLookup::requireWhole);
                         return record;
@@ -70,30 +70,29 @@ public final class KeyLookup {
         } while (System.nanoTime() - beganNanos < CALL_MAX.toNanos());
         throw new Refused(
                 ErrorCode.LEADER_NOT_READY,
-                "keys are indexed up to offset " + log.findKey(print).coveredUpTo() + " of "
+                "keys are indexed up to offset " + log.findKey(fingerprint).coveredUpTo() + " of "
                         + log.end().endOffset() + "; try again, which goes on from there");
     }
 
-    private synchronized KeyIndex.Found findAfterStep(KeyPrint key, long end) throws IOException {
-        forgetIfMostlyGone();
+    private synchronized KeyIndex.Found findAfterStep(KeyFingerprint key, long end) throws IOException {
+        clearIfMostlyDeleted();
         KeyIndex.Found found = log.findKey(key);
-        // A tombstone that is removed before it is indexed would leave its key's row for ever. A rebuild takes many
-        // steps and is
-        // not restarted, so that it ends however often the log is compacted.
+        // A tombstone that is removed before it is indexed would leave its key's row forever. A rebuild takes many
+        // steps and is not restarted, so that it ends however often the log is compacted.
         long removedUpTo = tombstonesRemovedUpTo.getAsLong();
         if (found.coveredUpTo() < removedUpTo && !rebuilding) {
-            log.forgetKeys();
+            log.clearKeys();
             found = log.findKey(key);
         }
         if (found.coveredUpTo() >= end) {
             return found;
         }
-        CheckedBatches batches = new CheckedBatches(log);
-        Map<KeyPrint, Long> newest = new HashMap<>();
+        VerifyingBatchReader batches = new VerifyingBatchReader(log);
+        Map<KeyFingerprint, Long> newest = new HashMap<>();
         long offset = Math.max(found.coveredUpTo(), log.startOffset());
         for (int records = 0, bytes = 0; offset < end && records < STEP_RECORDS && bytes < STEP_BYTES; ) {
             RecordBatch batch = batches.at(offset);
-            StoredRecord.forEachIn(batch, record -> note(record, newest));
+            StoredRecord.forEachIn(batch, record -> collect(record, newest));
             offset = batch.lastOffset() + 1;
             records += batch.recordCount();
             bytes += batch.sizeInBytes();
@@ -103,26 +102,29 @@ public final class KeyLookup {
         return log.findKey(key);
     }
 
-    /** Keys that retention has dropped would stay for ever. To begin anew reads no more than was dropped since the last time. */
-    private void forgetIfMostlyGone() throws IOException {
+    /**
+     * Keys that retention has deleted would stay forever. A rebuild reads no more than was deleted since the previous
+     * one.
+     */
+    private void clearIfMostlyDeleted() throws IOException {
         long start = log.startOffset();
         if (start - indexedFrom > log.end().endOffset() - start) {
-            log.forgetKeys();
+            log.clearKeys();
             indexedFrom = start;
         }
     }
 
-    private static void note(StoredRecord record, Map<KeyPrint, Long> newest) {
+    private static void collect(StoredRecord record, Map<KeyFingerprint, Long> newest) {
         byte[] key = record.key();
         if (key != null && ValuePart.of(record).map(ValuePart::isLast).orElse(true)) {
-            newest.put(KeyPrint.of(key), record.isTombstone() ? KeyIndex.ABSENT : record.offset());
+            newest.put(KeyFingerprint.of(key), record.isTombstone() ? KeyIndex.ABSENT : record.offset());
         }
     }
 
     private Optional<LogRecord> recordAt(long offset) throws IOException {
         return offset < log.startOffset()
                 ? Optional.empty()
-                : new CheckedBatches(log)
+                : new VerifyingBatchReader(log)
                         .at(offset).records().stream()
                                 .filter(record -> record.offset() == offset)
                                 .findFirst();

@@ -1,7 +1,8 @@
 package io.flotilla.raftlog.segment;
 
-import io.flotilla.raftlog.index.IndexPoint;
+import io.flotilla.raftlog.index.IndexEntry;
 import io.flotilla.raftlog.index.LogIndex;
+import io.flotilla.raftlog.io.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,27 +15,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings a log's files back to a place they are known to be durable up to, and its index with them. What lies behind
- * that place is dropped, since it is applied again. What lies before it is checked as far as a glance at each
- * segment's end can: a file that is missing or short must stop the replica, not surprise a consumer. Segments wholly
- * before the log's start are deleted, as they were about to be when it moved.
+ * Recovers a log's files and its index to the last point that is known to be durable. Everything after that point is
+ * truncated, since Raft applies it again. The part before it is checked by reading the end of each segment: a missing
+ * or short file must stop the replica before a consumer reaches it. Segments entirely before the log start offset are
+ * deleted, which completes their interrupted deletion.
  */
 final class SegmentRecovery {
     private static final Logger log = LoggerFactory.getLogger(SegmentRecovery.class);
 
     private static final long UNKNOWN = -1;
 
-    private final Path folder;
+    private final Path directory;
     private final long startOffset;
     private final LogEnd end;
-    private final CleanedPart cleaned;
+    private final CleanedRange cleaned;
     private final LogIndex index;
-    private final SegmentFiles files;
+    private final SegmentFileCache files;
     private final List<Segment> segments = new ArrayList<>();
 
     private SegmentRecovery(
-            Path folder, long startOffset, LogEnd end, CleanedPart cleaned, LogIndex index, SegmentFiles files) {
-        this.folder = folder;
+            Path directory,
+            long startOffset,
+            LogEnd end,
+            CleanedRange cleaned,
+            LogIndex index,
+            SegmentFileCache files) {
+        this.directory = directory;
         this.startOffset = startOffset;
         this.end = end;
         this.cleaned = cleaned;
@@ -42,19 +48,19 @@ final class SegmentRecovery {
         this.files = files;
     }
 
-    /** What is left of a log: its segments, which pass to the caller, and where the last index point is. */
-    record Recovered(List<Segment> segments, int lastPointAt) {}
+    /** The recovered segments, which the caller then owns, and the position of the last index entry. */
+    record Recovered(List<Segment> segments, int lastEntryAt) {}
 
     static Recovered recover(
-            Path folder, long startOffset, LogEnd end, CleanedPart cleaned, LogIndex index, SegmentFiles files)
+            Path directory, long startOffset, LogEnd end, CleanedRange cleaned, LogIndex index, SegmentFileCache files)
             throws IOException {
-        SegmentRecovery recovery = new SegmentRecovery(folder, startOffset, end, cleaned, index, files);
+        SegmentRecovery recovery = new SegmentRecovery(directory, startOffset, end, cleaned, index, files);
         try {
-            CleanedFiles.moveIn(folder, cleaned);
+            CleanedFiles.swapIn(directory, cleaned);
             recovery.openSegments();
             recovery.checkCleaned();
             recovery.restoreIndex();
-            return new Recovered(recovery.segments, recovery.lastPointOf(recovery.segments.size() - 1));
+            return new Recovered(recovery.segments, recovery.lastEntryOf(recovery.segments.size() - 1));
         } catch (Throwable failure) {
             for (Segment segment : recovery.segments) {
                 segment.close();
@@ -68,27 +74,27 @@ final class SegmentRecovery {
         for (int i = 0; i < bases.size(); i++) {
             long base = bases.get(i);
             if (base > end.activeBase() || endsBeforeStart(base, i + 1 < bases.size() ? bases.get(i + 1) : UNKNOWN)) {
-                Files.delete(folder.resolve(Segment.nameOf(base)));
+                Files.delete(directory.resolve(Segment.nameOf(base)));
             } else {
                 segments.add(
                         base < cleaned.upTo()
-                                ? Segment.openCleaned(folder, base, files)
-                                : Segment.open(folder, base, files));
+                                ? Segment.openCleaned(directory, base, files)
+                                : Segment.open(directory, base, files));
             }
         }
         if (segments.isEmpty() || segments.get(segments.size() - 1).baseOffset() != end.activeBase()) {
             if (end.activeBytes() > 0) {
                 throw missing(end.activeBase());
             }
-            segments.add(Segment.create(folder, end.activeBase(), files));
+            segments.add(Segment.create(directory, end.activeBase(), files));
         }
         if (segments.get(0).baseOffset() > startOffset) {
             throw missing(startOffset);
         }
         Segment active = segments.get(segments.size() - 1);
         active.beginWriting();
-        active.cutTo(end.activeBytes());
-        DurableFiles.syncFolder(folder);
+        active.truncateTo(end.activeBytes());
+        DurableFiles.syncDirectory(directory);
     }
 
     private void checkCleaned() throws CorruptLog {
@@ -108,12 +114,12 @@ final class SegmentRecovery {
     }
 
     private CorruptLog missing(long offset) {
-        return new CorruptLog("segment with offset " + offset + " is missing in " + folder + ", whose log begins at "
+        return new CorruptLog("segment with offset " + offset + " is missing in " + directory + ", whose log begins at "
                 + startOffset + " and ends at " + end.endOffset());
     }
 
     private List<Long> baseOffsets() throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.map(Segment::baseOffsetOf)
                     .flatMapToLong(OptionalLong::stream)
                     .sorted()
@@ -128,48 +134,50 @@ final class SegmentRecovery {
             rebuildIndex();
             return;
         }
-        index.cutTo(end.endOffset(), end.maxTimestamp());
+        index.truncateTo(end.endOffset(), end.maxTimestamp());
         index.dropBefore(segments.get(0).baseOffset());
         for (int number = 0; number < segments.size(); number++) {
             if (!segments.get(number).isCleaned()) {
-                walk(number, lastPointOf(number), null);
-                learnMaxTimestamp(number);
+                walk(number, lastEntryOf(number), null);
+                restoreMaxTimestamp(number);
             }
         }
     }
 
-    /** The index tells it where it is larger than all before; else it stays unknown until somebody asks. */
-    private void learnMaxTimestamp(int number) throws IOException {
+    /**
+     * The index gives a segment's largest timestamp if it exceeds all earlier ones; otherwise it is loaded on demand.
+     */
+    private void restoreMaxTimestamp(int number) throws IOException {
         long before = maxTimestampBefore(segments.get(number).baseOffset());
         boolean last = number + 1 == segments.size();
         long after = last
                 ? end.maxTimestamp()
                 : maxTimestampBefore(segments.get(number + 1).baseOffset());
         if (before < after) {
-            segments.get(number).learnMaxTimestamp(after);
+            segments.get(number).setMaxTimestamp(after);
         } else if (segments.get(number).writtenBytes() == 0) {
-            segments.get(number).learnMaxTimestamp(IndexPoint.NONE_BEFORE);
+            segments.get(number).setMaxTimestamp(IndexEntry.NONE_BEFORE);
         }
     }
 
     private long maxTimestampBefore(long baseOffset) throws IOException {
         return index.atOrBefore(baseOffset)
-                .filter(point -> point.offset() == baseOffset)
-                .map(IndexPoint::maxTimestampBefore)
+                .filter(entry -> entry.offset() == baseOffset)
+                .map(IndexEntry::maxTimestampBefore)
                 .orElse(end.maxTimestamp());
     }
 
     private void rebuildIndex() throws IOException {
         index.clear();
-        PointCollector points = new PointCollector(index);
+        IndexBuilder entries = new IndexBuilder(index);
         for (int number = 0; number < segments.size(); number++) {
-            segments.get(number).learnMaxTimestamp(IndexPoint.NONE_BEFORE);
-            walk(number, 0, points);
+            segments.get(number).setMaxTimestamp(IndexEntry.NONE_BEFORE);
+            walk(number, 0, entries);
         }
-        points.write();
+        entries.write();
         index.mark(end.endOffset());
         if (end.endOffset() > 0) {
-            log.info("rebuilt index folder={} segments={} endOffset={}", folder, segments.size(), end.endOffset());
+            log.info("rebuilt index folder={} segments={} endOffset={}", directory, segments.size(), end.endOffset());
         }
     }
 
@@ -177,30 +185,30 @@ final class SegmentRecovery {
         return number + 1 < segments.size() ? segments.get(number + 1).baseOffset() : end.endOffset();
     }
 
-    /** Position of a segment's last index point, 0 if it has none. */
-    private int lastPointOf(int number) throws IOException {
+    /** Returns the position of a segment's last index entry, or 0 if it has none. */
+    private int lastEntryOf(int number) throws IOException {
         long endOffset = endOffsetOf(number);
         return endOffset == 0
                 ? 0
                 : index.atOrBefore(endOffset - 1)
-                        .filter(point ->
-                                point.segmentBase() == segments.get(number).baseOffset())
-                        .map(IndexPoint::position)
+                        .filter(entry ->
+                                entry.segmentBase() == segments.get(number).baseOffset())
+                        .map(IndexEntry::position)
                         .orElse(0);
     }
 
-    /** Walks a segment's batches from a position to its end, where they must end too. */
-    private void walk(int number, int from, @Nullable PointCollector points) throws IOException {
+    /** Scans a segment's batches from a position, and verifies that they end where the segment does. */
+    private void walk(int number, int from, @Nullable IndexBuilder entries) throws IOException {
         SegmentFile file = segments.get(number).file();
         file.retain();
         try {
-            walkOpen(number, from, points);
+            walkOpen(number, from, entries);
         } finally {
             file.release();
         }
     }
 
-    private void walkOpen(int number, int from, @Nullable PointCollector points) throws IOException {
+    private void walkOpen(int number, int from, @Nullable IndexBuilder entries) throws IOException {
         Segment segment = segments.get(number);
         if (from > segment.writtenBytes()) {
             throw segment.corrupt("it has " + segment.writtenBytes() + " bytes, its index knows a batch at " + from);
@@ -213,8 +221,8 @@ final class SegmentRecovery {
                         + ", expected " + expected);
             }
             expected = batch.nextOffset();
-            if (points != null) {
-                points.add(segment, batch);
+            if (entries != null) {
+                entries.add(segment, batch);
                 segment.include(batch.maxTimestamp());
             }
         }

@@ -18,7 +18,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The manifest's form, and that of the mark an installed one leaves. */
+/** The formats of the manifest and of the marker that its installation leaves. */
 class ReplicaManifestTest {
     private static final ReplicaManifest FULL = new ReplicaManifest(
             new GroupId(new UUID(0x0102030405060708L, 0x090a0b0c0d0e0f10L)),
@@ -67,23 +67,23 @@ class ReplicaManifestTest {
     }
 
     @Test
-    void shouldReadTheMarkOfVersionOne(@TempDir Path folder) throws IOException {
-        assertThat(InstalledMark.read(folder)).isEqualTo(LogPosition.NONE);
-        Files.write(folder.resolve(InstalledMark.NAME), storedMark());
+    void shouldReadTheMarkOfVersionOne(@TempDir Path directory) throws IOException {
+        assertThat(InstalledMarker.read(directory)).isEqualTo(LogPosition.NONE);
+        Files.write(directory.resolve(InstalledMarker.NAME), storedMark());
 
-        assertThat(InstalledMark.read(folder)).isEqualTo(FULL.position());
-        assertThat(InstalledMark.encode(FULL.position())).isEqualTo(ByteBuffer.wrap(storedMark()));
+        assertThat(InstalledMarker.read(directory)).isEqualTo(FULL.position());
+        assertThat(InstalledMarker.encode(FULL.position())).isEqualTo(ByteBuffer.wrap(storedMark()));
     }
 
     @Test
-    void shouldDropAMarkThatIsDamagedAnywhere(@TempDir Path folder) throws IOException {
-        Path file = folder.resolve(InstalledMark.NAME);
+    void shouldDropAMarkThatIsDamagedAnywhere(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve(InstalledMarker.NAME);
         for (int at = 0; at < storedMark().length; at++) {
             byte[] damaged = storedMark();
             damaged[at] ^= 0x10;
             Files.write(file, damaged);
 
-            assertThat(InstalledMark.read(folder)).isEqualTo(LogPosition.NONE);
+            assertThat(InstalledMarker.read(directory)).isEqualTo(LogPosition.NONE);
             assertThat(file).doesNotExist();
         }
     }

@@ -9,7 +9,7 @@ import io.flotilla.protocol.record.LogRecord;
 import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.compaction.Compaction;
 import io.flotilla.raftlog.compaction.Compactor;
-import io.flotilla.raftlog.compaction.KeyPrint;
+import io.flotilla.raftlog.compaction.KeyFingerprint;
 import io.flotilla.raftlog.index.KeyIndex;
 import io.flotilla.raftlog.index.RocksIndexStore;
 import io.flotilla.raftlog.raft.GroupId;
@@ -108,7 +108,7 @@ class KeyLookupTest {
         tombstonesRemovedUpTo = log.end().endOffset();
         Compaction order = new Compaction(log.cleaned().number() + 1, 0, tombstonesRemovedUpTo, tombstonesRemovedUpTo);
         try (CleanedFiles files = new CleanedFiles(directory, order.number(), SEGMENT_BYTES, Long.MAX_VALUE)) {
-            new Compactor(order, new CheckedBatches(log)::at, 1 << 24, 0).writeTo(files::add);
+            new Compactor(order, new VerifyingBatchReader(log)::at, 1 << 24, 0).writeTo(files::add);
             log.replace(files.finish());
         }
     }
@@ -118,7 +118,7 @@ class KeyLookupTest {
     }
 
     private long indexedOffsetOf(int key) throws IOException {
-        return log.findKey(KeyPrint.of(bytesOf(key))).offset();
+        return log.findKey(KeyFingerprint.of(bytesOf(key))).offset();
     }
 
     private static byte[] bytesOf(int key) {

@@ -11,7 +11,7 @@ import io.flotilla.client.ClientSettings;
 import io.flotilla.client.Quota;
 import io.flotilla.client.QuotaSubject;
 import io.flotilla.client.UserSummary;
-import io.flotilla.client.transport.Answers;
+import io.flotilla.client.transport.BlockingCalls;
 import io.flotilla.client.transport.BrokerCalls;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
@@ -37,10 +37,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * This class makes the calls about users, rules and quotas. It chooses random passwords itself, so that a call that is tried
- * again sets the same one.
+ * Implements {@link AccessAdmin}. It generates random passwords itself, so that a retry sets the same password.
  *
- * <p>Threading: safe.
+ * <p>Threading: thread-safe.
  */
 public final class FlotillaAccessAdmin implements AccessAdmin {
     private static final int PASSWORD_BYTES = 18;
@@ -86,18 +85,18 @@ public final class FlotillaAccessAdmin implements AccessAdmin {
     /** Returns the password. */
     private String setUser(SetUserRequest.Builder request) {
         if (!settings.security().encrypted()) {
-            users(); // brokers that take no users, or not from this client, say why
+            users(); // if the broker has security off or rejects this client, its error is the more useful one
             throw new Refused(
                     ErrorCode.NOT_AUTHENTICATED,
                     "a password is never sent in plain text; connect with TLS: set tls.ca.file");
         }
-        var unused = ask(AccessServiceGrpc.getSetUserMethod(), request.build());
+        var unused = call(AccessServiceGrpc.getSetUserMethod(), request.build());
         return request.getPassword();
     }
 
     @Override
     public List<UserSummary> users() {
-        return ask(AccessServiceGrpc.getListUsersMethod(), ListUsersRequest.getDefaultInstance())
+        return call(AccessServiceGrpc.getListUsersMethod(), ListUsersRequest.getDefaultInstance())
                 .getUsersList()
                 .stream()
                 .map(user -> new UserSummary(user.getName(), user.getMechanismsList()))
@@ -109,7 +108,7 @@ public final class FlotillaAccessAdmin implements AccessAdmin {
         DeleteUserRequest request = DeleteUserRequest.newBuilder().setName(name).build();
         try {
             return WireAccess.rules(
-                    ask(AccessServiceGrpc.getDeleteUserMethod(), request).getRulesList());
+                    call(AccessServiceGrpc.getDeleteUserMethod(), request).getRulesList());
         } catch (LogException failure) {
             if (failure.code() != ErrorCode.UNKNOWN_USER || !BrokerCalls.wasRetried(failure)) {
                 throw failure;
@@ -123,7 +122,7 @@ public final class FlotillaAccessAdmin implements AccessAdmin {
         AddRulesRequest request = AddRulesRequest.newBuilder()
                 .addAllRules(WireAccess.toProto(rules))
                 .build();
-        var unused = ask(AccessServiceGrpc.getAddRulesMethod(), request);
+        var unused = call(AccessServiceGrpc.getAddRulesMethod(), request);
     }
 
     @Override
@@ -132,12 +131,12 @@ public final class FlotillaAccessAdmin implements AccessAdmin {
                 .addAllRules(WireAccess.toProto(rules))
                 .build();
         return WireAccess.rules(
-                ask(AccessServiceGrpc.getRemoveRulesMethod(), request).getRulesList());
+                call(AccessServiceGrpc.getRemoveRulesMethod(), request).getRulesList());
     }
 
     @Override
     public List<AccessRule> rules() {
-        return WireAccess.rules(ask(AccessServiceGrpc.getListRulesMethod(), ListRulesRequest.getDefaultInstance())
+        return WireAccess.rules(call(AccessServiceGrpc.getListRulesMethod(), ListRulesRequest.getDefaultInstance())
                 .getRulesList());
     }
 
@@ -153,10 +152,10 @@ public final class FlotillaAccessAdmin implements AccessAdmin {
                 .setResourceType(WireAccess.toProto(resource.type()))
                 .setResourceName(resource.name())
                 .build();
-        CheckAccessResponse answer = ask(AccessServiceGrpc.getCheckAccessMethod(), request);
+        CheckAccessResponse response = call(AccessServiceGrpc.getCheckAccessMethod(), request);
         return new AccessDecision(
-                answer.getAllowed(),
-                answer.hasRule() ? Optional.of(WireAccess.rule(answer.getRule())) : Optional.empty());
+                response.getAllowed(),
+                response.hasRule() ? Optional.of(WireAccess.rule(response.getRule())) : Optional.empty());
     }
 
     @Override
@@ -167,12 +166,12 @@ public final class FlotillaAccessAdmin implements AccessAdmin {
                 .addAllRemove(remove)
                 .build();
         return WireAccess.quota(
-                ask(AccessServiceGrpc.getAlterQuotaMethod(), request).getQuota());
+                call(AccessServiceGrpc.getAlterQuotaMethod(), request).getQuota());
     }
 
     @Override
     public List<Quota> quotas() {
-        return ask(AccessServiceGrpc.getListQuotasMethod(), ListQuotasRequest.getDefaultInstance())
+        return call(AccessServiceGrpc.getListQuotasMethod(), ListQuotasRequest.getDefaultInstance())
                 .getQuotasList()
                 .stream()
                 .map(WireAccess::quota)
@@ -181,15 +180,15 @@ public final class FlotillaAccessAdmin implements AccessAdmin {
 
     @Override
     public BrokerClients clients(BrokerAddress broker) {
-        return new ClientLists(calls, broker, settings.attemptTimeout()).list(false, Duration.ZERO);
+        return new ClientLister(calls, broker, settings.attemptTimeout()).list(false, Duration.ZERO);
     }
 
     @Override
     public BrokerClients insecureClients(BrokerAddress broker, Duration closedWithin) {
-        return new ClientLists(calls, broker, settings.attemptTimeout()).list(true, closedWithin);
+        return new ClientLister(calls, broker, settings.attemptTimeout()).list(true, closedWithin);
     }
 
-    private <Q, R> R ask(MethodDescriptor<Q, R> method, Q request) {
-        return Answers.await(calls.atAny(method, request, settings.requestTimeout()));
+    private <Q, R> R call(MethodDescriptor<Q, R> method, Q request) {
+        return BlockingCalls.await(calls.callAny(method, request, settings.requestTimeout()));
     }
 }

@@ -14,61 +14,62 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A read stream to one leader broker: the cursors that it reads for, and its credit.
+ * The state of a read stream to one leader: the cursors that it serves, and its flow control credit.
  *
- * <p>Pure but for what it asks of the broker; confined to the {@link Fetcher}'s lock. Times are of {@link System#nanoTime}.
+ * <p>Pure except for the requests that it sends; confined to the {@link Fetcher}'s lock. Times are
+ * {@link System#nanoTime} values.
  */
 final class BrokerStream {
     final BrokerAddress broker;
-    private final CreditAccount credit;
+    private final CreditWindow credit;
     private final Map<TopicPartition, Assignment> assignments = new HashMap<>();
     private final ReadRequests requests;
     private boolean opened;
     private boolean closed;
-    private long heardNanos;
+    private long lastResponseNanos;
 
     /**
-     * What the broker is to read.
+     * A partition that the broker was asked to read.
      *
-     * @param topicId in which topic
-     * @param id      tells messages for the cursor from those for an earlier one
+     * @param topicId the id of its topic
+     * @param id distinguishes this assignment's messages from those of an earlier one
      */
     private record Assignment(Cursor cursor, String topicId, long id) {
-        void heard(long highWatermark, long nowNanos) {
-            cursor.readIn(topicId);
-            cursor.heardOf(highWatermark, nowNanos);
+        void update(long highWatermark, long nowNanos) {
+            cursor.bindTopicId(topicId);
+            cursor.updateHighWatermark(highWatermark, nowNanos);
         }
     }
 
     /**
-     * @param windowBytes bytes that may be on their way or in the buffer at one time, 1 or more
-     * @param opener      begins to open the stream; its failures are passed on
+     * @param windowBytes the maximum bytes in flight or buffered, 1 or more
+     * @param opener starts opening the stream; its exceptions are propagated
      */
     BrokerStream(BrokerAddress broker, long windowBytes, long nowNanos, Function<BrokerStream, ReadRequests> opener) {
         this.broker = broker;
-        this.credit = new CreditAccount(windowBytes);
-        this.heardNanos = nowNanos;
+        this.credit = new CreditWindow(windowBytes);
+        this.lastResponseNanos = nowNanos;
         this.requests = opener.apply(this);
     }
 
-    // ---- what is to be read
+    // ---- assignments
 
     /**
-     * Has the broker read for the cursor from its fetch offset; what is attached before the stream is open is asked for then.
+     * Starts reading at the cursor's fetch offset. If the stream is not open yet, the request is sent when it opens.
      *
-     * @param topicId      in which topic; empty for whichever has the name
-     * @param assignmentId not used before on this stream
+     * @param topicId the topic's id; empty for whichever topic has the name
+     * @param assignmentId an id that is new on this stream
      */
     void attach(Cursor cursor, String topicId, long assignmentId) {
         Assignment assignment = new Assignment(cursor, topicId, assignmentId);
         assignments.put(cursor.partition, assignment);
-        cursor.readBy(this);
+        cursor.setStream(this);
         if (opened) {
-            ask(assignment);
+            sendAssign(assignment);
         }
     }
 
-    private void ask(Assignment assignment) {
+    private void sendAssign(Assignment assignment) {
         Cursor cursor = assignment.cursor();
         requests.assign(cursor.partition, assignment.topicId(), cursor.fetchOffset(), assignment.id());
     }
@@ -82,15 +83,15 @@ final class BrokerStream {
 
     private void forget(Cursor cursor) {
         assignments.remove(cursor.partition);
-        cursor.readBy(null);
+        cursor.setStream(null);
     }
 
-    /** Whether it reads for nobody. */
+    /** Returns whether it serves no cursor. */
     boolean isIdle() {
         return assignments.isEmpty();
     }
 
-    /** Closes the stream and returns the cursors that it read for. */
+    /** Closes the stream and returns the cursors that it served. */
     List<Cursor> close() {
         closed = true;
         requests.cancel();
@@ -104,24 +105,24 @@ final class BrokerStream {
         return closed;
     }
 
-    // ---- what the broker says
+    // ---- responses
 
     void opened(long nowNanos) {
         opened = true;
-        heardNanos = nowNanos;
+        lastResponseNanos = nowNanos;
         grantIfDue();
-        assignments.values().forEach(this::ask);
+        assignments.values().forEach(this::sendAssign);
     }
 
-    /** Returns the chunk to be buffered; none, and its room given back, if it is not what a cursor waits for. */
+    /** Returns the chunk to buffer. If no cursor is waiting for it, releases its credit and returns empty. */
     Optional<BufferedChunk> received(RecordChunk chunk, long nowNanos) {
-        heardNanos = nowNanos;
+        lastResponseNanos = nowNanos;
         int bytes = chunk.getBatches().size();
         credit.received(bytes);
         Optional<Assignment> reader = find(WirePartition.fromProto(chunk.getPartition()), chunk.getAssignmentId());
-        reader.ifPresent(assignment -> assignment.heard(chunk.getHighWatermark(), nowNanos));
+        reader.ifPresent(assignment -> assignment.update(chunk.getHighWatermark(), nowNanos));
         if (reader.isEmpty() || chunk.getNextOffset() <= reader.get().cursor().fetchOffset()) {
-            giveBack(bytes);
+            releaseCredit(bytes);
             return Optional.empty();
         }
         return Optional.of(
@@ -129,18 +130,18 @@ final class BrokerStream {
     }
 
     void heartbeat(ReadHeartbeat heartbeat, long nowNanos) {
-        heardNanos = nowNanos;
+        lastResponseNanos = nowNanos;
         for (PartitionPosition position : heartbeat.getPositionsList()) {
             Assignment assignment = assignments.get(WirePartition.fromProto(position.getPartition()));
             if (assignment != null) {
-                assignment.heard(position.getHighWatermark(), nowNanos);
+                assignment.update(position.getHighWatermark(), nowNanos);
             }
         }
     }
 
-    /** The broker stopped reading a partition. Returns the cursor that has to go on elsewhere, if that waits for it still. */
+    /** Handles the end of a partition's assignment. Returns its cursor if the assignment was still current. */
     Optional<Cursor> ended(TopicPartition partition, long assignmentId, long nowNanos) {
-        heardNanos = nowNanos;
+        lastResponseNanos = nowNanos;
         Optional<Cursor> reader = find(partition, assignmentId).map(Assignment::cursor);
         reader.ifPresent(this::forget);
         return reader;
@@ -150,10 +151,13 @@ final class BrokerStream {
         return Optional.ofNullable(assignments.get(partition)).filter(assignment -> assignment.id() == assignmentId);
     }
 
-    /** Whether the broker owes a word for longer than this. Without credit it may be waiting for us. */
+    /**
+     * Returns whether an expected message is overdue. A broker without credit may be waiting for the client, so nothing
+     * is expected from it.
+     */
     boolean isSilent(long nowNanos, long silenceMaxNanos) {
-        boolean owes = !opened || credit.hasCredit();
-        return owes && nowNanos - heardNanos > silenceMaxNanos;
+        boolean expected = !opened || credit.hasCredit();
+        return expected && nowNanos - lastResponseNanos > silenceMaxNanos;
     }
 
     // ---- credit
@@ -164,8 +168,8 @@ final class BrokerStream {
         }
     }
 
-    /** Gives room back for bytes that left the buffer. */
-    void giveBack(long bytes) {
+    /** Returns the credit for bytes that left the buffer. */
+    void releaseCredit(long bytes) {
         credit.returned(bytes);
         grantIfDue();
     }

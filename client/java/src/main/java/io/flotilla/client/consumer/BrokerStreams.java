@@ -20,10 +20,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The read streams, one to each broker that is read from: opened for the first cursor that needs it, left when it reads for
- * none, is lost or falls silent.
+ * A consumer's read streams, one per broker. A stream is opened for the first cursor that needs it, and closed when it
+ * serves no cursor, fails or stops responding.
  *
- * <p>Confined to the {@link Fetcher}'s lock, under which the loop brings what brokers say.
+ * <p>Confined to the {@link Fetcher}'s lock, under which the loop delivers the responses.
  */
 final class BrokerStreams {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerStreams.class);
@@ -31,32 +31,32 @@ final class BrokerStreams {
     private final Channels channels;
     private final ConsumerSettings settings;
     private final FetchLoop loop;
-    private final CursorFailures failures;
+    private final FetchErrorHandler errors;
     private final ConsumerMetrics metrics;
     private final Consumer<BufferedChunk> arrived;
     private final Map<BrokerAddress, BrokerStream> streams = new HashMap<>();
     private long lastAssignmentId;
 
     /**
-     * @param failures decides about the cursors of a stream that is lost
-     * @param arrived  buffers a chunk
+     * @param errors handles the cursors of a failed stream
+     * @param arrived buffers a chunk
      */
     BrokerStreams(
             Channels channels,
             ConsumerSettings settings,
             FetchLoop loop,
-            CursorFailures failures,
+            FetchErrorHandler errors,
             ConsumerMetrics metrics,
             Consumer<BufferedChunk> arrived) {
         this.channels = channels;
         this.settings = settings;
         this.loop = loop;
-        this.failures = failures;
+        this.errors = errors;
         this.metrics = metrics;
         this.arrived = arrived;
     }
 
-    /** Has the leader read for the cursor, in this topic. Returns false if the client is closed. */
+    /** Attaches the cursor to the leader's stream, for this topic id. Returns false if the client is closed. */
     boolean attach(Cursor cursor, String topicId, BrokerAddress leader, long nowNanos) {
         BrokerStream stream = streams.get(leader);
         if (stream == null) {
@@ -79,13 +79,13 @@ final class BrokerStreams {
                 opening -> ReadStream.open(channels, broker, settings, new Events(opening)));
     }
 
-    /** Leaves the brokers that owe a word for longer than this. */
-    void leaveSilent(long nowNanos, long silenceMaxNanos) {
+    /** Closes the streams whose expected message is overdue. */
+    void closeSilent(long nowNanos, long silenceMaxNanos) {
         for (BrokerStream stream : List.copyOf(streams.values())) {
             if (stream.isSilent(nowNanos, silenceMaxNanos)) {
                 LOG.info("broker went silent broker={}", stream.broker);
-                leave(stream, Failure.of(ErrorCode.TIMEOUT, "broker " + stream.broker + " went silent"));
-                channels.renew(stream.broker);
+                closeFailed(stream, Failure.of(ErrorCode.TIMEOUT, "broker " + stream.broker + " went silent"));
+                channels.reconnect(stream.broker);
             }
         }
     }
@@ -104,14 +104,14 @@ final class BrokerStreams {
         streams.clear();
     }
 
-    private void leave(BrokerStream stream, Failure failure) {
+    private void closeFailed(BrokerStream stream, Failure failure) {
         streams.remove(stream.broker, stream);
-        stream.close().forEach(cursor -> failures.brokerFailed(cursor, stream.broker, failure));
+        stream.close().forEach(cursor -> errors.brokerFailed(cursor, stream.broker, failure));
     }
 
-    // ---- what brokers say
+    // ---- responses
 
-    /** Hands over to the loop, in the order of the stream. */
+    /** Passes the stream's events to the loop, in order. */
     private final class Events implements ReadStream.Listener {
         private final BrokerStream stream;
 
@@ -146,7 +146,7 @@ final class BrokerStreams {
         public void ended(TopicPartition partition, long assignmentId, Failure failure) {
             loop.execute(() -> stream.ended(partition, assignmentId, System.nanoTime())
                     .ifPresent(cursor -> {
-                        failures.ended(cursor, stream.broker, failure);
+                        errors.ended(cursor, stream.broker, failure);
                         loop.reconcile();
                     }));
         }
@@ -170,7 +170,7 @@ final class BrokerStreams {
                         "read stream lost broker={} cause={}",
                         stream.broker,
                         failure.cause().getMessage());
-                leave(stream, failure);
+                closeFailed(stream, failure);
                 loop.reconcile();
             }
         }

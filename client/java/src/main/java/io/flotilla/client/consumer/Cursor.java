@@ -2,8 +2,8 @@ package io.flotilla.client.consumer;
 
 import io.flotilla.client.Position;
 import io.flotilla.client.TopicPartition;
-import io.flotilla.client.metadata.FoundOffset;
-import io.flotilla.client.transport.RetrySchedule;
+import io.flotilla.client.metadata.ResolvedOffset;
+import io.flotilla.client.transport.ExponentialBackoff;
 import io.flotilla.protocol.error.LogException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -11,33 +11,33 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the consumer is in one assigned partition, and what it lacks to get on there.
+ * The consumer's state for one assigned partition: its position, and whether it needs an offset lookup or a stream.
  *
- * <p>Pure; confined to the {@link Fetcher}'s lock. Times are of {@link System#nanoTime}.
+ * <p>Pure; confined to the {@link Fetcher}'s lock. Times are {@link System#nanoTime} values.
  */
 final class Cursor {
     final TopicPartition partition;
 
-    /** Which topic is meant; empty for whichever has the name. */
+    /** The id of the intended topic; empty for whichever topic has the name. */
     final String assignedTopicId;
 
-    final Attempts attempts;
+    final RetryState retryState;
 
-    /** Where to begin. */
+    /** The start position. */
     private Position start;
 
     private boolean lookingUp;
 
-    /** How far it has come from there; null until it is known which offset that is. */
-    private @Nullable Course course;
+    /** Null until the start position is resolved to an offset. */
+    private @Nullable ReadProgress progress;
 
-    /** Number of the course: how often it went elsewhere without being asked to. */
-    private int detours;
+    /** How often the position was reset automatically. */
+    private int resetCount;
 
-    /** Where to go on once all that is buffered is returned; null while that only takes more of the same course. */
-    private @Nullable Position detour;
+    /** The position to reset to once the buffered records are returned; null if no reset is pending. */
+    private @Nullable Position pendingReset;
 
-    /** Grows with each seek and pause, so that chunks from before are told apart. */
+    /** Increases with each seek and pause, so that older chunks can be recognized. */
     private long epoch;
 
     private boolean paused;
@@ -45,44 +45,45 @@ final class Cursor {
     /** The stream that reads the partition; null while none does. */
     private @Nullable BrokerStream stream;
 
-    /** When a broker last said how far the partition is. */
-    private long heardNanos;
+    /** When a broker last reported the high watermark. */
+    private long highWatermarkNanos;
 
     private OptionalLong highWatermark = OptionalLong.empty();
 
-    /** What {@code poll} is to throw once all that is buffered is returned. */
+    /** What {@code poll} throws once the buffered records are returned. */
     private @Nullable LogException error;
 
-    Cursor(TopicPartition partition, Start start, RetrySchedule retries, long nowNanos) {
+    Cursor(TopicPartition partition, StartPosition startPosition, ExponentialBackoff retries, long nowNanos) {
         this.partition = partition;
-        this.assignedTopicId = start.topicId();
-        this.attempts = new Attempts(retries, nowNanos);
-        moveTo(start.position(), assignedTopicId);
+        this.assignedTopicId = startPosition.topicId();
+        this.retryState = new RetryState(retries, nowNanos);
+        moveTo(startPosition.position(), assignedTopicId);
     }
 
-    // ---- where the user wants it
+    // ---- seek, pause and resume
 
     void seek(Position target) {
         detach();
-        // What was read is in the topic that it was read from; any other place is in the one that has the name now.
+        // A record's position refers to the topic that it was read from; any other position refers to the topic that
+        // has the name now.
         boolean ofRecord = target instanceof Position.AtRecord;
-        moveTo(target, ofRecord && course != null ? course.topicId() : assignedTopicId);
+        moveTo(target, ofRecord && progress != null ? progress.topicId() : assignedTopicId);
     }
 
-    /** Goes elsewhere and forgets what stood in the way. */
+    /** Changes the position and clears any error. */
     private void moveTo(Position target, String topicId) {
         epoch++;
         error = null;
-        attempts.forgetDenials();
+        retryState.resetNotFound();
         lookingUp = false;
         start = target;
-        detour = null;
+        pendingReset = null;
         if (target instanceof Position.AtOffset at) {
-            course = Course.from(detours, topicId, at.offset(), at.offset());
+            progress = ReadProgress.from(resetCount, topicId, at.offset(), at.offset());
         } else if (target instanceof Position.AtRecord at) {
-            course = Course.from(detours, topicId, at.readFrom(), at.returnFrom());
+            progress = ReadProgress.from(resetCount, topicId, at.readFrom(), at.returnFrom());
         } else {
-            course = null;
+            progress = null;
         }
     }
 
@@ -100,101 +101,104 @@ final class Cursor {
         return paused;
     }
 
-    /** The partition is not assigned any more. */
+    /** Called when the partition is no longer assigned. */
     void abandon() {
         detach();
         epoch++;
     }
 
-    /** What was read ahead is to come again. */
+    /** Drops the prefetched records, so that they are fetched again. */
     private void dropBuffered() {
-        Course current = course;
+        ReadProgress current = progress;
         if (current == null) {
-            return; // the answer to a look-up is still to count
+            return; // the result of a pending lookup must still apply
         }
         if (current.chunksBuffered() > 0) {
-            error = null; // which lay behind them, and is found again
+            error = null; // the error came after them, and will occur again
         }
         epoch++;
-        detour = null;
-        course = current.dropped();
+        pendingReset = null;
+        progress = current.dropped();
     }
 
     // ---- the position
 
-    /** Whether somebody has to find out where to begin. */
-    boolean wantsPosition(long nowNanos) {
-        return course == null && !lookingUp && error == null && attempts.isDue(nowNanos);
+    /** Returns whether an offset lookup should start now. */
+    boolean needsPosition(long nowNanos) {
+        return progress == null && !lookingUp && error == null && retryState.isDue(nowNanos);
     }
 
-    /** Returns what is to be looked up; empty if the position is known. */
-    Optional<Position> beginLookUp() {
-        lookingUp = course == null;
+    /** Returns the position to resolve; empty if the offset is known. */
+    Optional<Position> beginLookup() {
+        lookingUp = progress == null;
         return lookingUp ? Optional.of(start) : Optional.empty();
     }
 
-    void lookedUp(FoundOffset found) {
+    void lookedUp(ResolvedOffset found) {
         moveTo(Position.offset(found.offset()), found.topicId());
     }
 
-    void lookUpFailed() {
+    void lookupFailed() {
         lookingUp = false;
     }
 
-    /** Offset of the next record {@code poll} returns; empty while that is being looked up. */
+    /** Returns the offset of the next record that {@code poll} returns; empty while that is being looked up. */
     OptionalLong position() {
-        return course == null ? OptionalLong.empty() : OptionalLong.of(course.position());
+        return progress == null ? OptionalLong.empty() : OptionalLong.of(progress.position());
     }
 
-    /** How far it is; empty while it is being looked up where to begin. */
-    Optional<Course> course() {
-        return Optional.ofNullable(course);
+    /** Returns the progress; empty while the start position is being resolved. */
+    Optional<ReadProgress> progress() {
+        return Optional.ofNullable(progress);
     }
 
     /**
-     * As {@link #course()}.
+     * Like {@link #progress()}, but throws if the lookup has failed.
      *
-     * @throws LogException why it cannot be found out where to begin
+     * @throws LogException why the start position cannot be resolved
      */
-    Optional<Course> courseOrFailure() {
-        if (error != null && course == null) {
+    Optional<ReadProgress> progressOrThrow() {
+        if (error != null && progress == null) {
             throw error;
         }
-        return course();
+        return progress();
     }
 
-    /** Grows whenever the cursor goes elsewhere than it was about to. */
+    /** Increases whenever the position changes other than by reading. */
     long epoch() {
         return epoch;
     }
 
     // ---- the topic
 
-    /** Id of the topic that the position is of; empty until that is known, and then any topic of the name will do. */
+    /**
+     * Returns the id of the position's topic. It is empty until it is known, and any topic with the name is accepted
+     * until then.
+     */
     String topicId() {
-        return known().topicId();
+        return requireProgress().topicId();
     }
 
-    /** A broker has read from the position in this topic. */
-    void readIn(String topicId) {
-        if (known().topicId().isEmpty()) {
-            course = known().in(topicId);
+    /** Binds the position to the topic from which a broker has served it. */
+    void bindTopicId(String topicId) {
+        if (requireProgress().topicId().isEmpty()) {
+            progress = requireProgress().withTopicId(topicId);
         }
     }
 
-    // ---- the stream, and what comes by it
+    // ---- the stream and its chunks
 
-    boolean wantsStream(long nowNanos) {
+    boolean needsStream(long nowNanos) {
         return stream == null
-                && course != null
-                && detour == null
+                && progress != null
+                && pendingReset == null
                 && !paused
                 && error == null
-                && attempts.isDue(nowNanos);
+                && retryState.isDue(nowNanos);
     }
 
-    /** For {@link BrokerStream}, which keeps both sides in step. */
-    void readBy(@Nullable BrokerStream reader) {
+    /** Only for {@link BrokerStream}, which keeps both sides of the link consistent. */
+    void setStream(@Nullable BrokerStream reader) {
         stream = reader;
     }
 
@@ -205,97 +209,97 @@ final class Cursor {
         }
     }
 
-    /** Offset of the next record to come from the broker. */
+    /** Returns the offset of the next record from the broker. */
     long fetchOffset() {
-        return known().fetchOffset();
+        return requireProgress().fetchOffset();
     }
 
-    /** Takes a chunk that leads up to {@code nextOffset}, which is behind {@link #fetchOffset}. */
+    /** Accepts a chunk that ends before {@code nextOffset}, which is greater than {@link #fetchOffset}. */
     BufferedChunk buffer(ByteBuffer batches, long nextOffset, BrokerStream from) {
-        BufferedChunk arrived = new BufferedChunk(this, epoch, batches, known(), nextOffset, from);
-        course = known().buffered(nextOffset);
+        BufferedChunk arrived = new BufferedChunk(this, epoch, batches, requireProgress(), nextOffset, from);
+        progress = requireProgress().buffered(nextOffset);
         return arrived;
     }
 
-    /** The user has come so far in a chunk that is current. */
+    /** Advances the position within a current chunk. */
     void returnedUpTo(long offset) {
-        course = known().returnedUpTo(offset);
+        progress = requireProgress().returnedUpTo(offset);
     }
 
-    /** A chunk that is current has left the buffer. */
+    /** Called when a current chunk has left the buffer. */
     void released() {
-        course = known().released();
-        turn();
+        progress = requireProgress().released();
+        applyPendingReset();
     }
 
-    /** For what happens only where a partition is being read. */
-    private Course known() {
-        Course current = course;
+    /** For operations that are possible only after the start position is resolved. */
+    private ReadProgress requireProgress() {
+        ReadProgress current = progress;
         if (current == null) {
             throw new IllegalStateException(partition + " is read before it is known where to begin: " + start);
         }
         return current;
     }
 
-    void heardOf(long newHighWatermark, long nowNanos) {
+    void updateHighWatermark(long newHighWatermark, long nowNanos) {
         highWatermark = OptionalLong.of(newHighWatermark);
-        heardNanos = nowNanos;
-        attempts.succeeded();
+        highWatermarkNanos = nowNanos;
+        retryState.succeeded();
     }
 
     OptionalLong highWatermark() {
         return highWatermark;
     }
 
-    /** Committed records in front of the position, as far as known. */
+    /** Returns the known lag in records. */
     long lag() {
         return highWatermark.isPresent()
                 ? Math.max(0, highWatermark.getAsLong() - position().orElse(Long.MAX_VALUE))
                 : 0;
     }
 
-    /** Whether everything committed is read, as a broker has said no longer than {@code silenceMaxNanos} ago. */
-    boolean isReadToItsEnd(long nowNanos, long silenceMaxNanos) {
+    /** Returns whether the position has reached a high watermark that is less than {@code silenceMaxNanos} old. */
+    boolean isCaughtUp(long nowNanos, long silenceMaxNanos) {
         return stream != null
-                && nowNanos - heardNanos < silenceMaxNanos
+                && nowNanos - highWatermarkNanos < silenceMaxNanos
                 && highWatermark.isPresent()
                 && position().orElse(-1) >= highWatermark.getAsLong();
     }
 
-    // ---- what stands in the way
+    // ---- errors and resets
 
-    /** Gives up until the user seeks elsewhere. */
+    /** Fails the partition until the application seeks. */
     void fail(LogException failure) {
         error = failure;
     }
 
-    /** Gives up in front of a record that cannot be read; what was read ahead is dropped. */
+    /** Fails the partition at an unreadable record, and drops the prefetched records. */
     void failAtPosition(LogException failure) {
         detach();
         dropBuffered();
         error = failure;
     }
 
-    /** What {@code poll} is to throw now: what came before the failure is returned first. */
+    /** Returns what {@code poll} must throw now. Records before the error are returned first. */
     Optional<LogException> failureToThrow() {
-        boolean buffered = course != null && course.chunksBuffered() > 0;
+        boolean buffered = progress != null && progress.chunksBuffered() > 0;
         return buffered || paused ? Optional.empty() : Optional.ofNullable(error);
     }
 
     /**
-     * Reads on elsewhere, once all that is buffered is returned. Records that were returned before may lie there too, and then
-     * come again.
+     * Resets the position once the buffered records are returned. Records that were already returned may then be
+     * returned again.
      */
-    void jumpTo(Position target) {
-        detour = target;
-        turn();
+    void resetTo(Position target) {
+        pendingReset = target;
+        applyPendingReset();
     }
 
-    private void turn() {
-        Position target = detour;
-        if (target != null && known().chunksBuffered() == 0) {
-            detours++;
-            moveTo(target, known().topicId());
+    private void applyPendingReset() {
+        Position target = pendingReset;
+        if (target != null && requireProgress().chunksBuffered() == 0) {
+            resetCount++;
+            moveTo(target, requireProgress().topicId());
         }
     }
 }

@@ -6,16 +6,16 @@ import io.flotilla.client.ClientSettings;
 import io.flotilla.client.ConsumerSettings;
 import io.flotilla.client.Position;
 import io.flotilla.client.TopicPartition;
-import io.flotilla.client.metadata.FoundOffset;
 import io.flotilla.client.metadata.MetadataCache;
-import io.flotilla.client.metadata.OffsetFinder;
-import io.flotilla.client.metadata.TopicView;
+import io.flotilla.client.metadata.OffsetFetcher;
+import io.flotilla.client.metadata.ResolvedOffset;
+import io.flotilla.client.metadata.TopicMetadata;
 import io.flotilla.client.metrics.ConsumerMetrics;
 import io.flotilla.client.metrics.ConsumerState;
 import io.flotilla.client.transport.Channels;
 import io.flotilla.client.transport.EventLoop;
+import io.flotilla.client.transport.ExponentialBackoff;
 import io.flotilla.client.transport.Failure;
-import io.flotilla.client.transport.RetrySchedule;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import java.util.Collection;
@@ -29,32 +29,33 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads ahead: keeps each assigned partition on a read stream to its leader and buffers what comes. Whatever happens ends
- * in {@link #reconcile}, which compares what is wanted with what is and closes the gap.
+ * Prefetches records: keeps each assigned partition on a read stream to its leader, and buffers the chunks. Every event
+ * ends in {@link #reconcile}, which starts the lookups and streams that are missing.
  *
- * <p>Threading: safe. The user's thread moves cursors and takes chunks, the loop thread handles events, both under the
- * object's lock, which the guarded parts need too. {@link #signal} tells the user's thread what it waits for.
+ * <p>Threading: thread-safe. The application's thread moves cursors and takes chunks, and the loop thread handles
+ * events. Both hold this object's lock, which also guards its components. {@link #signal} wakes the application's
+ * thread.
  */
 final class Fetcher implements ConsumerState {
-    /** A broker that misses this many heartbeats in a row is left. */
+    /** A stream is closed after this many consecutive missed heartbeats. */
     private static final int HEARTBEATS_MISSED_MAX = 3;
 
     private final ClientSettings client;
     private final MetadataCache metadata;
-    private final OffsetFinder offsets;
+    private final OffsetFetcher offsets;
     private final ConsumerMetrics metrics;
     private final PollSignal signal = new PollSignal(this);
     private final FetchLoop loop;
     private final long heartbeatsMissedNanos;
 
     @GuardedBy("this")
-    private final Cursors cursors = new Cursors(this::schedule);
+    private final Cursors cursors = new Cursors(this::newBackoff);
 
     @GuardedBy("this")
     private final ChunkBuffer buffer = new ChunkBuffer();
 
     @GuardedBy("this")
-    private final CursorFailures failures;
+    private final FetchErrorHandler errors;
 
     @GuardedBy("this")
     private final BrokerStreams streams;
@@ -67,7 +68,7 @@ final class Fetcher implements ConsumerState {
             ConsumerSettings settings,
             Channels channels,
             MetadataCache metadata,
-            OffsetFinder offsets,
+            OffsetFetcher offsets,
             EventLoop loop,
             String group) {
         this.client = client;
@@ -76,14 +77,14 @@ final class Fetcher implements ConsumerState {
         this.loop = new FetchLoop(loop, this, this::reconcile);
         this.heartbeatsMissedNanos = settings.heartbeatInterval().toNanos() * HEARTBEATS_MISSED_MAX;
         this.metrics = client.metrics().consumer(group, this);
-        this.failures =
-                new CursorFailures(settings.outOfRange(), client.topicGrace(), System::nanoTime, new Consequences());
-        this.streams = new BrokerStreams(channels, settings, this.loop, failures, metrics, this::arrived);
+        this.errors = new FetchErrorHandler(
+                settings.outOfRange(), client.topicGrace(), System::nanoTime, new ErrorListener());
+        this.streams = new BrokerStreams(channels, settings, this.loop, errors, metrics, this::arrived);
         this.loop.reconcileEvery(settings.heartbeatInterval().toNanos());
     }
 
-    private RetrySchedule schedule() {
-        return new RetrySchedule(client.retryBackoffMin(), client.retryBackoffMax(), new SplittableRandom());
+    private ExponentialBackoff newBackoff() {
+        return new ExponentialBackoff(client.retryBackoffMin(), client.retryBackoffMax(), new SplittableRandom());
     }
 
     ConsumerMetrics metrics() {
@@ -103,16 +104,19 @@ final class Fetcher implements ConsumerState {
         signal.close();
     }
 
-    // ---- what the user wants
+    // ---- assign, seek, pause and resume
 
     Set<TopicPartition> assign(Collection<TopicPartition> partitions, Position start) {
-        Map<TopicPartition, Start> starts = new HashMap<>();
-        partitions.forEach(partition -> starts.put(partition, Start.at(start)));
+        Map<TopicPartition, StartPosition> starts = new HashMap<>();
+        partitions.forEach(partition -> starts.put(partition, StartPosition.at(start)));
         return assign(starts);
     }
 
-    /** Reads exactly these from now on; the start counts for those that are new. Returns those that go on where they are. */
-    synchronized Set<TopicPartition> assign(Map<TopicPartition, Start> starts) {
+    /**
+     * Replaces the assignment. The start positions apply only to new partitions. Returns the partitions that keep their
+     * position.
+     */
+    synchronized Set<TopicPartition> assign(Map<TopicPartition, StartPosition> starts) {
         Set<TopicPartition> goingOn = cursors.assign(starts, System.nanoTime());
         buffer.dropStale();
         wake();
@@ -136,12 +140,12 @@ final class Fetcher implements ConsumerState {
         wake();
     }
 
-    /** Looks soon at what there is to do. */
+    /** Schedules a reconciliation. */
     void wake() {
         loop.reconcileSoon();
     }
 
-    // ---- where it is
+    // ---- positions and lag
 
     synchronized Set<TopicPartition> assignment() {
         return cursors.partitions();
@@ -151,24 +155,24 @@ final class Fetcher implements ConsumerState {
         return cursors.paused();
     }
 
-    /** How far the partition is read; empty while it is being looked up where to begin. */
-    synchronized Optional<Course> course(TopicPartition partition) {
-        return cursors.get(partition).courseOrFailure();
+    /** Returns the partition's progress; empty while its start position is being resolved. */
+    synchronized Optional<ReadProgress> progress(TopicPartition partition) {
+        return cursors.get(partition).progressOrThrow();
     }
 
-    /** Of every partition for which it is known where to begin. */
-    synchronized Map<TopicPartition, Course> courses() {
-        return cursors.courses();
+    /** Returns the progress of every partition whose start position is resolved. */
+    synchronized Map<TopicPartition, ReadProgress> progressByPartition() {
+        return cursors.progress();
     }
 
     synchronized OptionalLong highWatermark(TopicPartition partition) {
         return cursors.get(partition).highWatermark();
     }
 
-    /** Whether everything committed in the partition is read, as its leader has said a moment ago. */
-    synchronized boolean isReadToItsEnd(TopicPartition partition) {
+    /** Returns whether the position has reached a high watermark that the leader reported recently. */
+    synchronized boolean isCaughtUp(TopicPartition partition) {
         return cursors.find(partition)
-                .filter(cursor -> cursor.isReadToItsEnd(System.nanoTime(), heartbeatsMissedNanos))
+                .filter(cursor -> cursor.isCaughtUp(System.nanoTime(), heartbeatsMissedNanos))
                 .isPresent();
     }
 
@@ -182,9 +186,9 @@ final class Fetcher implements ConsumerState {
         return cursors.lagRecordsMax();
     }
 
-    // ---- chunks out, on the user's thread
+    // ---- taking chunks, on the application's thread
 
-    /** The next chunk, if there is one; to be released by whoever takes it. */
+    /** Removes the next chunk, if there is one. The caller must release it. */
     synchronized Optional<BufferedChunk> takeChunk() {
         return buffer.take();
     }
@@ -193,23 +197,23 @@ final class Fetcher implements ConsumerState {
         return chunk.isCurrent();
     }
 
-    /** Says how far the user has come in a chunk, unless a seek or pause has made the chunk meaningless. */
+    /** Advances the position within a chunk, unless a seek or pause has made the chunk stale. */
     synchronized void advance(BufferedChunk chunk, long position) {
         if (chunk.isCurrent()) {
             chunk.cursor().returnedUpTo(position);
         }
     }
 
-    /** The chunk is read or dropped: its bytes may be used for others. */
+    /** Returns the credit of a chunk that was read or dropped. */
     synchronized void release(BufferedChunk chunk) {
         buffer.release(chunk);
         long now = System.nanoTime();
-        if (chunk.cursor().wantsStream(now) || chunk.cursor().wantsPosition(now)) {
-            wake(); // it was the last one in front of a detour
+        if (chunk.cursor().needsStream(now) || chunk.cursor().needsPosition(now)) {
+            wake(); // it was the last chunk before a pending reset
         }
     }
 
-    /** Bytes of a partition turned out to be unreadable. */
+    /** Fails a partition whose chunk is unreadable. */
     synchronized void corrupt(BufferedChunk chunk, LogException failure) {
         if (chunk.isCurrent()) {
             chunk.cursor().failAtPosition(failure);
@@ -217,92 +221,90 @@ final class Fetcher implements ConsumerState {
         }
     }
 
-    /**
-     * @throws LogException of a partition that failed and has nothing left to return
-     */
+    /** @throws LogException the error of a partition that failed and has nothing left to return */
     synchronized void throwFailures() {
         cursors.throwFailures();
     }
 
-    // ---- closing the gap, on the loop
+    // ---- reconciliation, on the loop
 
     private synchronized void reconcile() {
         if (closed) {
             return;
         }
         long now = System.nanoTime();
-        streams.leaveSilent(
+        streams.closeSilent(
                 now,
                 Math.max(heartbeatsMissedNanos, client.leaderCheckInterval().toNanos()));
-        List<Cursor> unplaced = cursors.wantingPosition(now);
+        List<Cursor> unplaced = cursors.needingPosition(now);
         if (!unplaced.isEmpty()) {
-            lookUp(new PositionLookUp(unplaced));
+            lookUp(new PositionLookup(unplaced));
         }
-        cursors.wantingStream(now).forEach(cursor -> attach(cursor, now));
+        cursors.needingStream(now).forEach(cursor -> attach(cursor, now));
         streams.closeIdle();
     }
 
     @GuardedBy("this")
-    private void lookUp(PositionLookUp question) {
+    private void lookUp(PositionLookup lookup) {
         loop.after(
-                offsets.locate(question.positions(), client.requestTimeout()),
-                (found, thrown) -> lookedUp(question, found, thrown));
+                offsets.locate(lookup.positions(), client.requestTimeout()),
+                (found, thrown) -> lookedUp(lookup, found, thrown));
     }
 
     private synchronized void lookedUp(
-            PositionLookUp question, @Nullable Map<TopicPartition, FoundOffset> found, @Nullable Throwable thrown) {
+            PositionLookup lookup, @Nullable Map<TopicPartition, ResolvedOffset> found, @Nullable Throwable thrown) {
         if (found != null) {
-            question.answered(found, failures);
+            lookup.completed(found, errors);
             signal.changed();
         } else if (thrown != null) {
-            question.failed(thrown, failures).forEach(this::lookUp);
+            lookup.failed(thrown, errors).forEach(this::lookUp);
         }
         reconcile();
     }
 
     @GuardedBy("this")
     private void attach(Cursor cursor, long now) {
-        TopicView topic = metadata.topic(cursor.partition.topic()).orElse(null);
+        TopicMetadata topic = metadata.topic(cursor.partition.topic()).orElse(null);
         BrokerAddress leader = topic == null
                 ? null
                 : topic.leaderOf(cursor.partition.partition()).orElse(null);
         if (topic == null || leader == null) {
             findLeader(cursor);
         } else if (!cursor.topicId().isEmpty() && !cursor.topicId().equals(topic.topicId())) {
-            failures.replaced(cursor, topic.topicId());
+            errors.topicRecreated(cursor, topic.topicId());
         } else if (!streams.attach(cursor, topic.topicId(), leader, now)) {
-            failures.retryLater(cursor, false);
+            errors.retryLater(cursor, false);
         }
     }
 
     @GuardedBy("this")
     private void findLeader(Cursor cursor) {
         long epoch = cursor.epoch();
-        failures.retryLater(cursor, false);
+        errors.retryLater(cursor, false);
         loop.after(
                 metadata.refresh(cursor.partition.topic()),
-                (topic, thrown) -> soughtLeader(cursor, epoch, topic, thrown));
+                (topic, thrown) -> onLeaderLookup(cursor, epoch, topic, thrown));
     }
 
-    private synchronized void soughtLeader(
-            Cursor cursor, long epoch, @Nullable TopicView topic, @Nullable Throwable thrown) {
+    private synchronized void onLeaderLookup(
+            Cursor cursor, long epoch, @Nullable TopicMetadata topic, @Nullable Throwable thrown) {
         if (thrown instanceof LogException refused
-                && (refused.code() == ErrorCode.INVALID_REQUEST || Failure.isOfAccess(refused.code()))) {
-            if (cursor.epoch() == epoch) { // such as when no address leads to a broker
-                failures.giveUp(cursor, refused);
+                && (refused.code() == ErrorCode.INVALID_REQUEST || Failure.isAuthError(refused.code()))) {
+            if (cursor.epoch() == epoch) { // for example, no address leads to a broker
+                errors.fail(cursor, refused);
             }
             return;
         }
-        Optional<LogException> denial =
+        Optional<LogException> notFound =
                 thrown instanceof LogException failure && failure.code() == ErrorCode.UNKNOWN_TOPIC
                         ? Optional.of(failure)
-                        : Optional.ofNullable(topic).flatMap(known -> known.denialOf(cursor.partition.partition()));
-        if (denial.isPresent()) {
+                        : Optional.ofNullable(topic).flatMap(known -> known.errorFor(cursor.partition.partition()));
+        if (notFound.isPresent()) {
             if (cursor.epoch() == epoch) {
-                failures.denied(cursor, denial.get());
+                errors.notFound(cursor, notFound.get());
             }
         } else if (thrown == null && metadata.leader(cursor.partition).isPresent()) {
-            cursor.attempts.now(System.nanoTime());
+            cursor.retryState.retryNow(System.nanoTime());
             reconcile();
         }
     }
@@ -312,8 +314,8 @@ final class Fetcher implements ConsumerState {
         signal.changed();
     }
 
-    /** Called under the lock, as all that decides about cursors. */
-    private final class Consequences implements CursorFailures.Consequences {
+    /** Called under the lock, like everything that changes cursors. */
+    private final class ErrorListener implements FetchErrorHandler.Listener {
         @Override
         public void leaderFailed(TopicPartition partition, BrokerAddress broker, Failure failure) {
             metadata.leaderFailed(partition, broker, failure);
@@ -325,7 +327,7 @@ final class Fetcher implements ConsumerState {
         }
 
         @Override
-        public void gaveUp() {
+        public void cursorFailed() {
             signal.changed();
         }
     }

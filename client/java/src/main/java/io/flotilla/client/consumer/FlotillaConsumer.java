@@ -10,10 +10,10 @@ import io.flotilla.client.TopicPartition;
 import io.flotilla.client.WakeupException;
 import io.flotilla.client.intercept.ReadInterceptors;
 import io.flotilla.client.metadata.MetadataCache;
-import io.flotilla.client.metadata.OffsetFinder;
+import io.flotilla.client.metadata.OffsetFetcher;
 import io.flotilla.client.metrics.ConsumerMetrics;
 import io.flotilla.client.parts.PartAssembler;
-import io.flotilla.client.transport.Answers;
+import io.flotilla.client.transport.BlockingCalls;
 import io.flotilla.client.transport.Channels;
 import io.flotilla.client.transport.EventLoop;
 import io.flotilla.protocol.error.ErrorCode;
@@ -36,33 +36,35 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * The consumer's outside: keeps strange threads out, and decodes on the user's thread what the {@link Fetcher} buffered.
+ * Implements {@link Consumer}. It rejects concurrent use, and decodes the {@link Fetcher}'s chunks on the application's
+ * thread.
  *
- * <p>Threading: as {@link Consumer} says; the reader is confined to whatever thread is inside.
+ * <p>Threading: as documented in {@link Consumer}. The chunk reader is confined to the thread that is using the
+ * consumer.
  */
 public final class FlotillaConsumer implements Consumer {
     private static final Logger LOG = LoggerFactory.getLogger(FlotillaConsumer.class);
 
     private final ClientSettings client;
     private final ConsumerSettings settings;
-    private final OffsetFinder offsets;
+    private final OffsetFetcher offsets;
     private final ReadInterceptors interceptors;
     private final Runnable onClosed;
     private final EventLoop loop;
     private final Fetcher fetcher;
     private final PollSignal signal;
-    private final PollClock clock;
+    private final PollTimer pollTimer;
     private final PartAssembler parts;
-    private final OneThread thread = new OneThread("the consumer");
+    private final ExclusiveAccess access = new ExclusiveAccess("the consumer");
     private volatile boolean closed;
     private @Nullable OpenChunk open;
     private boolean hasRewound;
 
-    /** A chunk of which the user has seen a part. */
+    /** A partially returned chunk. */
     private record OpenChunk(BufferedChunk chunk, ChunkReader reader) {}
 
     /**
-     * @param group    whose member it reads for, for metrics; empty for none
+     * @param group the consumer group, for metrics; empty for none
      * @param onClosed called once when the consumer is closed
      */
     public FlotillaConsumer(
@@ -70,7 +72,7 @@ public final class FlotillaConsumer implements Consumer {
             ConsumerSettings settings,
             Channels channels,
             MetadataCache metadata,
-            OffsetFinder offsets,
+            OffsetFetcher offsets,
             String group,
             Runnable onClosed) {
         this.client = client;
@@ -82,18 +84,18 @@ public final class FlotillaConsumer implements Consumer {
         this.fetcher = new Fetcher(client, settings, channels, metadata, offsets, loop, group);
         this.signal = fetcher.signal();
         this.parts = new PartAssembler(
-                settings.largeValueBytesMax(), settings.largeValueTimeout().toNanos(), this::leftOut);
-        this.clock = new PollClock(fetcher.metrics());
+                settings.largeValueBytesMax(), settings.largeValueTimeout().toNanos(), this::valueSkipped);
+        this.pollTimer = new PollTimer(fetcher.metrics());
     }
 
-    private void leftOut(TopicPartition partition, long offset, String why) {
+    private void valueSkipped(TopicPartition partition, long offset, String why) {
         LOG.warn("left out a value that is not complete partition={} offset={} cause={}", partition, offset, why);
         fetcher.metrics().valueLeftOut();
     }
 
     @Override
     public void assign(Collection<TopicPartition> partitions, Position start) {
-        alone(() -> {
+        exclusively(() -> {
             parts.retain(fetcher.assign(partitions, start));
             return null;
         });
@@ -105,11 +107,11 @@ public final class FlotillaConsumer implements Consumer {
     }
 
     /**
-     * {@link #assign(Collection, Position)} with a start of its own for each partition, which counts only for those that are
-     * new.
+     * Like {@link #assign(Collection, Position)}, with a start position for each partition. It applies only to new
+     * partitions.
      */
-    public void assign(Map<TopicPartition, Start> starts) {
-        alone(() -> {
+    public void assign(Map<TopicPartition, StartPosition> starts) {
+        exclusively(() -> {
             parts.retain(fetcher.assign(starts));
             return null;
         });
@@ -117,12 +119,12 @@ public final class FlotillaConsumer implements Consumer {
 
     @Override
     public Set<TopicPartition> assignment() {
-        return alone(fetcher::assignment);
+        return exclusively(fetcher::assignment);
     }
 
     @Override
     public void seek(TopicPartition partition, Position position) {
-        alone(() -> {
+        exclusively(() -> {
             if (position instanceof Position.AtRecord record) {
                 seekToRecord(partition, record);
             } else {
@@ -135,33 +137,33 @@ public final class FlotillaConsumer implements Consumer {
 
     private void seekToRecord(TopicPartition partition, Position.AtRecord target) {
         fetcher.seek(partition, parts.withoutSkipping(partition, target, () -> {
-            Course course = fetcher.courses().get(partition);
-            return course == null ? Long.MAX_VALUE : course.position();
+            ReadProgress readProgress = fetcher.progressByPartition().get(partition);
+            return readProgress == null ? Long.MAX_VALUE : readProgress.position();
         }));
     }
 
     @Override
     public List<ConsumerRecord> poll(Duration timeout) {
-        return alone(() -> {
-            clock.begin();
+        return exclusively(() -> {
+            pollTimer.begin();
             try {
                 return read(timeout);
             } finally {
-                clock.end();
+                pollTimer.end();
             }
         });
     }
 
-    /** {@link #poll} as a part of somebody else's. */
+    /** Like {@link #poll}, for a group consumer that measures its own poll interval. */
     public List<ConsumerRecord> read(Duration timeout) {
-        return alone(() -> {
+        return exclusively(() -> {
             List<ConsumerRecord> records = pollUntil(System.nanoTime() + timeout.toNanos());
             fetcher.metrics().returned(records.size());
             return intercepted(records);
         });
     }
 
-    /** Hears of what it does. */
+    /** Returns the consumer's metrics. */
     public ConsumerMetrics metrics() {
         return fetcher.metrics();
     }
@@ -175,11 +177,11 @@ public final class FlotillaConsumer implements Consumer {
         }
     }
 
-    /** The next poll returns these again. */
+    /** Seeks back, so that the next poll returns these records again. */
     private void moveBackTo(List<ConsumerRecord> records) {
         Map<TopicPartition, ConsumerRecord> firsts = new HashMap<>();
         records.forEach(record -> firsts.putIfAbsent(record.partition(), record));
-        // Of several values that lie between each other, the first to end need not be the first to begin.
+        // If large values are interleaved, the first to end need not be the first to begin.
         Map<TopicPartition, Long> starts = new HashMap<>();
         records.forEach(record -> starts.merge(record.partition(), record.startOffset(), Math::min));
         firsts.forEach((partition, first) ->
@@ -192,10 +194,10 @@ public final class FlotillaConsumer implements Consumer {
             if (signal.takeWakeup()) {
                 throw new WakeupException();
             }
-            boolean nudged = signal.takeNudge();
+            boolean endRequested = signal.takeEndPoll();
             List<ConsumerRecord> records = drain();
-            parts.expire(System.nanoTime(), fetcher::isReadToItsEnd);
-            if (nudged || !records.isEmpty()) {
+            parts.expire(System.nanoTime(), fetcher::isCaughtUp);
+            if (endRequested || !records.isEmpty()) {
                 return records;
             }
             fetcher.throwFailures();
@@ -216,7 +218,7 @@ public final class FlotillaConsumer implements Consumer {
         }
     }
 
-    /** Decodes what is buffered, up to the most records of one poll. */
+    /** Decodes the buffered chunks, up to the record limit of one poll. */
     private List<ConsumerRecord> drain() {
         List<ConsumerRecord> records = new ArrayList<>();
         while (records.size() < settings.pollRecordsMax()) {
@@ -234,7 +236,7 @@ public final class FlotillaConsumer implements Consumer {
     private @Nullable OpenChunk openNext() {
         BufferedChunk chunk = fetcher.takeChunk().orElse(null);
         if (chunk != null) {
-            parts.follow(chunk.cursor().partition, chunk.course().number());
+            parts.follow(chunk.cursor().partition, chunk.progress().resetCount());
             open = new OpenChunk(
                     chunk,
                     new ChunkReader(
@@ -249,7 +251,7 @@ public final class FlotillaConsumer implements Consumer {
         return open;
     }
 
-    /** Returns whether to go on with the next chunk. */
+    /** Returns whether to continue with the next chunk. */
     private boolean read(OpenChunk current, List<ConsumerRecord> records) {
         if (!fetcher.isCurrent(current.chunk())) {
             close(current);
@@ -296,12 +298,12 @@ public final class FlotillaConsumer implements Consumer {
 
     @Override
     public long position(TopicPartition partition) {
-        return alone(() -> {
+        return exclusively(() -> {
             long deadlineNanos = System.nanoTime() + client.requestTimeout().toNanos();
             fetcher.wake();
             long seen = signal.changes();
-            Optional<Course> course = fetcher.course(partition);
-            while (course.isEmpty()) {
+            Optional<ReadProgress> progress = fetcher.progress(partition);
+            while (progress.isEmpty()) {
                 long left = deadlineNanos - System.nanoTime();
                 if (left <= 0) {
                     throw new Refused(
@@ -311,48 +313,49 @@ public final class FlotillaConsumer implements Consumer {
                 }
                 awaitChange(seen, left);
                 seen = signal.changes();
-                course = fetcher.course(partition);
+                progress = fetcher.progress(partition);
             }
-            return inFrontOfParts(partition, course.get());
+            return positionBeforeParts(partition, progress.get());
         });
     }
 
-    /** The positions that are known by now; waits for none. */
+    /** Returns the positions that are already resolved, without blocking. */
     public Map<TopicPartition, Long> positions() {
-        return alone(() -> {
+        return exclusively(() -> {
             Map<TopicPartition, Long> positions = new HashMap<>();
-            fetcher.courses()
-                    .forEach((partition, course) -> positions.put(partition, inFrontOfParts(partition, course)));
+            fetcher.progressByPartition()
+                    .forEach((partition, readProgress) ->
+                            positions.put(partition, positionBeforeParts(partition, readProgress)));
             return positions;
         });
     }
 
-    /** Whoever begins there misses nothing of values that are not complete. */
-    private long inFrontOfParts(TopicPartition partition, Course course) {
-        parts.follow(partition, course.number());
-        return Math.min(course.position(), parts.firstOffset(partition).orElse(course.position()));
+    /** Returns a position from which no incomplete value is missed. */
+    private long positionBeforeParts(TopicPartition partition, ReadProgress readProgress) {
+        parts.follow(partition, readProgress.resetCount());
+        return Math.min(readProgress.position(), parts.firstOffset(partition).orElse(readProgress.position()));
     }
 
     @Override
     public OptionalLong highWatermark(TopicPartition partition) {
-        return alone(() -> fetcher.highWatermark(partition));
+        return exclusively(() -> fetcher.highWatermark(partition));
     }
 
     @Override
     public OptionalLong lag(TopicPartition partition) {
-        return alone(() -> {
-            Optional<Course> course = fetcher.course(partition);
+        return exclusively(() -> {
+            Optional<ReadProgress> progress = fetcher.progress(partition);
             OptionalLong highWatermark = fetcher.highWatermark(partition);
-            return course.isPresent() && highWatermark.isPresent()
-                    ? OptionalLong.of(
-                            Math.max(0, highWatermark.getAsLong() - course.get().position()))
+            return progress.isPresent() && highWatermark.isPresent()
+                    ? OptionalLong.of(Math.max(
+                            0, highWatermark.getAsLong() - progress.get().position()))
                     : OptionalLong.empty();
         });
     }
 
     @Override
     public void pause(Collection<TopicPartition> partitions) {
-        alone(() -> {
+        exclusively(() -> {
             fetcher.pause(partitions);
             return null;
         });
@@ -360,7 +363,7 @@ public final class FlotillaConsumer implements Consumer {
 
     @Override
     public void resume(Collection<TopicPartition> partitions) {
-        alone(() -> {
+        exclusively(() -> {
             fetcher.resume(partitions);
             return null;
         });
@@ -368,23 +371,23 @@ public final class FlotillaConsumer implements Consumer {
 
     @Override
     public Set<TopicPartition> paused() {
-        return alone(fetcher::paused);
+        return exclusively(fetcher::paused);
     }
 
     @Override
     public Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions) {
-        return alone(() -> find(partitions, Position.end()));
+        return exclusively(() -> find(partitions, Position.end()));
     }
 
     @Override
     public Map<TopicPartition, Long> beginningOffsets(Collection<TopicPartition> partitions) {
-        return alone(() -> find(partitions, Position.beginning()));
+        return exclusively(() -> find(partitions, Position.beginning()));
     }
 
     private Map<TopicPartition, Long> find(Collection<TopicPartition> partitions, Position position) {
         Map<TopicPartition, Position> positions = new HashMap<>();
         partitions.forEach(partition -> positions.put(partition, position));
-        return Answers.await(offsets.find(positions, client.requestTimeout()));
+        return BlockingCalls.await(offsets.find(positions, client.requestTimeout()));
     }
 
     @Override
@@ -392,9 +395,9 @@ public final class FlotillaConsumer implements Consumer {
         signal.wakeup();
     }
 
-    /** Lets a poll that waits now, or else the next one, return at once. Any thread may call it. */
-    public void nudge() {
-        signal.nudge();
+    /** Makes the current poll, or else the next one, return immediately. Any thread may call it. */
+    public void endPoll() {
+        signal.endPoll();
     }
 
     @Override
@@ -402,7 +405,7 @@ public final class FlotillaConsumer implements Consumer {
         if (closed) {
             return;
         }
-        alone(() -> {
+        exclusively(() -> {
             closed = true;
             fetcher.close();
             loop.close();
@@ -411,15 +414,15 @@ public final class FlotillaConsumer implements Consumer {
         });
     }
 
-    /** Closes from the thread that closes the client, whoever is inside. */
+    /** Closes the consumer from the thread that closes the client, even if another thread is using it. */
     public void abandon() {
         closed = true;
         fetcher.close();
         loop.close();
     }
 
-    private <T extends @Nullable Object> T alone(Supplier<T> action) {
-        return thread.alone(() -> {
+    private <T extends @Nullable Object> T exclusively(Supplier<T> action) {
+        return access.run(() -> {
             if (closed) {
                 throw new IllegalStateException("the consumer is closed");
             }

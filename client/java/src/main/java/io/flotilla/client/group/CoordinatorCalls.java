@@ -4,9 +4,9 @@ import io.flotilla.client.BrokerAddress;
 import io.flotilla.client.ClientSettings;
 import io.flotilla.client.transport.BrokerCalls;
 import io.flotilla.client.transport.EventLoop;
+import io.flotilla.client.transport.ExponentialBackoff;
 import io.flotilla.client.transport.Failure;
 import io.flotilla.client.transport.LoopFuture;
-import io.flotilla.client.transport.RetrySchedule;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.Refused;
@@ -20,84 +20,85 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Unary calls that the coordinator answers, with retries. Only calls that may be repeated belong here.
+ * Makes unary calls to the group coordinator, with retries. The calls must be idempotent.
  *
- * <p>Threading: safe; futures complete on the client's loop.
+ * <p>Threading: thread-safe; futures complete on the client's event loop.
  */
 public final class CoordinatorCalls {
     private final ClientSettings settings;
     private final BrokerCalls calls;
-    private final Coordinator coordinator;
+    private final CoordinatorLocator coordinatorLocator;
     private final EventLoop loop;
 
-    public CoordinatorCalls(ClientSettings settings, BrokerCalls calls, Coordinator coordinator, EventLoop loop) {
+    public CoordinatorCalls(
+            ClientSettings settings, BrokerCalls calls, CoordinatorLocator coordinatorLocator, EventLoop loop) {
         this.settings = settings;
         this.calls = calls;
-        this.coordinator = coordinator;
+        this.coordinatorLocator = coordinatorLocator;
         this.loop = loop;
     }
 
-    /** A future to be completed where answers arrive. */
+    /** Returns a new future that is to be completed on the client's event loop. */
     <T extends @Nullable Object> CompletableFuture<T> promise() {
         return new LoopFuture<>(loop);
     }
 
-    /** The broker that is asked next, and most likely was asked last. */
+    /** Returns the broker for the next call, which most likely also served the last one. */
     BrokerAddress coordinator() {
-        return coordinator.broker();
+        return coordinatorLocator.broker();
     }
 
-    /** Fails with the first error that no retry can change, or with TIMEOUT. */
-    public <Q, R> CompletableFuture<R> ask(MethodDescriptor<Q, R> method, Q request, Duration timeout) {
-        CompletableFuture<R> answer = new LoopFuture<>(loop);
-        new Call<>(method, request, timeout.toNanos(), answer).round();
-        return answer;
+    /** Fails with the first non-retriable error, or with TIMEOUT. */
+    public <Q, R> CompletableFuture<R> call(MethodDescriptor<Q, R> method, Q request, Duration timeout) {
+        CompletableFuture<R> result = new LoopFuture<>(loop);
+        new Call<>(method, request, timeout.toNanos(), result).attempt();
+        return result;
     }
 
-    /** One call on its way. Steps follow each other, so it needs no lock. */
+    /** One call with its retries. Its steps run one after another, so it needs no lock. */
     private final class Call<Q, R> {
         private final MethodDescriptor<Q, R> method;
         private final Q request;
         private final long timeoutNanos;
-        private final CompletableFuture<R> answer;
+        private final CompletableFuture<R> result;
         private final long startNanos = System.nanoTime();
-        private final RetrySchedule schedule =
-                new RetrySchedule(settings.retryBackoffMin(), settings.retryBackoffMax(), new SplittableRandom());
+        private final ExponentialBackoff backoff =
+                new ExponentialBackoff(settings.retryBackoffMin(), settings.retryBackoffMax(), new SplittableRandom());
         private @Nullable LogException last;
 
-        Call(MethodDescriptor<Q, R> method, Q request, long timeoutNanos, CompletableFuture<R> answer) {
+        Call(MethodDescriptor<Q, R> method, Q request, long timeoutNanos, CompletableFuture<R> result) {
             this.method = method;
             this.request = request;
             this.timeoutNanos = timeoutNanos;
-            this.answer = answer;
+            this.result = result;
         }
 
-        void round() {
-            long left = left();
+        void attempt() {
+            long left = remainingNanos();
             if (left == 0 || loop.isClosed()) {
-                answer.completeExceptionally(expired());
+                result.completeExceptionally(expired());
                 return;
             }
-            BrokerAddress broker = coordinator.broker();
+            BrokerAddress broker = coordinatorLocator.broker();
             long timeout = Math.min(left, settings.attemptTimeout().toNanos());
-            loop.after(calls.at(broker, method, request, Duration.ofNanos(timeout)), (response, thrown) -> {
+            loop.after(calls.call(broker, method, request, Duration.ofNanos(timeout)), (response, thrown) -> {
                 if (thrown == null) {
-                    coordinator.answered(broker);
-                    answer.complete(Objects.requireNonNull(response));
+                    coordinatorLocator.confirmed(broker);
+                    result.complete(Objects.requireNonNull(response));
                     return;
                 }
                 Failure failure = BrokerCalls.failureOf(thrown, broker);
                 last = failure.cause();
-                if (!coordinator.isWorthRetrying(broker, failure)) {
-                    answer.completeExceptionally(failure.cause());
+                if (!coordinatorLocator.shouldRetry(broker, failure)) {
+                    result.completeExceptionally(failure.cause());
                     return;
                 }
-                boolean named = coordinator.failed(broker, failure);
-                loop.schedule(this::round, Math.min(schedule.nextDelayNanos(named), left()));
+                boolean named = coordinatorLocator.failed(broker, failure);
+                loop.schedule(this::attempt, Math.min(backoff.nextDelayNanos(named), remainingNanos()));
             });
         }
 
-        private long left() {
+        private long remainingNanos() {
             return Math.max(0, timeoutNanos - (System.nanoTime() - startNanos));
         }
 

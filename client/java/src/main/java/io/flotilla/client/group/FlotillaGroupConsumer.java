@@ -7,12 +7,12 @@ import io.flotilla.client.GroupConsumer;
 import io.flotilla.client.GroupSettings;
 import io.flotilla.client.Position;
 import io.flotilla.client.TopicPartition;
+import io.flotilla.client.consumer.ExclusiveAccess;
 import io.flotilla.client.consumer.FlotillaConsumer;
-import io.flotilla.client.consumer.OneThread;
-import io.flotilla.client.consumer.PollClock;
-import io.flotilla.client.consumer.Start;
+import io.flotilla.client.consumer.PollTimer;
+import io.flotilla.client.consumer.StartPosition;
 import io.flotilla.client.intercept.ReadInterceptors;
-import io.flotilla.client.transport.Answers;
+import io.flotilla.client.transport.BlockingCalls;
 import io.flotilla.client.transport.Channels;
 import io.flotilla.client.transport.EventLoop;
 import io.flotilla.protocol.time.LeaseClock;
@@ -35,10 +35,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The group consumer's outside: in each poll it carries out what the coordinator has assigned meanwhile, and lets a {@link
- * FlotillaConsumer} read the rest of the time.
+ * Implements {@link GroupConsumer}. Each poll carries out any rebalance by applying the coordinator's newest
+ * assignment, and then reads through a {@link FlotillaConsumer}.
  *
- * <p>Threading: as {@link GroupConsumer} says; what is not final is confined to whatever thread is inside.
+ * <p>Threading: as documented in {@link GroupConsumer}. The non-final fields are confined to the thread that is using
+ * the consumer.
  */
 public final class FlotillaGroupConsumer implements GroupConsumer {
     private static final Logger LOG = LoggerFactory.getLogger(FlotillaGroupConsumer.class);
@@ -51,18 +52,18 @@ public final class FlotillaGroupConsumer implements GroupConsumer {
     private final StartingPartitions starting;
     private final EventLoop loop;
     private final Runnable onClosed;
-    private final PollClock clock;
-    private final OneThread thread = new OneThread("the consumer");
+    private final PollTimer pollTimer;
+    private final ExclusiveAccess access = new ExclusiveAccess("the consumer");
 
-    /** What is being read. */
-    private final Map<TopicPartition, Assignment.Tenure> held = new HashMap<>();
+    /** The partitions that are being read. */
+    private final Map<TopicPartition, Assignment.Ownership> held = new HashMap<>();
 
-    private int life;
+    private int session;
     private Assignment applied = Assignment.NONE;
     private boolean closed;
 
     /**
-     * @param reader   becomes this consumer's own
+     * @param reader the underlying consumer, which this object then owns
      * @param onClosed called once when the consumer is closed
      */
     public FlotillaGroupConsumer(
@@ -70,7 +71,7 @@ public final class FlotillaGroupConsumer implements GroupConsumer {
             GroupSettings settings,
             FlotillaConsumer reader,
             Channels channels,
-            Coordinator coordinator,
+            CoordinatorLocator coordinatorLocator,
             CoordinatorCalls calls,
             EventLoop loop,
             Runnable onClosed) {
@@ -79,8 +80,8 @@ public final class FlotillaGroupConsumer implements GroupConsumer {
         this.reader = reader;
         this.loop = loop;
         this.onClosed = onClosed;
-        this.clock = new PollClock(reader.metrics());
-        CommittedOffsets offsets = new CommittedOffsets(settings.group(), calls, client.requestTimeout());
+        this.pollTimer = new PollTimer(reader.metrics());
+        CommittedOffsetFetcher offsets = new CommittedOffsetFetcher(settings.group(), calls, client.requestTimeout());
         this.progress = new GroupProgress(
                 new OffsetCommitter(
                         settings.group(),
@@ -89,9 +90,9 @@ public final class FlotillaGroupConsumer implements GroupConsumer {
                         reader.metrics(),
                         new ReadInterceptors(settings.reading().interceptors())),
                 settings.autoCommitInterval());
-        this.starting = new StartingPartitions(offsets, reader::nudge);
-        this.membership =
-                new Membership(client, settings, channels, coordinator, loop, reader::nudge, LeaseClock.system());
+        this.starting = new StartingPartitions(offsets, reader::endPoll);
+        this.membership = new Membership(
+                client, settings, channels, coordinatorLocator, loop, reader::endPoll, LeaseClock.system());
         membership.start();
     }
 
@@ -100,7 +101,7 @@ public final class FlotillaGroupConsumer implements GroupConsumer {
         if (topics.isEmpty()) {
             throw new IllegalArgumentException("no topic is named; close the consumer to read none");
         }
-        alone(() -> {
+        exclusively(() -> {
             membership.subscribe(topics, Optional.empty());
             return null;
         });
@@ -111,7 +112,7 @@ public final class FlotillaGroupConsumer implements GroupConsumer {
         if (topicPattern.isEmpty()) {
             throw new IllegalArgumentException("an empty pattern matches no topic; close the consumer to read none");
         }
-        alone(() -> {
+        exclusively(() -> {
             membership.subscribe(List.of(), Optional.of(topicPattern));
             return null;
         });
@@ -119,17 +120,17 @@ public final class FlotillaGroupConsumer implements GroupConsumer {
 
     @Override
     public Set<TopicPartition> assignment() {
-        return alone(() -> Set.copyOf(held.keySet()));
+        return exclusively(() -> Set.copyOf(held.keySet()));
     }
 
     @Override
     public List<ConsumerRecord> poll(Duration timeout) {
-        return alone(() -> {
-            clock.begin();
+        return exclusively(() -> {
+            pollTimer.begin();
             try {
                 return pollUntil(System.nanoTime() + timeout.toNanos());
             } finally {
-                clock.end();
+                pollTimer.end();
             }
         });
     }
@@ -137,13 +138,13 @@ public final class FlotillaGroupConsumer implements GroupConsumer {
     private List<ConsumerRecord> pollUntil(long deadlineNanos) {
         progress.processed(reader.positions());
         while (true) {
-            follow(membership.polled());
-            begin();
+            reconcile(membership.polled());
+            startPartitions();
             progress.commitIfDue(committer());
             long left = Math.max(0, deadlineNanos - System.nanoTime());
             List<ConsumerRecord> records = reader.read(Duration.ofNanos(Math.min(left, pauseNanosMax())));
-            if (membership.news().life() != life) {
-                continue; // the session ended while it waited, so what it has read is another member's by now
+            if (membership.snapshot().session() != session) {
+                continue; // the session ended during the read, so these records now belong to another member
             }
             if (!records.isEmpty() || System.nanoTime() - deadlineNanos >= 0) {
                 return records;
@@ -152,7 +153,7 @@ public final class FlotillaGroupConsumer implements GroupConsumer {
         }
     }
 
-    /** A long poll shows that it lives, and commits what is due, in between. */
+    /** A long poll wakes up periodically, to count as polling and to make automatic commits. */
     private long pauseNanosMax() {
         return Math.min(
                 settings.pollIntervalMax().toNanos() / 2,
@@ -160,21 +161,21 @@ public final class FlotillaGroupConsumer implements GroupConsumer {
     }
 
     private OffsetCommitter.Committer committer() {
-        Membership.News news = membership.news();
+        Membership.Snapshot state = membership.snapshot();
         return new OffsetCommitter.Committer(
-                news.memberId(), applied.memberEpoch(), Map.copyOf(held), news.commitPartitionsMax());
+                state.memberId(), applied.memberEpoch(), Map.copyOf(held), state.commitPartitionsMax());
     }
 
-    // ---- what the coordinator wants
+    // ---- applying assignments
 
-    private void follow(Membership.News news) {
-        if (news.life() != life) {
-            life = news.life();
+    private void reconcile(Membership.Snapshot state) {
+        if (state.session() != session) {
+            session = state.session();
             applied = Assignment.NONE;
             starting.clear();
             lose(Set.copyOf(held.keySet()));
         }
-        Assignment next = news.assignment();
+        Assignment next = state.assignment();
         if (next.equals(applied)) {
             return;
         }
@@ -183,7 +184,7 @@ public final class FlotillaGroupConsumer implements GroupConsumer {
         }
         applied = next;
         starting.retain(next);
-        Set<TopicPartition> taken = next.takenFrom(held);
+        Set<TopicPartition> taken = next.removedFrom(held);
         Set<TopicPartition> revoked = new HashSet<>(taken);
         revoked.retainAll(next.revoked());
         taken.removeAll(revoked);
@@ -191,26 +192,30 @@ public final class FlotillaGroupConsumer implements GroupConsumer {
             revoke(revoked, next.revokeByNanos());
             lose(taken);
         } finally {
-            // Also if the listener fails: others wait for these partitions, and what is given is not given again.
+            // Even if the listener throws: other members wait for these partitions, and the assignment is not sent
+            // again.
             forget(revoked);
             forget(taken);
-            membership.acknowledge(news.life(), next.version());
-            next.givenBeyond(held).forEach(partition -> starting.add(partition, next.partitions()));
+            membership.acknowledge(state.session(), next.version());
+            next.addedTo(held).forEach(partition -> starting.add(partition, next.partitions()));
         }
     }
 
-    /** Waits for commits that are under way, the listener's too: once the partitions are given up, they are refused. */
+    /**
+     * Waits for the commits in flight, including the listener's, because they are rejected once the partitions are
+     * released.
+     */
     private void revoke(Set<TopicPartition> partitions, long byNanos) {
         if (partitions.isEmpty()) {
             return;
         }
-        if (progress.commitsItself()) {
+        if (progress.isAutoCommit()) {
             awaitLastCommit(progress.commitProcessed(committer(), partitions), byNanos);
         }
         try {
             settings.listener().onRevoked(Set.copyOf(partitions));
         } finally {
-            awaitLastCommit(progress.answered(), byNanos);
+            awaitLastCommit(progress.allCompleted(), byNanos);
         }
     }
 
@@ -225,33 +230,34 @@ public final class FlotillaGroupConsumer implements GroupConsumer {
     private void forget(Set<TopicPartition> partitions) {
         if (held.keySet().removeAll(partitions)) {
             progress.forget(partitions);
-            reader.assign(heldOn());
+            reader.assign(heldPositions());
         }
     }
 
-    /** Begins with partitions whose committed offsets are known by now. */
-    private void begin() {
+    /** Starts reading the partitions whose committed offsets have arrived. */
+    private void startPartitions() {
         Map<TopicPartition, StartingPartitions.Start> found = starting.take();
         if (found.isEmpty()) {
             return;
         }
-        Map<TopicPartition, Start> starts = heldOn();
+        Map<TopicPartition, StartPosition> starts = heldPositions();
         found.forEach((partition, start) -> {
-            held.put(partition, start.tenure());
+            held.put(partition, start.ownership());
             Position position = start.committed()
                     .map(committed -> Position.offset(committed.offset()))
                     .orElse(settings.start());
-            starts.put(partition, new Start(position, start.tenure().topicId()));
-            start.committed().ifPresent(at -> progress.begins(partition, at.offset()));
+            starts.put(partition, new StartPosition(position, start.ownership().topicId()));
+            start.committed().ifPresent(at -> progress.startAt(partition, at.offset()));
         });
         reader.assign(starts);
         settings.listener().onAssigned(Set.copyOf(found.keySet()));
     }
 
-    /** What is held goes on where it is. */
-    private Map<TopicPartition, Start> heldOn() {
-        Map<TopicPartition, Start> starts = new HashMap<>();
-        held.forEach((partition, tenure) -> starts.put(partition, new Start(settings.start(), tenure.topicId())));
+    /** Returns the assignment that keeps the current partitions at their positions. */
+    private Map<TopicPartition, StartPosition> heldPositions() {
+        Map<TopicPartition, StartPosition> starts = new HashMap<>();
+        held.forEach((partition, ownership) ->
+                starts.put(partition, new StartPosition(settings.start(), ownership.topicId())));
         return starts;
     }
 
@@ -259,22 +265,22 @@ public final class FlotillaGroupConsumer implements GroupConsumer {
 
     @Override
     public void commit() {
-        Answers.await(commitAsync());
+        BlockingCalls.await(commitAsync());
     }
 
     @Override
     public CompletableFuture<Void> commitAsync() {
-        return alone(() -> progress.commitPositions(committer(), reader.positions()));
+        return exclusively(() -> progress.commitPositions(committer(), reader.positions()));
     }
 
     @Override
     public void commit(Map<TopicPartition, CommittedOffset> offsets) {
-        Answers.await(commitAsync(offsets));
+        BlockingCalls.await(commitAsync(offsets));
     }
 
     @Override
     public CompletableFuture<Void> commitAsync(Map<TopicPartition, CommittedOffset> offsets) {
-        return alone(() -> {
+        return exclusively(() -> {
             for (TopicPartition partition : offsets.keySet()) {
                 if (!held.containsKey(partition)) {
                     throw new IllegalArgumentException("partition " + partition + " is not assigned: " + held.keySet());
@@ -286,14 +292,14 @@ public final class FlotillaGroupConsumer implements GroupConsumer {
 
     @Override
     public Map<TopicPartition, CommittedOffset> committed(Collection<TopicPartition> partitions) {
-        return alone(() -> Answers.await(starting.offsets().of(partitions)));
+        return exclusively(() -> BlockingCalls.await(starting.offsets().of(partitions)));
     }
 
     // ---- reading
 
     @Override
     public void seek(TopicPartition partition, Position position) {
-        alone(() -> {
+        exclusively(() -> {
             reader.seek(partition, position);
             progress.moved(partition);
             return null;
@@ -302,22 +308,22 @@ public final class FlotillaGroupConsumer implements GroupConsumer {
 
     @Override
     public long position(TopicPartition partition) {
-        return alone(() -> reader.position(partition));
+        return exclusively(() -> reader.position(partition));
     }
 
     @Override
     public OptionalLong highWatermark(TopicPartition partition) {
-        return alone(() -> reader.highWatermark(partition));
+        return exclusively(() -> reader.highWatermark(partition));
     }
 
     @Override
     public OptionalLong lag(TopicPartition partition) {
-        return alone(() -> reader.lag(partition));
+        return exclusively(() -> reader.lag(partition));
     }
 
     @Override
     public void pause(Collection<TopicPartition> partitions) {
-        alone(() -> {
+        exclusively(() -> {
             reader.pause(partitions);
             return null;
         });
@@ -325,7 +331,7 @@ public final class FlotillaGroupConsumer implements GroupConsumer {
 
     @Override
     public void resume(Collection<TopicPartition> partitions) {
-        alone(() -> {
+        exclusively(() -> {
             reader.resume(partitions);
             return null;
         });
@@ -333,7 +339,7 @@ public final class FlotillaGroupConsumer implements GroupConsumer {
 
     @Override
     public Set<TopicPartition> paused() {
-        return alone(reader::paused);
+        return exclusively(reader::paused);
     }
 
     @Override
@@ -341,11 +347,11 @@ public final class FlotillaGroupConsumer implements GroupConsumer {
         reader.wakeup();
     }
 
-    // ---- the end
+    // ---- closing
 
     @Override
     public void close() {
-        thread.alone(() -> {
+        access.run(() -> {
             if (!closed) {
                 loop.requireOutside();
                 leave(System.nanoTime() + client.requestTimeout().toNanos());
@@ -366,7 +372,10 @@ public final class FlotillaGroupConsumer implements GroupConsumer {
         }
     }
 
-    /** Closes from the thread that closes the client, whoever is inside; the group finds out by the session timeout. */
+    /**
+     * Closes the consumer from the thread that closes the client, even if another thread is using it. The coordinator
+     * removes the member after the session timeout.
+     */
     public void abandon() {
         membership.abandon();
         reader.abandon();
@@ -377,21 +386,21 @@ public final class FlotillaGroupConsumer implements GroupConsumer {
         await(commit, nanos, "records will be processed again, since their offsets could not be committed");
     }
 
-    private void await(CompletableFuture<Void> future, long nanos, String complaint) {
+    private void await(CompletableFuture<Void> future, long nanos, String warning) {
         try {
             future.get(Math.max(0, nanos), TimeUnit.NANOSECONDS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            LOG.warn("{} group={} cause=interrupted", complaint, settings.group());
+            LOG.warn("{} group={} cause=interrupted", warning, settings.group());
         } catch (ExecutionException failed) {
-            LOG.warn("{} group={}", complaint, settings.group(), failed.getCause());
+            LOG.warn("{} group={}", warning, settings.group(), failed.getCause());
         } catch (TimeoutException late) {
-            LOG.warn("{} group={} cause=timeout", complaint, settings.group());
+            LOG.warn("{} group={} cause=timeout", warning, settings.group());
         }
     }
 
-    private <T extends @Nullable Object> T alone(Supplier<T> action) {
-        return thread.alone(() -> {
+    private <T extends @Nullable Object> T exclusively(Supplier<T> action) {
+        return access.run(() -> {
             if (closed) {
                 throw new IllegalStateException("the consumer is closed");
             }

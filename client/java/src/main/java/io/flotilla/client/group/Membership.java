@@ -6,11 +6,11 @@ import io.flotilla.client.ClientSettings;
 import io.flotilla.client.GroupSettings;
 import io.flotilla.client.transport.Channels;
 import io.flotilla.client.transport.EventLoop;
+import io.flotilla.client.transport.ExponentialBackoff;
 import io.flotilla.client.transport.Failure;
 import io.flotilla.client.transport.GroupRequests;
 import io.flotilla.client.transport.GroupStream;
 import io.flotilla.client.transport.LeaderHint;
-import io.flotilla.client.transport.RetrySchedule;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.time.LeaseClock;
@@ -32,41 +32,41 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a consumer in its group: opens the stream to the coordinator again whenever it breaks, sends heartbeats, and keeps
- * the newest assignment for the user's thread to carry out. Each time the membership is lost it begins another, under a new
+ * Keeps a consumer in its group. It reopens the stream to the coordinator whenever it breaks, sends heartbeats, and
+ * holds the newest assignment for the application's thread to apply. When the membership is lost, it rejoins with a new
  * member id.
  *
- * <p>Threading: safe. Events and timers run on the client's loop, under the object's lock; {@code onChange} is called with
- * it held and must not block.
+ * <p>Threading: thread-safe. Events and timers run on the client's event loop, under this object's lock.
+ * {@code onChange} is called with the lock held and must not block.
  */
 final class Membership {
     private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
 
-    /** A coordinator that leaves this many heartbeats unanswered is left, long before the session is over. */
+    /** The stream is closed after this many unacknowledged heartbeats, well before the session times out. */
     private static final int HEARTBEATS_MISSED_MAX = 3;
 
     /**
-     * How often the clocks are looked at, at least: the next coordinator may want heartbeats more often than the last one, and
-     * must not wait for one that was due by the old interval.
+     * The longest time between two checks. A new coordinator may want heartbeats more often than the previous one, and
+     * must not have to wait for the old interval.
      */
     private static final long TICK_NANOS = Duration.ofMillis(500).toNanos();
 
     private final ClientSettings client;
     private final GroupSettings settings;
     private final Channels channels;
-    private final Coordinator coordinator;
+    private final CoordinatorLocator coordinatorLocator;
     private final EventLoop loop;
     private final Runnable onChange;
-    private final RetrySchedule schedule;
+    private final ExponentialBackoff backoff;
 
-    /** By which the session is over; what the user's thread does is timed by {@link System#nanoTime}. */
+    /** Measures the session timeout. The poll interval is measured with {@link System#nanoTime}. */
     private final LeaseClock clock;
 
     @GuardedBy("this")
     private GroupSubscription subscription;
 
     @GuardedBy("this")
-    private Life life;
+    private MemberSession session;
 
     @GuardedBy("this")
     private @Nullable CoordinatorStream stream;
@@ -78,7 +78,7 @@ final class Membership {
     private long sessionTimeoutNanos;
 
     @GuardedBy("this")
-    private int commitPartitionsMax = CommitCalls.PARTITIONS_MAX;
+    private int commitPartitionsMax = CommitRequests.PARTITIONS_MAX;
 
     @GuardedBy("this")
     private long polledNanos = System.nanoTime();
@@ -99,34 +99,35 @@ final class Membership {
     private boolean closed;
 
     /**
-     * What there is to do for the user's thread.
+     * The membership's state, for the application's thread.
      *
-     * @param life       which membership it is; with another one than before everything held before is lost
-     * @param memberId   what commits have to name
-     * @param assignment the newest
-     * @param commitPartitionsMax most partitions that the coordinator takes in one commit
+     * @param session the session's number; when it changes, all partitions of the previous session are lost
+     * @param memberId the id that commits must carry
+     * @param assignment the newest assignment
+     * @param commitPartitionsMax the coordinator's limit on partitions per commit
      */
-    record News(int life, String memberId, Assignment assignment, int commitPartitionsMax) {}
+    record Snapshot(int session, String memberId, Assignment assignment, int commitPartitionsMax) {}
 
     Membership(
             ClientSettings client,
             GroupSettings settings,
             Channels channels,
-            Coordinator coordinator,
+            CoordinatorLocator coordinatorLocator,
             EventLoop loop,
             Runnable onChange,
             LeaseClock clock) {
         this.client = client;
         this.settings = settings;
         this.channels = channels;
-        this.coordinator = coordinator;
+        this.coordinatorLocator = coordinatorLocator;
         this.loop = loop;
         this.onChange = onChange;
         this.clock = clock;
-        this.life = begin(0, clock);
+        this.session = newSession(0, clock);
         this.subscription = WireMember.subscription(settings.topics(), settings.topicPattern());
         this.sessionTimeoutNanos = settings.sessionTimeout().toNanos();
-        this.schedule = new RetrySchedule(client.retryBackoffMin(), client.retryBackoffMax(), new SplittableRandom());
+        this.backoff =
+                new ExponentialBackoff(client.retryBackoffMin(), client.retryBackoffMax(), new SplittableRandom());
     }
 
     void start() {
@@ -134,14 +135,14 @@ final class Membership {
         loop.schedule(this::tick, TICK_NANOS);
     }
 
-    // ---- the user's side
+    // ---- called by the application's thread
 
     /**
-     * The user's thread polls.
+     * Records a poll, and returns the current state.
      *
-     * @throws LogException why the group does not take this member
+     * @throws LogException why the group rejects this member
      */
-    synchronized News polled() {
+    synchronized Snapshot polled() {
         polledNanos = System.nanoTime();
         LogException refused = fatal;
         if (refused != null) {
@@ -151,18 +152,21 @@ final class Membership {
             parked = false;
             loop.execute(this::connect);
         }
-        return news();
+        return snapshot();
     }
 
-    /** After the machine has slept the user's thread may be here before the next look at the clock. */
-    synchronized News news() {
-        loseIfOver();
-        return new News(life.number(), life.memberId(), life.assignment(), commitPartitionsMax);
+    /**
+     * Checks for expiry first, because after a suspension of the machine the application's thread may run before the
+     * next tick.
+     */
+    synchronized Snapshot snapshot() {
+        loseIfExpired();
+        return new Snapshot(session.number(), session.memberId(), session.assignment(), commitPartitionsMax);
     }
 
-    /** The user's thread reads nothing but what an assignment of that life gives. */
-    synchronized void acknowledge(int lifeNumber, int version) {
-        if (lifeNumber == life.number() && life.acknowledge(version)) {
+    /** Acknowledges that the application's thread has applied an assignment of the given session. */
+    synchronized void acknowledge(int sessionNumber, int version) {
+        if (sessionNumber == session.number() && session.acknowledge(version)) {
             openStream().ifPresent(open -> open.acknowledge(version));
         }
     }
@@ -172,7 +176,7 @@ final class Membership {
         openStream().ifPresent(open -> open.subscribe(subscription));
     }
 
-    /** Ends the membership; the future completes when the coordinator has confirmed that, or cannot. */
+    /** Leaves the group. The future completes when the coordinator has confirmed that, or cannot. */
     synchronized CompletableFuture<Void> leave() {
         closed = true;
         CompletableFuture<Void> done = new CompletableFuture<>();
@@ -187,7 +191,7 @@ final class Membership {
         return done;
     }
 
-    /** Ends the stream and leaves the membership to its timeout. */
+    /** Closes the stream, and lets the session time out. */
     synchronized void abandon() {
         closed = true;
         dropStream();
@@ -213,8 +217,8 @@ final class Membership {
         if (closed || parked || fatal != null || stream != null) {
             return;
         }
-        BrokerAddress broker = coordinator.broker();
-        JoinGroupOpen first = WireMember.opening(settings, subscription, life);
+        BrokerAddress broker = coordinatorLocator.broker();
+        JoinGroupOpen first = WireMember.opening(settings, subscription, session);
         CoordinatorStream opening = new CoordinatorStream(broker, clock.nanos());
         stream = opening;
         try {
@@ -226,7 +230,7 @@ final class Membership {
 
     @GuardedBy("this")
     private void reconnect(boolean coordinatorNamed) {
-        loop.schedule(this::connect, schedule.nextDelayNanos(coordinatorNamed));
+        loop.schedule(this::connect, backoff.nextDelayNanos(coordinatorNamed));
     }
 
     private void tick() {
@@ -235,20 +239,20 @@ final class Membership {
             if (closed || loop.isClosed()) {
                 return;
             }
-            look();
+            checkSession();
             next = Math.min(TICK_NANOS, heartbeatNanos);
         }
         loop.schedule(this::tick, next);
     }
 
     @GuardedBy("this")
-    private void look() {
+    private void checkSession() {
         if (!parked
                 && System.nanoTime() - polledNanos > settings.pollIntervalMax().toNanos()) {
             park();
             return;
         }
-        loseIfOver();
+        loseIfExpired();
         long now = clock.nanos();
         CoordinatorStream current = stream;
         if (current == null) {
@@ -258,59 +262,62 @@ final class Membership {
                 heartbeatNanos * HEARTBEATS_MISSED_MAX,
                 client.leaderCheckInterval().toNanos());
         if (current.isSilent(now, client.attemptTimeout().toNanos(), silenceMax)) {
-            silent(current);
+            onSilence(current);
         } else {
             current.heartbeatIfDue(now, heartbeatNanos);
         }
     }
 
     @GuardedBy("this")
-    private void loseIfOver() {
-        if (!closed && life.isOver(clock.nanos(), sessionTimeoutNanos)) {
+    private void loseIfExpired() {
+        if (!closed && session.isExpired(clock.nanos(), sessionTimeoutNanos)) {
             lose("no coordinator has answered for the session timeout");
         }
     }
 
     @GuardedBy("this")
-    private void silent(CoordinatorStream current) {
+    private void onSilence(CoordinatorStream current) {
         LOG.info("coordinator went silent group={} broker={}", settings.group(), current.broker);
         dropStream();
-        channels.renew(current.broker);
-        coordinator.failed(current.broker, Failure.of(ErrorCode.TIMEOUT, "broker " + current.broker + " went silent"));
+        channels.reconnect(current.broker);
+        coordinatorLocator.failed(
+                current.broker, Failure.of(ErrorCode.TIMEOUT, "broker " + current.broker + " went silent"));
         reconnect(false);
     }
 
-    /** A consumer that is not polled must not keep its partitions from the others. */
+    /**
+     * Leaves the group until the next poll, so that a consumer that is not polled does not hold on to its partitions.
+     */
     @GuardedBy("this")
     private void park() {
         LOG.warn(
                 "left the group, since the consumer was not polled group={} member={} pollIntervalMaxMillis={}",
                 settings.group(),
-                life.memberId(),
+                session.memberId(),
                 settings.pollIntervalMax().toMillis());
         openStream().ifPresent(open -> open.leave(false));
         parked = true;
-        stream = null; // the coordinator ends it
-        life = begin(life.number() + 1, clock);
+        stream = null; // the coordinator ends the stream
+        session = newSession(session.number() + 1, clock);
         onChange.run();
     }
 
     @GuardedBy("this")
     private void lose(String reason) {
-        LOG.warn("lost the membership group={} member={} reason={}", settings.group(), life.memberId(), reason);
-        life = begin(life.number() + 1, clock);
+        LOG.warn("lost the membership group={} member={} reason={}", settings.group(), session.memberId(), reason);
+        session = newSession(session.number() + 1, clock);
         dropStream();
         reconnect(true);
         onChange.run();
     }
 
-    private static Life begin(int number, LeaseClock clock) {
-        return new Life(number, UUID.randomUUID().toString(), clock.nanos());
+    private static MemberSession newSession(int number, LeaseClock clock) {
+        return new MemberSession(number, UUID.randomUUID().toString(), clock.nanos());
     }
 
-    // ---- what the coordinator says
+    // ---- responses
 
-    /** Hands over to the loop, in the order of the stream. */
+    /** Passes the stream's events to the loop, in order. */
     private final class Events implements GroupStream.Listener {
         private final CoordinatorStream from;
 
@@ -341,7 +348,7 @@ final class Membership {
 
         @Override
         public void closed(Failure failure) {
-            loop.execute(() -> onClosed(from, coordinator.judged(from.broker, failure)));
+            loop.execute(() -> onClosed(from, coordinatorLocator.classify(from.broker, failure)));
         }
     }
 
@@ -351,19 +358,19 @@ final class Membership {
         }
         from.opened(clock.nanos());
         inUseSinceNanos = null;
-        schedule.succeeded();
-        coordinator.answered(from.broker);
-        life.confirmed(opened.getMemberEpoch(), from.sinceNanos());
+        backoff.succeeded();
+        coordinatorLocator.confirmed(from.broker);
+        session.confirmed(opened.getMemberEpoch(), from.sinceNanos());
         heartbeatNanos = nanosOf(opened.getHeartbeatInterval());
         sessionTimeoutNanos = nanosOf(opened.getSessionTimeout());
         commitPartitionsMax =
-                opened.getMaxCommitPartitions() > 0 ? opened.getMaxCommitPartitions() : CommitCalls.PARTITIONS_MAX;
-        LOG.debug("in the group group={} member={} coordinator={}", settings.group(), life.memberId(), from.broker);
-        // What was said while the stream was being opened is not in its first message.
+                opened.getMaxCommitPartitions() > 0 ? opened.getMaxCommitPartitions() : CommitRequests.PARTITIONS_MAX;
+        LOG.debug("in the group group={} member={} coordinator={}", settings.group(), session.memberId(), from.broker);
+        // Changes that were made while the stream was opening are not in its first message.
         from.requests().ifPresent(open -> {
             open.subscribe(subscription);
-            if (life.acknowledged() > 0) {
-                open.acknowledge(life.acknowledged());
+            if (session.acknowledged() > 0) {
+                open.acknowledge(session.acknowledged());
             }
         });
     }
@@ -373,9 +380,9 @@ final class Membership {
     }
 
     private synchronized void onHeartbeat(CoordinatorStream from) {
-        OptionalLong sentNanos = from.heartbeatAnswered(clock.nanos());
+        OptionalLong sentNanos = from.heartbeatAcknowledged(clock.nanos());
         if (from == stream && sentNanos.isPresent()) {
-            life.answered(sentNanos.getAsLong());
+            session.heartbeatAcknowledged(sentNanos.getAsLong());
         }
     }
 
@@ -383,8 +390,8 @@ final class Membership {
         if (from != stream) {
             return;
         }
-        from.heard(clock.nanos());
-        life.assigned(assignment);
+        from.received(clock.nanos());
+        session.assigned(assignment);
         onChange.run();
     }
 
@@ -394,7 +401,7 @@ final class Membership {
         }
         LOG.debug("told to go away group={} broker={} reason={}", settings.group(), from.broker, goAway.getReason());
         CompletableFuture<Void> leaving = left;
-        if (leaving != null) { // that ends the membership as well
+        if (leaving != null) { // the pending leave is complete
             dropStream();
             leaving.complete(null);
             return;
@@ -406,10 +413,10 @@ final class Membership {
         dropStream();
         Optional<BrokerAddress> next = goAway.hasLeader() ? LeaderHint.address(goAway.getLeader()) : Optional.empty();
         if (next.isPresent() && !next.get().equals(from.broker)) {
-            coordinator.named(next.get());
+            coordinatorLocator.redirected(next.get());
             reconnect(true);
         } else {
-            coordinator.failed(from.broker, Failure.of(ErrorCode.NOT_LEADER, goAway.getMessage()));
+            coordinatorLocator.failed(from.broker, Failure.of(ErrorCode.NOT_LEADER, goAway.getMessage()));
             reconnect(false);
         }
     }
@@ -428,13 +435,13 @@ final class Membership {
             case UNKNOWN_MEMBER -> lose(String.valueOf(failure.cause().getMessage()));
             case INSTANCE_IN_USE -> awaitInstance(from, failure);
             default -> {
-                if (coordinator.isWorthRetrying(from.broker, failure)) {
+                if (coordinatorLocator.shouldRetry(from.broker, failure)) {
                     LOG.debug(
                             "group stream lost group={} broker={} cause={}",
                             settings.group(),
                             from.broker,
                             failure.cause().getMessage());
-                    reconnect(coordinator.failed(from.broker, failure));
+                    reconnect(coordinatorLocator.failed(from.broker, failure));
                 } else {
                     refused(failure);
                 }
@@ -442,14 +449,17 @@ final class Membership {
         }
     }
 
-    /** The process before this one may have died without leaving: then it is taken for gone after its session timeout. */
+    /**
+     * The previous process with this instance id may have died without leaving. It is then removed after its session
+     * timeout.
+     */
     @GuardedBy("this")
     private void awaitInstance(CoordinatorStream from, Failure failure) {
         long now = System.nanoTime();
         if (inUseSinceNanos == null) {
             inUseSinceNanos = now;
         }
-        coordinator.answered(from.broker);
+        coordinatorLocator.confirmed(from.broker);
         if (now - inUseSinceNanos > 2 * sessionTimeoutNanos) {
             refused(failure);
         } else {

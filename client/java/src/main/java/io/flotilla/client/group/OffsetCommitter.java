@@ -26,15 +26,15 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Commits offsets one call after the other, so that they take effect in the order in which they were asked for, however
- * often a call has to be repeated. What is asked for while a call is under way goes out together in the next, where a later
- * offset of a partition takes the place of an earlier one. Calls are numbered, so that the coordinator can reject an attempt
- * that timed out here and reaches it after a later call.
+ * Commits offsets one call at a time, so that commits take effect in order even if calls are retried. Commits that are
+ * requested while a call is in flight are batched into the next call, where a partition's later offset replaces an
+ * earlier one. Calls are numbered, so that the coordinator can reject an attempt that timed out here and arrives after
+ * a later call.
  *
- * <p>Threading: safe; futures complete on the client's loop.
+ * <p>Threading: thread-safe; futures complete on the client's event loop.
  */
 final class OffsetCommitter {
-    /** Most commits that wait for those before them. */
+    /** The maximum number of queued commits. */
     private static final int WAITING_MAX = 1_000;
 
     private final String group;
@@ -47,7 +47,7 @@ final class OffsetCommitter {
     private final ArrayDeque<Commit> waiting = new ArrayDeque<>();
 
     @GuardedBy("this")
-    private boolean underWay;
+    private boolean inFlight;
 
     @GuardedBy("this")
     private long lastSequence;
@@ -56,28 +56,29 @@ final class OffsetCommitter {
     private CompletableFuture<Void> newest = CompletableFuture.completedFuture(null);
 
     /**
-     * Who commits.
+     * The committing member.
      *
-     * @param held              what it holds, and since when
-     * @param callPartitionsMax most partitions that its coordinator takes in one call
+     * @param held the partitions that it owns, and since when
+     * @param callPartitionsMax the coordinator's limit on partitions per call
      */
     record Committer(
-            String memberId, int memberEpoch, Map<TopicPartition, Assignment.Tenure> held, int callPartitionsMax) {}
+            String memberId, int memberEpoch, Map<TopicPartition, Assignment.Ownership> held, int callPartitionsMax) {}
 
-    /** Offsets of one call of a user. */
+    /** The offsets of one commit by the application. */
     private record Commit(
             Committer committer, Map<TopicPartition, CommittedOffset> offsets, CompletableFuture<Void> done) {}
 
     /**
-     * Commits of one member that go out together.
+     * Commits of one member that are sent together.
      *
-     * @param offsets of all of them
+     * @param offsets their merged offsets
      */
-    private record Together(Committer committer, List<Commit> commits, Map<TopicPartition, CommittedOffset> offsets) {}
+    private record CommitBatch(
+            Committer committer, List<Commit> commits, Map<TopicPartition, CommittedOffset> offsets) {}
 
     /**
-     * @param metrics      hear how long it took
-     * @param interceptors hear of what is committed
+     * @param metrics receive the commit latency
+     * @param interceptors are notified of committed offsets
      */
     OffsetCommitter(
             String group,
@@ -92,7 +93,7 @@ final class OffsetCommitter {
         this.interceptors = interceptors;
     }
 
-    /** Fails with FENCED_MEMBER_EPOCH, UNKNOWN_MEMBER, TIMEOUT, or OVERLOADED if too many wait already. */
+    /** Fails with FENCED_MEMBER_EPOCH, UNKNOWN_MEMBER, TIMEOUT, or OVERLOADED if too many commits are queued. */
     CompletableFuture<Void> commit(Committer committer, Map<TopicPartition, CommittedOffset> offsets) {
         CompletableFuture<Void> done = calls.promise();
         if (offsets.isEmpty()) {
@@ -110,44 +111,48 @@ final class OffsetCommitter {
             waiting.add(new Commit(committer, Map.copyOf(offsets), done));
             newest = done;
         }
-        next();
+        sendNext();
         return done;
     }
 
-    /** Completes once all commits so far have an answer. It never fails, since each commit tells its own failure. */
-    synchronized CompletableFuture<Void> answered() {
+    /**
+     * Returns a future that completes once all earlier commits have a response. It never fails, because each commit
+     * reports its own error.
+     */
+    synchronized CompletableFuture<Void> allCompleted() {
         return newest.exceptionally(failure -> null);
     }
 
-    private void next() {
-        Together together;
+    private void sendNext() {
+        CommitBatch commitBatch;
         long sequence;
         synchronized (this) {
-            if (underWay || waiting.isEmpty()) {
+            if (inFlight || waiting.isEmpty()) {
                 return;
             }
-            underWay = true;
-            together = takeTogether();
+            inFlight = true;
+            commitBatch = takeBatch();
             sequence = ++lastSequence;
         }
-        long askedNanos = System.nanoTime();
-        List<CompletableFuture<CommitOffsetsResponse>> answers = new ArrayList<>();
-        for (CommitOffsetsRequest request : CommitCalls.of(group, together.committer(), sequence, together.offsets())) {
-            answers.add(calls.ask(GroupServiceGrpc.getCommitOffsetsMethod(), request, timeout));
+        long sentNanos = System.nanoTime();
+        List<CompletableFuture<CommitOffsetsResponse>> responses = new ArrayList<>();
+        for (CommitOffsetsRequest request :
+                CommitRequests.of(group, commitBatch.committer(), sequence, commitBatch.offsets())) {
+            responses.add(calls.call(GroupServiceGrpc.getCommitOffsetsMethod(), request, timeout));
         }
-        CompletableFuture<Void> unused = CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
+        CompletableFuture<Void> unused = CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new))
                 .whenComplete((none, thrown) -> {
                     synchronized (this) {
-                        underWay = false;
+                        inFlight = false;
                     }
-                    next();
-                    finish(together, answers, thrown, System.nanoTime() - askedNanos);
+                    sendNext();
+                    finish(commitBatch, responses, thrown, System.nanoTime() - sentNanos);
                 });
     }
 
-    /** The first that waits, whatever its size, and those behind it that the same call can carry. */
+    /** Takes the first queued commit, whatever its size, and the following ones that fit in the same call. */
     @GuardedBy("this")
-    private Together takeTogether() {
+    private CommitBatch takeBatch() {
         Commit first = waiting.remove();
         List<Commit> commits = new ArrayList<>(List.of(first));
         Map<TopicPartition, CommittedOffset> offsets = new HashMap<>(first.offsets());
@@ -160,31 +165,31 @@ final class OffsetCommitter {
             offsets.putAll(next.offsets());
             commits.add(waiting.remove());
         }
-        return new Together(first.committer(), commits, offsets);
+        return new CommitBatch(first.committer(), commits, offsets);
     }
 
     private void finish(
-            Together together,
-            List<CompletableFuture<CommitOffsetsResponse>> answers,
+            CommitBatch commitBatch,
+            List<CompletableFuture<CommitOffsetsResponse>> responses,
             @Nullable Throwable thrown,
             long tookNanos) {
         if (thrown != null) {
             Throwable cause = thrown.getCause() instanceof LogException ? thrown.getCause() : thrown;
-            together.commits().forEach(commit -> failed(commit, cause));
+            commitBatch.commits().forEach(commit -> failed(commit, cause));
             return;
         }
-        Map<TopicPartition, LogException> refusals = new HashMap<>();
-        answers.stream()
-                .flatMap(answer -> answer.join().getResultsList().stream())
+        Map<TopicPartition, LogException> errors = new HashMap<>();
+        responses.stream()
+                .flatMap(response -> response.join().getResultsList().stream())
                 .filter(OffsetCommitResult::hasError)
-                .forEach(result -> refusals.put(WirePartition.fromProto(result.getPartition()), refusal(result)));
-        for (Commit commit : together.commits()) {
-            Optional<LogException> refusal = commit.offsets().keySet().stream()
-                    .map(refusals::get)
+                .forEach(result -> errors.put(WirePartition.fromProto(result.getPartition()), errorOf(result)));
+        for (Commit commit : commitBatch.commits()) {
+            Optional<LogException> error = commit.offsets().keySet().stream()
+                    .map(errors::get)
                     .filter(Objects::nonNull)
                     .findFirst();
-            if (refusal.isPresent()) {
-                failed(commit, refusal.get());
+            if (error.isPresent()) {
+                failed(commit, error.get());
             } else {
                 metrics.committed(tookNanos);
                 interceptors.onCommitted(commit.offsets());
@@ -198,7 +203,7 @@ final class OffsetCommitter {
         commit.done().completeExceptionally(cause);
     }
 
-    private LogException refusal(OffsetCommitResult result) {
+    private LogException errorOf(OffsetCommitResult result) {
         LogException cause = Failure.of(result.getError(), calls.coordinator()).cause();
         TopicPartition partition = WirePartition.fromProto(result.getPartition());
         Map<String, String> details = new HashMap<>(cause.details());

@@ -2,7 +2,7 @@ package io.flotilla.client.group;
 
 import io.flotilla.client.CommittedOffset;
 import io.flotilla.client.TopicPartition;
-import io.flotilla.client.transport.Answers;
+import io.flotilla.client.transport.BlockingCalls;
 import io.flotilla.protocol.error.LogException;
 import java.util.HashMap;
 import java.util.Map;
@@ -11,49 +11,48 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Partitions that a member was given and whose committed offsets are being asked for, while it goes on reading the others.
+ * The newly assigned partitions whose committed offsets are being fetched, while the member keeps reading its other
+ * partitions.
  *
  * <p>Threading: confined to the consumer's thread.
  */
 final class StartingPartitions {
-    private final CommittedOffsets offsets;
+    private final CommittedOffsetFetcher offsets;
     private final Runnable onFound;
-    private final Map<TopicPartition, Assignment.Tenure> waiting = new HashMap<>();
-    private @Nullable Question question;
+    private final Map<TopicPartition, Assignment.Ownership> waiting = new HashMap<>();
+    private @Nullable PendingFetch pending;
 
-    /** What was asked for, and the answer. */
-    private record Question(
-            Map<TopicPartition, Assignment.Tenure> about,
-            CompletableFuture<Map<TopicPartition, CommittedOffset>> answer) {}
+    /** A fetch in flight, and the partitions that it covers. */
+    private record PendingFetch(
+            Map<TopicPartition, Assignment.Ownership> partitions,
+            CompletableFuture<Map<TopicPartition, CommittedOffset>> response) {}
 
     /**
-     * Where to begin.
+     * Where a partition starts.
      *
      * @param committed empty if nothing is committed
      */
-    record Start(Assignment.Tenure tenure, Optional<CommittedOffset> committed) {}
+    record Start(Assignment.Ownership ownership, Optional<CommittedOffset> committed) {}
 
-    /**
-     * @param onFound told, by any thread, that {@link #take} may have something new
-     */
-    StartingPartitions(CommittedOffsets offsets, Runnable onFound) {
+    /** @param onFound is called, on any thread, when {@link #take} may have something new */
+    StartingPartitions(CommittedOffsetFetcher offsets, Runnable onFound) {
         this.offsets = offsets;
         this.onFound = onFound;
     }
 
-    CommittedOffsets offsets() {
+    CommittedOffsetFetcher offsets() {
         return offsets;
     }
 
-    /** Has to be followed by a {@link #take}, which asks. */
-    void add(TopicPartition partition, Map<TopicPartition, Assignment.Tenure> tenures) {
-        Assignment.Tenure tenure = tenures.get(partition);
-        if (tenure != null) {
-            waiting.put(partition, tenure);
+    /** Adds a partition. The next {@link #take} starts the fetch. */
+    void add(TopicPartition partition, Map<TopicPartition, Assignment.Ownership> ownerships) {
+        Assignment.Ownership ownership = ownerships.get(partition);
+        if (ownership != null) {
+            waiting.put(partition, ownership);
         }
     }
 
-    /** Drops those that are not the member's any more. */
+    /** Drops the partitions that are no longer assigned. */
     void retain(Assignment assignment) {
         waiting.entrySet().removeIf(entry -> !entry.getValue()
                 .equals(assignment.partitions().get(entry.getKey())));
@@ -64,29 +63,31 @@ final class StartingPartitions {
     }
 
     /**
-     * Returns those whose offsets have been found, once, and asks for the next ones. A failure that passes is asked again.
+     * Removes and returns the partitions whose offsets have arrived, and starts the fetch for the others. A retriable
+     * error is retried.
      *
-     * @throws LogException why they cannot be found
+     * @throws LogException why the offsets cannot be fetched
      */
     Map<TopicPartition, Start> take() {
         Map<TopicPartition, Start> found = new HashMap<>();
-        Question asked = question;
-        if (asked != null && asked.answer().isDone()) {
-            question = null;
-            answered(asked, found);
+        PendingFetch current = pending;
+        if (current != null && current.response().isDone()) {
+            pending = null;
+            collect(current, found);
         }
-        if (question == null && !waiting.isEmpty()) {
-            ask();
+        if (pending == null && !waiting.isEmpty()) {
+            fetch();
         }
         return found;
     }
 
-    private void answered(Question asked, Map<TopicPartition, Start> found) {
+    private void collect(PendingFetch current, Map<TopicPartition, Start> found) {
         try {
-            Map<TopicPartition, CommittedOffset> committed = Answers.await(asked.answer());
-            asked.about().forEach((partition, tenure) -> {
-                if (waiting.remove(partition, tenure)) { // or it went meanwhile, and may have been another's
-                    found.put(partition, new Start(tenure, Optional.ofNullable(committed.get(partition))));
+            Map<TopicPartition, CommittedOffset> committed = BlockingCalls.await(current.response());
+            current.partitions().forEach((partition, ownership) -> {
+                // If the partition was revoked in the meantime, another member may have committed since.
+                if (waiting.remove(partition, ownership)) {
+                    found.put(partition, new Start(ownership, Optional.ofNullable(committed.get(partition))));
                 }
             });
         } catch (LogException failure) {
@@ -96,10 +97,10 @@ final class StartingPartitions {
         }
     }
 
-    private void ask() {
-        Map<TopicPartition, Assignment.Tenure> about = Map.copyOf(waiting);
-        Question asking = new Question(about, offsets.of(about));
-        question = asking;
-        CompletableFuture<?> unused = asking.answer().whenComplete((answer, failure) -> onFound.run());
+    private void fetch() {
+        Map<TopicPartition, Assignment.Ownership> about = Map.copyOf(waiting);
+        PendingFetch started = new PendingFetch(about, offsets.of(about));
+        pending = started;
+        CompletableFuture<?> unused = started.response().whenComplete((answer, failure) -> onFound.run());
     }
 }

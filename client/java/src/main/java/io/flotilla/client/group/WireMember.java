@@ -11,7 +11,7 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** What a member says of itself, from the API to the wire. */
+/** Converts a member's settings to the wire format. */
 final class WireMember {
     private WireMember() {}
 
@@ -22,13 +22,13 @@ final class WireMember {
                 .build();
     }
 
-    /** The first message of a stream: joins the group, or goes on with a membership. */
-    static JoinGroupOpen opening(GroupSettings settings, GroupSubscription subscription, Life life) {
+    /** Builds a stream's first message, which joins the group or resumes a membership. */
+    static JoinGroupOpen opening(GroupSettings settings, GroupSubscription subscription, MemberSession memberSession) {
         return JoinGroupOpen.newBuilder()
                 .setGroup(settings.group())
-                .setMemberId(life.memberId())
-                .setMemberEpoch(life.memberEpoch())
-                .setAssignmentVersion(life.acknowledged())
+                .setMemberId(memberSession.memberId())
+                .setMemberEpoch(memberSession.memberEpoch())
+                .setAssignmentVersion(memberSession.acknowledged())
                 .setInstanceId(settings.instanceId().orElse(""))
                 .setClientId(settings.clientId())
                 .setSubscription(subscription)

@@ -1,92 +1,93 @@
 package io.flotilla.client.producer;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.flotilla.client.metadata.TopicView;
+import io.flotilla.client.metadata.TopicMetadata;
 
 /**
- * Largest batch that a partition takes, in bytes, as far as known. Two tell of it: descriptions of the topic, and the
- * partition's leader, who decides. The leader's word counts until the topic is described anew.
+ * The largest batch that a partition accepts, in bytes, as far as known. It has two sources: the topic's metadata and
+ * the partition's leader, which is authoritative. The leader's value applies until the metadata changes.
  *
- * <p>Threading: safe.
+ * <p>Threading: thread-safe.
  */
 final class BatchLimit {
-    /** Topic setting that bounds a batch. */
+    /** The topic setting that limits a batch. */
     static final String SETTING = "max.message.bytes";
 
-    /** Where a topic does not set it, its batches are bounded by its segments and by this. */
+    /** If a topic does not set it, the limit is the smaller of this and the segment size. */
     private static final int BYTES_MAX_DEFAULT = 1_048_588;
 
     private static final String SEGMENT_SETTING = "segment.bytes";
     private static final int BYTES_MAX_LEAST = 1 << 10;
     private static final int NOTHING = 0;
 
-    private volatile TopicView topic;
+    private volatile TopicMetadata topic;
 
     @GuardedBy("this")
     private int described;
 
     @GuardedBy("this")
-    private int told = NOTHING;
+    private int setLeaderLimit = NOTHING;
 
-    BatchLimit(TopicView topic) {
+    BatchLimit(TopicMetadata topic) {
         this.topic = topic;
         this.described = limitOf(topic);
     }
 
-    /** Takes the topic as it is known now. */
-    @SuppressWarnings("ReferenceEquality") // a shortcut: this is called for each record, and descriptions are rare
-    void described(TopicView now) {
+    /** Applies the topic's current metadata. */
+    @SuppressWarnings(
+            "ReferenceEquality") // a fast path: this is called for each record, and the metadata rarely changes
+    void described(TopicMetadata now) {
         if (now != topic) {
-            take(now);
+            update(now);
         }
     }
 
-    private synchronized void take(TopicView now) {
+    private synchronized void update(TopicMetadata now) {
         int limit = limitOf(now);
         if (limit != described || now.metadataVersion() > topic.metadataVersion()) {
-            told = NOTHING;
+            setLeaderLimit = NOTHING;
         }
         described = limit;
         topic = now;
     }
 
-    /** The topic as described last. */
-    TopicView topic() {
+    /** Returns the latest metadata. */
+    TopicMetadata topic() {
         return topic;
     }
 
-    /** Takes what the partition's leader says; 0 is no word. */
-    synchronized void told(int bytes) {
-        told = bytes == NOTHING ? NOTHING : Math.max(bytes, BYTES_MAX_LEAST);
+    /** Applies the limit that the partition's leader reported; 0 means none. */
+    synchronized void setLeaderLimit(int bytes) {
+        setLeaderLimit = bytes == NOTHING ? NOTHING : Math.max(bytes, BYTES_MAX_LEAST);
     }
 
     /**
-     * Takes the limit by which a batch was refused. For one that was small enough, but would not be once it is
-     * decompressed, that is another and higher one.
+     * Applies the limit from a RECORD_TOO_LARGE error, but never raises the limit. For a batch that was too large only
+     * when decompressed, the error names a different, higher limit.
      */
-    synchronized void refused(int bytes) {
-        told(Math.min(bytes, batchBytesMax()));
+    synchronized void onBatchTooLarge(int bytes) {
+        setLeaderLimit(Math.min(bytes, batchBytesMax()));
     }
 
-    /** Up to which size records are gathered in one batch. */
+    /** Returns the size up to which records are collected in one batch. */
     synchronized int batchBytesMax() {
-        return told == NOTHING ? described : told;
+        return setLeaderLimit == NOTHING ? described : setLeaderLimit;
     }
 
     /**
-     * Beyond which size a record is refused without asking the leader. He may be behind with a limit that was raised, so a
-     * record that he would not have taken before is sent, alone.
+     * Returns the size above which a record is rejected without being sent. The leader may not yet have seen a raised
+     * limit, so a record between the two limits is sent in its own batch.
      */
     synchronized int recordBytesMax() {
-        return Math.max(told, described);
+        return Math.max(setLeaderLimit, described);
     }
 
-    private static int limitOf(TopicView topic) {
+    private static int limitOf(TopicMetadata topic) {
         int unset = Math.min(BYTES_MAX_DEFAULT, number(topic, SEGMENT_SETTING, BYTES_MAX_DEFAULT));
         return Math.max(number(topic, SETTING, unset), BYTES_MAX_LEAST);
     }
 
-    private static int number(TopicView topic, String setting, int otherwise) {
+    private static int number(TopicMetadata topic, String setting, int otherwise) {
         String configured = topic.config().get(setting);
         try {
             return configured == null ? otherwise : Integer.parseInt(configured.trim());

@@ -4,66 +4,67 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayDeque;
 
 /**
- * Bytes of records that may wait for their acknowledgement at one time; whoever wants more waits in line.
+ * Limits the bytes of unacknowledged records, which is the producer's backpressure. Threads wait for space in FIFO
+ * order.
  *
- * <p>Threading: safe.
+ * <p>Threading: thread-safe.
  */
 final class BufferBudget {
     private final long bytesMax;
 
     @GuardedBy("this")
-    private long bytesTaken;
+    private long bytesUsed;
 
     @GuardedBy("this")
-    private final ArrayDeque<Object> line = new ArrayDeque<>();
+    private final ArrayDeque<Object> waiters = new ArrayDeque<>();
 
     BufferBudget(long bytesMax) {
         this.bytesMax = bytesMax;
     }
 
-    /** Takes room if it is there and nobody waits for it. */
-    synchronized boolean tryTake(long bytes) {
-        if (!line.isEmpty() || bytesTaken + bytes > bytesMax) {
+    /** Acquires space if it is free and no other thread is waiting. */
+    synchronized boolean tryAcquire(long bytes) {
+        if (!waiters.isEmpty() || bytesUsed + bytes > bytesMax) {
             return false;
         }
-        bytesTaken += bytes;
+        bytesUsed += bytes;
         return true;
     }
 
     /**
-     * Waits for room.
+     * Acquires space, blocking if necessary.
      *
      * @param bytes at most the budget's size
-     * @return false if there was none in time
+     * @return false on a timeout
      */
-    synchronized boolean take(long bytes, long timeoutNanos) throws InterruptedException {
+    synchronized boolean acquire(long bytes, long timeoutNanos) throws InterruptedException {
         Object ticket = new Object();
         long deadlineNanos = System.nanoTime() + timeoutNanos;
-        line.add(ticket);
+        waiters.add(ticket);
         try {
-            while (line.peekFirst() != ticket || bytesTaken + bytes > bytesMax) {
+            while (waiters.peekFirst() != ticket || bytesUsed + bytes > bytesMax) {
                 long remaining = deadlineNanos - System.nanoTime();
                 if (remaining <= 0) {
                     return false;
                 }
-                // Rounded up, since 0 would wait for ever.
+                // Rounded up, because 0 would wait forever.
                 wait(remaining / 1_000_000 + 1);
             }
-            bytesTaken += bytes;
+            bytesUsed += bytes;
             return true;
         } finally {
-            line.remove(ticket);
+            waiters.remove(ticket);
             notifyAll();
         }
     }
 
-    synchronized void giveBack(long bytes) {
-        bytesTaken -= bytes;
+    synchronized void release(long bytes) {
+        bytesUsed -= bytes;
         notifyAll();
     }
 
-    synchronized long bytesTaken() {
-        return bytesTaken;
+    synchronized long bytesUsed() {
+        return bytesUsed;
     }
 
     long bytesMax() {

@@ -8,8 +8,8 @@ import io.flotilla.client.RecordMetadata;
 import io.flotilla.client.TopicPartition;
 import io.flotilla.client.intercept.SendInterceptors;
 import io.flotilla.client.metadata.MetadataCache;
-import io.flotilla.client.metadata.TopicView;
-import io.flotilla.client.parts.ValueCutter;
+import io.flotilla.client.metadata.TopicMetadata;
+import io.flotilla.client.parts.ValueSplitter;
 import io.flotilla.client.transport.AppendStreams;
 import io.flotilla.client.transport.BrokerCalls;
 import io.flotilla.client.transport.Channels;
@@ -35,17 +35,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The producer's outside: checks and places records on the caller's thread, and starts and stops the sender thread.
+ * Implements {@link Producer}. It validates, partitions and buffers records on the caller's thread, and owns the sender
+ * thread.
  *
- * <p>Threading: safe.
+ * <p>Threading: thread-safe.
  */
 public final class FlotillaProducer implements Producer {
     private static final Logger LOG = LoggerFactory.getLogger(FlotillaProducer.class);
 
-    /** Below this a value is not sent in parts: it would be more headers than value. */
+    /** The smallest part of a split value. Smaller parts would be mostly headers. */
     private static final int PART_BYTES_MIN = 512;
 
-    /** After which a partition that nobody writes to costs neither its producer nor its leader anything. */
+    /** How long a partition is idle before its state is released, in the producer and on the leader's stream. */
     private static final Duration IDLE_TIME_MAX = Duration.ofMinutes(5);
 
     private static final Duration LOOP_END_TIMEOUT = Duration.ofSeconds(5);
@@ -56,7 +57,7 @@ public final class FlotillaProducer implements Producer {
     private final Runnable onClosed;
     private final SendInterceptors interceptors;
     private final BufferBudget budget;
-    private final BatchAccount account;
+    private final BatchTracker tracker;
     private final Partitioner partitioner;
     private final EventLoop loop;
     private final PartitionSenders senders;
@@ -91,25 +92,26 @@ public final class FlotillaProducer implements Producer {
         this.onClosed = onClosed;
         this.interceptors = new SendInterceptors(settings.interceptors());
         this.budget = new BufferBudget(settings.bufferBytes());
-        this.account = new BatchAccount(budget, client.metrics());
+        this.tracker = new BatchTracker(budget, client.metrics());
         this.partitioner = new Partitioner(settings.batchBytes(), RandomGenerator.getDefault());
         this.loop = new EventLoop("flotilla-producer");
-        IdentitySource identities = new IdentitySource(calls, client.requestTimeout());
-        PartitionSender.Surroundings surroundings = new PartitionSender.Surroundings(
-                client, settings, new AppendStreams(channels), metadata, identities, loop, account);
+        ProducerIdSource producerIds = new ProducerIdSource(calls, client.requestTimeout());
+        PartitionSender.Context surroundings = new PartitionSender.Context(
+                client, settings, new AppendStreams(channels), metadata, producerIds, loop, tracker);
         this.senders = new PartitionSenders(
                 (partition, topic) -> new PartitionSender(
                         partition,
                         topic,
-                        new Accumulator(settings, new BatchLimit(topic), account::begun, () -> new LoopFuture<>(loop)),
+                        new RecordAccumulator(
+                                settings, new BatchLimit(topic), tracker::created, () -> new LoopFuture<>(loop)),
                         surroundings),
                 loop,
                 idleTimeMax,
                 topics -> {
-                    identities.retireFirst();
+                    producerIds.retireShared();
                     partitioner.keepOnly(topics);
                 });
-        LastRecords.ofProcess().opened(this);
+        ShutdownFlusher.ofProcess().opened(this);
     }
 
     @Override
@@ -117,42 +119,42 @@ public final class FlotillaProducer implements Producer {
         if (closed) {
             throw new IllegalStateException("the producer is closed");
         }
-        return interceptors.send(record, this::place);
+        return interceptors.send(record, this::partitionAndAppend);
     }
 
-    private CompletableFuture<RecordMetadata> place(ProducerRecord record) {
+    private CompletableFuture<RecordMetadata> partitionAndAppend(ProducerRecord record) {
         long startNanos = System.nanoTime();
         try {
-            int size = Accumulator.sizeOf(record);
-            TopicView topic = topicOf(record, startNanos);
+            int size = RecordAccumulator.sizeOf(record);
+            TopicMetadata topic = topicOf(record, startNanos);
             int partition = partitioner.partitionOf(record, topic, size);
             PartitionSender sender = senders.of(new TopicPartition(record.topic(), partition), topic);
             sender.accumulator().limit().described(topic);
-            return isInParts(record, size, sender)
+            return needsSplitting(record, size, sender)
                     ? addParts(sender, record, partition, startNanos)
                     : addWhole(sender, record, size, startNanos);
         } catch (LogException refused) {
-            return failed(Outcome.NOT_APPENDED.error(
+            return failed(SendOutcome.NOT_APPENDED.error(
                     refused.code(), "topic " + record.topic() + ": " + refused.getMessage(), refused));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            return failed(Outcome.NOT_APPENDED.error(
+            return failed(SendOutcome.NOT_APPENDED.error(
                     ErrorCode.TIMEOUT, "the thread was interrupted while it waited to send"));
         }
     }
 
     private CompletableFuture<RecordMetadata> failed(LogException failure) {
-        account.metrics().failed(1);
+        tracker.metrics().failed(1);
         return CompletableFuture.failedFuture(failure);
     }
 
     private CompletableFuture<RecordMetadata> addWhole(
             PartitionSender sender, ProducerRecord record, int size, long startNanos) throws InterruptedException {
-        takeRoom(size, record, startNanos);
+        acquireBuffer(size, record, startNanos);
         return add(sender, record, size);
     }
 
-    private boolean isInParts(ProducerRecord record, int size, PartitionSender sender) {
+    private boolean needsSplitting(ProducerRecord record, int size, PartitionSender sender) {
         byte[] value = record.value();
         return value != null
                 && value.length <= settings.largeValueBytesMax()
@@ -161,24 +163,24 @@ public final class FlotillaProducer implements Producer {
                         > sender.accumulator().limit().batchBytesMax();
     }
 
-    /** Parts are added as there is room for them, so a value may be larger than the buffer. */
+    /** Parts are added as buffer space becomes free, so a value may be larger than the buffer. */
     private CompletableFuture<RecordMetadata> addParts(
             PartitionSender sender, ProducerRecord record, int partition, long startNanos) throws InterruptedException {
         byte[] value = Objects.requireNonNull(record.value());
         List<RecordHeader> headers = new ArrayList<>(record.headers());
-        headers.add(ValueCutter.exampleHeader());
-        int around = Accumulator.sizeOf(
+        headers.add(ValueSplitter.exampleHeader());
+        int overheadBytes = RecordAccumulator.sizeOf(
                         ProducerRecord.of(record.topic(), record.key(), null).withHeaders(headers))
                 + RecordBatch.HEADER_BYTES;
         int limit = sender.accumulator().limit().batchBytesMax();
-        int partBytes = limit - around;
+        int partBytes = limit - overheadBytes;
         if (partBytes < PART_BYTES_MIN) {
-            throw Outcome.NOT_APPENDED.error(
+            throw SendOutcome.NOT_APPENDED.error(
                     ErrorCode.RECORD_TOO_LARGE,
-                    "key and headers leave no room for parts of the value: they take " + around
+                    "key and headers leave no room for parts of the value: they take " + overheadBytes
                             + " bytes of the topic's " + BatchLimit.SETTING + " " + limit);
         }
-        ValueCutter parts = new ValueCutter(
+        ValueSplitter parts = new ValueSplitter(
                 record,
                 partition,
                 record.timestampMillis().orElseGet(clock::millis),
@@ -188,22 +190,22 @@ public final class FlotillaProducer implements Producer {
         List<CompletableFuture<RecordMetadata>> sent = new ArrayList<>();
         while (parts.hasNext()) {
             ProducerRecord part = parts.next();
-            sent.add(addWhole(sender, part, Accumulator.sizeOf(part), startNanos));
+            sent.add(addWhole(sender, part, RecordAccumulator.sizeOf(part), startNanos));
         }
-        return WholeValue.of(sent, new LoopFuture<>(loop));
+        return LargeValueResult.of(sent, new LoopFuture<>(loop));
     }
 
     private CompletableFuture<RecordMetadata> add(PartitionSender sender, ProducerRecord record, int size) {
-        Accumulator.Added added;
+        RecordAccumulator.Added added;
         try {
             added = sender.accumulator()
                     .add(record, record.timestampMillis().orElseGet(clock::millis), size, System.nanoTime());
         } catch (LogException | IllegalStateException refused) {
-            budget.giveBack(size);
+            budget.release(size);
             throw refused;
         }
         if (added == null) {
-            return add(senders.successorOf(sender), record, size); // it had been idle, and ended just now
+            return add(senders.successorOf(sender), record, size); // the sender was idle and has just been retired
         }
         if (added.wakeSender()) {
             sender.wake();
@@ -211,12 +213,12 @@ public final class FlotillaProducer implements Producer {
         return added.future();
     }
 
-    private TopicView topicOf(ProducerRecord record, long startNanos) throws InterruptedException {
+    private TopicMetadata topicOf(ProducerRecord record, long startNanos) throws InterruptedException {
         String name = record.topic();
-        TopicView known = metadata.topic(name).orElse(null);
+        TopicMetadata known = metadata.topic(name).orElse(null);
         boolean grewPerhaps = known != null && record.partition().orElse(0) >= known.partitionCount();
         if (known != null && !grewPerhaps) {
-            metadata.refreshIfOld(name, startNanos);
+            metadata.refreshIfStale(name, startNanos);
             return known;
         }
         Duration left = Duration.ofNanos(blockNanosLeft(startNanos));
@@ -225,7 +227,7 @@ public final class FlotillaProducer implements Producer {
                     ? metadata.refresh(name).get(left.toNanos(), TimeUnit.NANOSECONDS)
                     : metadata.lookUp(name, left).get();
         } catch (TimeoutException late) {
-            throw Outcome.NOT_APPENDED.error(
+            throw SendOutcome.NOT_APPENDED.error(
                     ErrorCode.TIMEOUT,
                     "no broker told within blockTimeout, "
                             + settings.blockTimeout().toMillis()
@@ -239,27 +241,27 @@ public final class FlotillaProducer implements Producer {
         }
     }
 
-    private void takeRoom(int size, ProducerRecord record, long startNanos) throws InterruptedException {
+    private void acquireBuffer(int size, ProducerRecord record, long startNanos) throws InterruptedException {
         if (size > budget.bytesMax()) {
-            throw Outcome.NOT_APPENDED.error(
+            throw SendOutcome.NOT_APPENDED.error(
                     ErrorCode.RECORD_TOO_LARGE,
                     "a record of about " + size + " bytes is larger than the whole buffer, bufferBytes "
                             + budget.bytesMax());
         }
-        if (budget.tryTake(size)) {
+        if (budget.tryAcquire(size)) {
             return;
         }
-        flushAccumulators(); // what lingers would otherwise hold the room it takes
-        boolean canWait = !loop.isCurrent(); // a callback keeps the room it waits for from being given back
-        if (!budget.take(size, canWait ? blockNanosLeft(startNanos) : 0)) {
-            throw Outcome.NOT_APPENDED.error(
+        flushAccumulators(); // lingering batches would otherwise hold on to their space
+        boolean canWait = !loop.isCurrent(); // a blocked callback would prevent the space from being released
+        if (!budget.acquire(size, canWait ? blockNanosLeft(startNanos) : 0)) {
+            throw SendOutcome.NOT_APPENDED.error(
                     ErrorCode.TIMEOUT,
                     "no room for a record of topic " + record.topic()
                             + (canWait
                                     ? " within blockTimeout, "
                                             + settings.blockTimeout().toMillis() + " ms: "
                                     : " now, and a callback must not wait for it: ")
-                            + budget.bytesTaken() + " of bufferBytes " + budget.bytesMax()
+                            + budget.bytesUsed() + " of bufferBytes " + budget.bytesMax()
                             + " wait for acknowledgement, brokers are slower than the application");
         }
     }
@@ -284,7 +286,7 @@ public final class FlotillaProducer implements Producer {
     private CompletableFuture<Void> flushed() {
         flushAccumulators();
         return CompletableFuture.allOf(
-                account.unsettled().stream().map(PendingBatch::settled).toArray(CompletableFuture<?>[]::new));
+                tracker.incomplete().stream().map(ProducerBatch::completion).toArray(CompletableFuture<?>[]::new));
     }
 
     private void flushAccumulators() {
@@ -316,29 +318,32 @@ public final class FlotillaProducer implements Producer {
         loop.execute(() -> all.forEach(PartitionSender::abandon));
         loop.close();
         interrupted |= awaitLoop();
-        account.metrics().closed();
-        LastRecords.ofProcess().closed(this);
+        tracker.metrics().closed();
+        ShutdownFlusher.ofProcess().closed(this);
         onClosed.run();
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Completes as soon as the sender thread is free: never, if a callback keeps it. */
-    CompletableFuture<Void> senderFree() {
+    /**
+     * Returns a future that completes when the sender thread is free. It never completes if a callback blocks that
+     * thread.
+     */
+    CompletableFuture<Void> senderIdle() {
         CompletableFuture<Void> free = new CompletableFuture<>();
         if (!loop.execute(() -> free.complete(null))) {
-            free.complete(null); // somebody closes the producer, and sees to its records
+            free.complete(null); // the producer is being closed, which takes care of its records
         }
         return free;
     }
 
-    /** Sends what waits for a fuller batch; how many records are not stored when all are settled or the time is over. */
+    /** Flushes for at most {@code nanos}, and returns the number of records that are still not stored. */
     int recordsLostAfter(long nanos) {
         flushAccumulators();
-        List<PendingBatch> last = List.copyOf(account.unsettled());
+        List<ProducerBatch> last = List.copyOf(tracker.incomplete());
         awaitFlush(Duration.ofNanos(nanos));
-        return last.stream().mapToInt(PendingBatch::notStored).sum();
+        return last.stream().mapToInt(ProducerBatch::notStored).sum();
     }
 
     /** Returns whether the thread was interrupted. */
@@ -348,7 +353,7 @@ public final class FlotillaProducer implements Producer {
         } catch (TimeoutException over) {
             LOG.warn(
                     "not all was acknowledged in time batchesLeft={}",
-                    account.unsettled().size());
+                    tracker.incomplete().size());
         } catch (InterruptedException hurry) {
             return true;
         } catch (ExecutionException impossible) {
@@ -357,9 +362,9 @@ public final class FlotillaProducer implements Producer {
         return false;
     }
 
-    /** Closes producers that their application has left open: all within the time that {@link LastRecords} grants. */
+    /** Closes the producers that the application left open, within a total of {@link ShutdownFlusher#WAIT_MAX}. */
     public static void closeAll(List<FlotillaProducer> producers) {
-        long deadlineNanos = System.nanoTime() + LastRecords.WAIT_MAX.toNanos();
+        long deadlineNanos = System.nanoTime() + ShutdownFlusher.WAIT_MAX.toNanos();
         for (FlotillaProducer producer : producers) {
             long nanos = producer.loop.isCurrent() ? 0 : deadlineNanos - System.nanoTime();
             producer.close(Duration.ofNanos(Math.max(0, nanos)));
@@ -368,10 +373,10 @@ public final class FlotillaProducer implements Producer {
 
     private boolean awaitLoop() {
         if (loop.isCurrent()) {
-            return false; // a callback closes its producer, whose thread ends behind it
+            return false; // a callback is closing its own producer, and the thread ends after it returns
         }
         try {
-            if (!loop.awaitEnd(LOOP_END_TIMEOUT.toNanos())) {
+            if (!loop.awaitTermination(LOOP_END_TIMEOUT.toNanos())) {
                 LOG.warn("sender thread is still busy, probably in a callback of the application");
             }
         } catch (InterruptedException hurry) {

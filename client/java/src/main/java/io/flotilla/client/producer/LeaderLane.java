@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A partition's lane to its leader, and the watch over a leader that owes answers.
+ * A partition's lane to its leader. It also detects a leader that has stopped responding.
  *
  * <p>Threading: confined to the producer's sender thread.
  */
@@ -25,19 +25,19 @@ final class LeaderLane {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderLane.class);
 
     private final TopicPartition partition;
-    private final PartitionSender.Surroundings around;
+    private final PartitionSender.Context context;
     private final Owner owner;
     private @Nullable AppendLane lane;
     private boolean opened;
     private long generation;
-    private int unanswered;
+    private int inFlight;
 
-    /** Since when the broker owes an answer, while it does. */
-    private long owedSinceNanos;
+    /** Since when the lane has been waiting for a response. */
+    private long waitingSinceNanos;
 
     private long leaderCheckedNanos;
 
-    /** Hears of the present lane on the sender thread, and nothing of lanes that it has left. */
+    /** Receives the events of the current lane on the sender thread. Events of closed lanes are dropped. */
     interface Owner {
         void opened(AppendOpened opened);
 
@@ -45,93 +45,97 @@ final class LeaderLane {
 
         void rejected(long correlationId, Failure failure, BrokerAddress broker);
 
-        /** The lane has ended, or leads nowhere: it is to be left. */
+        /** The lane has ended or is unresponsive, and must be closed. */
         void lost(BrokerAddress broker, Failure failure);
 
-        /** Comes after each of the others. */
-        void goOn();
+        /** Called after each of the other methods. */
+        void afterEvent();
     }
 
-    LeaderLane(TopicPartition partition, PartitionSender.Surroundings around, Owner owner) {
+    LeaderLane(TopicPartition partition, PartitionSender.Context context, Owner owner) {
         this.partition = partition;
-        this.around = around;
+        this.context = context;
         this.owner = owner;
     }
 
-    boolean isLeft() {
+    boolean isClosed() {
         return lane == null;
     }
 
     /**
-     * Opens a lane without waiting for it.
+     * Opens a lane asynchronously.
      *
      * @throws io.flotilla.protocol.error.LogException BROKER_NOT_AVAILABLE if the client is closed
      */
     void open(BrokerAddress leader, String topicId) {
         long current = ++generation;
-        lane = around.streams().open(leader, partition, topicId, new Events(current, leader));
-        owedSinceNanos = System.nanoTime(); // not before a new stream's beginning, which is no sign of life
-        leaderCheckedNanos = owedSinceNanos;
+        lane = context.streams().open(leader, partition, topicId, new Events(current, leader));
+        waitingSinceNanos =
+                System.nanoTime(); // after opening, so that a new stream's creation does not count as a response
+        leaderCheckedNanos = waitingSinceNanos;
     }
 
-    /** Whether a batch may go out now; if not, an event of the lane will tell when to look again. */
-    boolean takes(int batchBytes) {
-        return lane != null && opened && lane.hasRoomFor(batchBytes);
+    /** Returns whether a batch may be sent now. If not, a later event of the lane triggers another check. */
+    boolean canSend(int batchBytes) {
+        return lane != null && opened && lane.hasCapacityFor(batchBytes);
     }
 
     void send(long correlationId, ByteBuffer batch, long nowNanos) {
         if (lane == null) {
             throw new IllegalStateException("the lane was left");
         }
-        if (unanswered++ == 0) {
-            owedSinceNanos = nowNanos;
+        if (inFlight++ == 0) {
+            waitingSinceNanos = nowNanos;
         }
         lane.send(correlationId, batch);
     }
 
-    void leave() {
+    void close() {
         if (lane != null) {
-            lane.leave();
+            lane.close();
             lane = null;
             opened = false;
-            unanswered = 0;
+            inFlight = 0;
             generation++;
         }
     }
 
-    boolean owesAnswer() {
-        return lane != null && (!opened || unanswered > 0);
+    boolean awaitsResponse() {
+        return lane != null && (!opened || inFlight > 0);
     }
 
-    /** A leader that went silent without closing its connection is left as soon as others name a new one. */
-    void watch(long now) {
+    /**
+     * Abandons a leader that stopped responding without closing its connection, as soon as other brokers name a new
+     * one.
+     */
+    void checkLeader(long now) {
         AppendLane watched = lane;
-        if (watched == null || !owesAnswer()) {
+        if (watched == null || !awaitsResponse()) {
             return;
         }
         BrokerAddress broker = watched.broker();
-        if (now - owedSinceNanos >= around.client().attemptTimeout().toNanos()) {
+        if (now - waitingSinceNanos >= context.client().attemptTimeout().toNanos()) {
             LOG.info("leader gave no answer partition={} broker={}", partition, broker);
-            if (!watched.brokerWasHeardSince(owedSinceNanos)) {
-                around.streams().giveUp(broker);
+            if (!watched.brokerRespondedSince(waitingSinceNanos)) {
+                context.streams().abort(broker);
             }
             owner.lost(broker, Failure.of(ErrorCode.TIMEOUT, "broker " + broker + " gave no answer"));
             return;
         }
-        long checkEvery = around.client().leaderCheckInterval().toNanos();
-        if (now - owedSinceNanos < checkEvery || now - leaderCheckedNanos < checkEvery) {
+        long checkEvery = context.client().leaderCheckInterval().toNanos();
+        if (now - waitingSinceNanos < checkEvery || now - leaderCheckedNanos < checkEvery) {
             return;
         }
         leaderCheckedNanos = now;
-        around.loop().after(around.metadata().refresh(partition.topic()), (topic, thrown) -> {
-            Optional<BrokerAddress> leader = around.metadata().leader(partition);
+        context.loop().after(context.metadata().refresh(partition.topic()), (topic, thrown) -> {
+            Optional<BrokerAddress> leader = context.metadata().leader(partition);
             if (lane == watched
-                    && owesAnswer()
+                    && awaitsResponse()
                     && leader.isPresent()
                     && !leader.get().equals(broker)) {
                 LOG.info("leader moved partition={} from={} to={}", partition, broker, leader.get());
                 owner.lost(broker, movedTo(leader.get()));
-                owner.goOn();
+                owner.afterEvent();
             }
         });
     }
@@ -142,7 +146,7 @@ final class LeaderLane {
                 Optional.of(new LeaderHint(partition, -1, Optional.of(leader))));
     }
 
-    /** Takes what the broker says on network threads to the sender thread. */
+    /** Passes the broker's responses from network threads to the sender thread. */
     private final class Events implements AppendLane.Listener {
         private final long current;
         private final BrokerAddress broker;
@@ -153,28 +157,28 @@ final class LeaderLane {
         }
 
         private void ifCurrent(Runnable event) {
-            around.loop().execute(() -> {
+            context.loop().execute(() -> {
                 if (current == generation && lane != null) {
-                    owedSinceNanos = System.nanoTime();
+                    waitingSinceNanos = System.nanoTime();
                     event.run();
-                    owner.goOn();
+                    owner.afterEvent();
                 }
             });
         }
 
         @Override
-        public void opened(AppendOpened answer) {
+        public void opened(AppendOpened response) {
             ifCurrent(() -> {
                 opened = true;
                 LOG.debug("append lane opened partition={} broker={}", partition, broker);
-                owner.opened(answer);
+                owner.opened(response);
             });
         }
 
         @Override
         public void acknowledged(AppendAck ack) {
             ifCurrent(() -> {
-                unanswered--;
+                inFlight--;
                 owner.acknowledged(ack);
             });
         }
@@ -182,7 +186,7 @@ final class LeaderLane {
         @Override
         public void rejected(long correlationId, Failure failure) {
             ifCurrent(() -> {
-                unanswered--;
+                inFlight--;
                 owner.rejected(correlationId, failure, broker);
             });
         }

@@ -5,11 +5,11 @@ import io.flotilla.client.ClientSettings;
 import io.flotilla.client.ProducerSettings;
 import io.flotilla.client.TopicPartition;
 import io.flotilla.client.metadata.MetadataCache;
-import io.flotilla.client.metadata.TopicView;
+import io.flotilla.client.metadata.TopicMetadata;
 import io.flotilla.client.transport.AppendStreams;
 import io.flotilla.client.transport.EventLoop;
+import io.flotilla.client.transport.ExponentialBackoff;
 import io.flotilla.client.transport.Failure;
-import io.flotilla.client.transport.RetrySchedule;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.Refused;
@@ -23,66 +23,67 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gets one partition's batches to its leader, whoever that is. Whatever happens, an answer, a lost lane, a timer, ends
- * in {@link #pump}, which does all that can be done now and sets the timer for what comes next.
+ * Sends one partition's batches to its current leader. Every event, such as a response, a lost lane or a timer, ends in
+ * {@link #pump}, which does all work that is possible now and sets the timer for the next step.
  *
- * <p>Threading: confined to the producer's sender thread, except {@link #wake}.
+ * <p>Threading: confined to the producer's sender thread, except for {@link #wake}.
  */
 final class PartitionSender {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionSender.class);
 
     private final TopicPartition partition;
-    private final Accumulator accumulator;
-    private final Surroundings around;
-    private final Outbox outbox;
-    private final InFlightWindow<PendingBatch> window;
-    private final TopicLife topic;
-    private final RetrySchedule retries;
-    private final SenderAlarm alarm;
+    private final RecordAccumulator recordAccumulator;
+    private final Context context;
+    private final SendQueue queue;
+    private final InFlightWindow<ProducerBatch> window;
+    private final TopicIdTracker topic;
+    private final ExponentialBackoff backoff;
+    private final SenderTimer timer;
     private final LeaderLane lane;
     private final AtomicBoolean wakePending = new AtomicBoolean();
 
-    /** Before this nothing is opened or sent, after a failure. */
+    /** The end of the backoff after a failure. Nothing is opened or sent before it. */
     private long pausedUntilNanos;
 
     private boolean lookingForLeader;
-    private boolean waitingForIdentity;
-    private boolean hadIdentity;
-    /** When there was something to do last. */
+    private boolean waitingForProducerId;
+    private boolean hadProducerId;
+    /** When it last had work. */
     private long busyNanos;
 
-    /** Whether the topic was denied since. */
-    private boolean gone;
+    /** Whether the topic was reported missing since then. */
+    private boolean topicDeleted;
 
     private boolean closed;
 
     /**
      * What the senders of one producer share.
      *
-     * @param streams to brokers
-     * @param loop    the sender thread
-     * @param events  hears of batches sent and settled
+     * @param streams the streams to the brokers
+     * @param loop the sender thread
+     * @param events is notified when batches are sent and completed
      */
-    record Surroundings(
+    record Context(
             ClientSettings client,
             ProducerSettings settings,
             AppendStreams streams,
             MetadataCache metadata,
-            IdentitySource identities,
+            ProducerIdSource producerIds,
             EventLoop loop,
-            BatchEvents events) {}
+            BatchListener events) {}
 
-    PartitionSender(TopicPartition partition, TopicView topic, Accumulator accumulator, Surroundings around) {
+    PartitionSender(
+            TopicPartition partition, TopicMetadata topic, RecordAccumulator recordAccumulator, Context context) {
         this.partition = partition;
-        this.accumulator = accumulator;
-        this.around = around;
-        this.outbox = new Outbox(partition, accumulator, around.settings(), around.events());
-        this.window = outbox.window();
-        this.retries = new RetrySchedule(
-                around.client().retryBackoffMin(), around.client().retryBackoffMax(), new SplittableRandom());
-        this.topic = new TopicLife(topic, around.client().topicGrace().toNanos());
-        this.lane = new LeaderLane(partition, around, new LaneEvents());
-        this.alarm = new SenderAlarm(around.loop(), this::pump);
+        this.recordAccumulator = recordAccumulator;
+        this.context = context;
+        this.queue = new SendQueue(partition, recordAccumulator, context.settings(), context.events());
+        this.window = queue.window();
+        this.backoff = new ExponentialBackoff(
+                context.client().retryBackoffMin(), context.client().retryBackoffMax(), new SplittableRandom());
+        this.topic = new TopicIdTracker(topic, context.client().topicGrace().toNanos());
+        this.lane = new LeaderLane(partition, context, new LaneEvents());
+        this.timer = new SenderTimer(context.loop(), this::pump);
         this.pausedUntilNanos = System.nanoTime();
         this.busyNanos = pausedUntilNanos;
     }
@@ -91,44 +92,44 @@ final class PartitionSender {
         return partition;
     }
 
-    Accumulator accumulator() {
-        return accumulator;
+    RecordAccumulator accumulator() {
+        return recordAccumulator;
     }
 
-    /** Lets the sender look at its accumulator soon. Any thread may call it. */
+    /** Makes the sender check its accumulator soon. Any thread may call it. */
     void wake() {
         if (wakePending.compareAndSet(false, true)) {
-            around.loop().execute(() -> {
+            context.loop().execute(() -> {
                 wakePending.set(false);
                 pump();
             });
         }
     }
 
-    /** Fails everything that is left. */
+    /** Fails all remaining batches. */
     void abandon() {
         closed = true;
-        leaveLane();
-        alarm.cancel();
-        accumulator.close();
-        outbox.failAll(
+        closeLane();
+        timer.cancel();
+        recordAccumulator.close();
+        queue.failAll(
                 new Refused(ErrorCode.BROKER_NOT_AVAILABLE, "the producer was closed before its acknowledgement"));
     }
 
     /**
-     * Ends this sender if it has had nothing to do for long, so that what belongs to a partition that nobody writes to any more
-     * does not stay.
+     * Retires this sender if it has been idle for long, to release the state of a partition that is no longer written
+     * to.
      *
-     * @param latestNanos when it must have been busy last
-     * @return whether it has ended; another one may take its place
+     * @param latestNanos it is retired only if it has had no work since this time
+     * @return whether it was retired; a new sender may then replace it
      */
     boolean retire(long latestNanos) {
-        if ((!gone && busyNanos - latestNanos > 0) || !outbox.isEmpty() || !accumulator.retire()) {
+        if ((!topicDeleted && busyNanos - latestNanos > 0) || !queue.isEmpty() || !recordAccumulator.retire()) {
             return false;
         }
         closed = true;
-        leaveLane();
-        alarm.cancel();
+        closeLane();
+        timer.cancel();
         return true;
     }
 
@@ -137,60 +138,61 @@ final class PartitionSender {
             return;
         }
         long now = System.nanoTime();
-        if (outbox.hasWork(now)) {
+        if (queue.hasWork(now)) {
             busyNanos = now;
-            gone = false;
+            topicDeleted = false;
         }
-        if (lane.isLeft()) {
+        if (lane.isClosed()) {
             followTopic();
         }
-        outbox.expire(now, this::leaderName);
-        outbox.fill(now);
-        if (outbox.lacksIdentity(now)) {
-            requestIdentity(now);
+        queue.expire(now, this::leaderName);
+        queue.fill(now);
+        if (queue.needsProducerId(now)) {
+            requestProducerId(now);
         }
-        if (lane.isLeft() && !window.isEmpty() && now - pausedUntilNanos >= 0) {
+        if (lane.isClosed() && !window.isEmpty() && now - pausedUntilNanos >= 0) {
             connect();
         }
         send(now);
-        lane.watch(now);
-        alarm.ringWithin(nanosToNextEvent(now), now);
+        lane.checkLeader(now);
+        timer.fireWithin(nanosToNextEvent(now), now);
     }
 
-    /** What waits for a topic that was deleted goes to the one that was made in its place. */
+    /** If the topic was deleted and recreated, redirects the pending batches to the new one. */
     private void followTopic() {
-        if (around.metadata().topic(partition.topic()).filter(topic::follow).isPresent()) {
+        if (context.metadata().topic(partition.topic()).filter(topic::follow).isPresent()) {
             LOG.info("topic was made anew partition={} topicId={}", partition, topic.topicId());
-            outbox.beginAnew();
+            queue.resendToNewTopic();
         }
     }
 
     private String leaderName() {
-        return around.metadata().leader(partition).map(BrokerAddress::toString).orElse("none");
+        return context.metadata().leader(partition).map(BrokerAddress::toString).orElse("none");
     }
 
-    private void requestIdentity(long now) {
-        if (waitingForIdentity || now - pausedUntilNanos < 0) {
+    private void requestProducerId(long now) {
+        if (waitingForProducerId || now - pausedUntilNanos < 0) {
             return;
         }
-        waitingForIdentity = true;
-        var identity =
-                hadIdentity ? around.identities().fresh() : around.identities().first();
-        around.loop().after(identity, (granted, thrown) -> {
-            waitingForIdentity = false;
+        waitingForProducerId = true;
+        var producerId = hadProducerId
+                ? context.producerIds().allocate()
+                : context.producerIds().shared();
+        context.loop().after(producerId, (granted, thrown) -> {
+            waitingForProducerId = false;
             if (closed) {
                 return;
             }
             if (granted != null) {
-                hadIdentity = true;
+                hadProducerId = true;
                 window.begin(granted);
             } else if (thrown != null
                     && thrown.getCause() instanceof LogException refused
-                    && Failure.isOfAccess(refused.code())) {
-                outbox.failAll(refused);
+                    && Failure.isAuthError(refused.code())) {
+                queue.failAll(refused);
             } else {
                 LOG.warn("no producer id yet partition={}", partition, thrown);
-                pause(false);
+                backOff(false);
             }
             pump();
         });
@@ -200,21 +202,21 @@ final class PartitionSender {
         if (now - pausedUntilNanos < 0) {
             return;
         }
-        Optional<InFlightWindow.Entry<PendingBatch>> next = window.nextToSend();
+        Optional<InFlightWindow.Entry<ProducerBatch>> next = window.nextToSend();
         while (next.isPresent()) {
-            PendingBatch batch = next.get().batch();
+            ProducerBatch batch = next.get().batch();
             ByteBuffer bytes = batch.bytes();
-            if (!lane.takes(bytes.remaining())) {
+            if (!lane.canSend(bytes.remaining())) {
                 return;
             }
-            around.events().sending(batch, bytes.remaining());
+            context.events().sending(batch, bytes.remaining());
             lane.send(window.sent(next.get()), bytes, now);
             next = window.nextToSend();
         }
     }
 
     private void connect() {
-        Optional<BrokerAddress> leader = around.metadata().leader(partition);
+        Optional<BrokerAddress> leader = context.metadata().leader(partition);
         if (leader.isEmpty()) {
             findLeader();
             return;
@@ -222,8 +224,8 @@ final class PartitionSender {
         try {
             lane.open(leader.get(), topic.topicId());
         } catch (LogException clientClosed) {
-            outbox.hindered(clientClosed);
-            pause(false);
+            queue.blocked(clientClosed);
+            backOff(false);
         }
     }
 
@@ -232,57 +234,57 @@ final class PartitionSender {
             return;
         }
         lookingForLeader = true;
-        around.loop().after(around.metadata().refresh(partition.topic()), (found, thrown) -> {
+        context.loop().after(context.metadata().refresh(partition.topic()), (found, thrown) -> {
             lookingForLeader = false;
             if (closed) {
                 return;
             }
             if (thrown instanceof LogException failure && failure.code() == ErrorCode.UNKNOWN_TOPIC) {
-                denied(failure, Optional.empty());
-            } else if (thrown instanceof LogException refused && Failure.isOfAccess(refused.code())) {
-                outbox.failAll(refused);
+                onNotFound(failure, Optional.empty());
+            } else if (thrown instanceof LogException refused && Failure.isAuthError(refused.code())) {
+                queue.failAll(refused);
             } else if (found != null && found.partitionCount() <= partition.partition()) {
-                denied(
-                        Outcome.NOT_APPENDED.error(
+                onNotFound(
+                        SendOutcome.NOT_APPENDED.error(
                                 ErrorCode.UNKNOWN_PARTITION,
                                 "topic " + found.name() + " now has only " + found.partitionCount() + " partitions"),
                         Optional.empty());
-            } else if (around.metadata().leader(partition).isEmpty()) {
-                pause(false);
+            } else if (context.metadata().leader(partition).isEmpty()) {
+                backOff(false);
             }
             pump();
         });
     }
 
-    /** A broker says that there is no such topic or partition. */
-    private void denied(LogException failure, Optional<String> successorId) {
-        if (topic.denied(System.nanoTime(), successorId)) {
-            around.metadata().forget(partition.topic(), topic.topicId());
-            outbox.failAll(failure);
+    /** Handles a broker's report that the topic or partition does not exist. */
+    private void onNotFound(LogException failure, Optional<String> successorId) {
+        if (topic.notFound(System.nanoTime(), successorId)) {
+            context.metadata().forget(partition.topic(), topic.topicId());
+            queue.failAll(failure);
         } else {
-            pause(false);
+            backOff(false);
         }
     }
 
-    // ---- what the broker says
+    // ---- responses
 
     private final class LaneEvents implements LeaderLane.Owner {
         @Override
         public void opened(AppendOpened opened) {
             topic.confirmed();
-            accumulator.limit().told(opened.getMaxBatchBytes());
+            recordAccumulator.limit().setLeaderLimit(opened.getMaxBatchBytes());
         }
 
         @Override
         public void acknowledged(AppendAck ack) {
-            retries.succeeded();
+            backoff.succeeded();
             topic.confirmed();
-            outbox.acknowledged(ack.getCorrelationId(), ack.getBaseOffset(), ack.getLeaderEpoch(), ack.getDuplicate());
+            queue.acknowledged(ack.getCorrelationId(), ack.getBaseOffset(), ack.getLeaderEpoch(), ack.getDuplicate());
         }
 
         @Override
         public void rejected(long correlationId, Failure failure, BrokerAddress broker) {
-            outbox.rejected(correlationId, failure.cause());
+            queue.rejected(correlationId, failure.cause());
             switch (failure.code()) {
                 case NOT_LEADER,
                         BROKER_NOT_AVAILABLE,
@@ -292,7 +294,7 @@ final class PartitionSender {
                         NOT_AUTHORIZED -> lost(broker, failure);
                 default -> {
                     if (failure.code().retriable() && System.nanoTime() - pausedUntilNanos >= 0) {
-                        pause(false);
+                        backOff(false);
                     }
                 }
             }
@@ -300,71 +302,71 @@ final class PartitionSender {
 
         @Override
         public void lost(BrokerAddress broker, Failure failure) {
-            if (isHopeless(failure.code())) {
-                leaveLane();
-                if (failure.isOfCertificate()) { // another broker may lead by the next send
-                    around.metadata().leaderFailed(partition, broker, failure);
+            if (isFatal(failure.code())) {
+                closeLane();
+                if (failure.isCertificateError()) { // another broker may be the leader by the next send
+                    context.metadata().leaderFailed(partition, broker, failure);
                 }
-                outbox.failAll(failure.cause());
+                queue.failAll(failure.cause());
                 return;
             }
-            leaveBroker(broker, failure);
+            disconnect(broker, failure);
             if (failure.code() == ErrorCode.UNKNOWN_TOPIC) {
                 topicUnknown(failure);
             }
         }
 
         @Override
-        public void goOn() {
+        public void afterEvent() {
             pump();
         }
     }
 
-    /** The topic was deleted, perhaps made anew, or has not reached the broker yet. */
+    /** The topic was deleted, was recreated, or is not yet known to the broker. */
     private void topicUnknown(Failure failure) {
-        if (outbox.isEmpty() && accumulator.isEmpty()) {
-            gone = true;
-            around.metadata().forget(partition.topic(), topic.topicId());
+        if (queue.isEmpty() && recordAccumulator.isEmpty()) {
+            topicDeleted = true;
+            context.metadata().forget(partition.topic(), topic.topicId());
         } else {
-            denied(failure.cause(), failure.successorId());
+            onNotFound(failure.cause(), failure.successorId());
         }
     }
 
-    /** Errors of a lane that neither another broker nor time will change. */
-    private static boolean isHopeless(ErrorCode code) {
-        return code == ErrorCode.INVALID_REQUEST || code == ErrorCode.UNSUPPORTED_VERSION || Failure.isOfAccess(code);
+    /** Returns whether a lane's error cannot be fixed by another broker or by waiting. */
+    private static boolean isFatal(ErrorCode code) {
+        return code == ErrorCode.INVALID_REQUEST || code == ErrorCode.UNSUPPORTED_VERSION || Failure.isAuthError(code);
     }
 
-    // ---- leaving brokers and waiting
+    // ---- disconnecting and backing off
 
-    private void leaveBroker(BrokerAddress broker, Failure failure) {
-        leaveLane();
-        around.metadata().leaderFailed(partition, broker, failure);
-        if (around.metadata().leader(partition).isEmpty()) {
-            // Heard by the time the pause is over.
-            around.loop().after(around.metadata().refresh(partition.topic()), (unused, thrown) -> {});
+    private void disconnect(BrokerAddress broker, Failure failure) {
+        closeLane();
+        context.metadata().leaderFailed(partition, broker, failure);
+        if (context.metadata().leader(partition).isEmpty()) {
+            // Refresh now, so that the result is there when the backoff ends.
+            context.loop().after(context.metadata().refresh(partition.topic()), (unused, thrown) -> {});
         }
-        pause(failure.leaderOtherThan(broker).isPresent());
+        backOff(failure.leaderOtherThan(broker).isPresent());
     }
 
-    private void leaveLane() {
-        if (!lane.isLeft()) {
-            lane.leave();
+    private void closeLane() {
+        if (!lane.isClosed()) {
+            lane.close();
             window.streamLost();
         }
     }
 
-    private void pause(boolean leaderNamed) {
-        pausedUntilNanos = System.nanoTime() + retries.nextDelayNanos(leaderNamed);
+    private void backOff(boolean hasLeaderHint) {
+        pausedUntilNanos = System.nanoTime() + backoff.nextDelayNanos(hasLeaderHint);
     }
 
     private long nanosToNextEvent(long now) {
-        long next = outbox.nanosToNextDeadline(now);
-        if (outbox.hasWork(now) && pausedUntilNanos - now > 0) {
+        long next = queue.nanosToNextDeadline(now);
+        if (queue.hasWork(now) && pausedUntilNanos - now > 0) {
             next = Math.min(next, pausedUntilNanos - now);
         }
-        return lane.owesAnswer()
-                ? Math.min(next, around.client().leaderCheckInterval().toNanos())
+        return lane.awaitsResponse()
+                ? Math.min(next, context.client().leaderCheckInterval().toNanos())
                 : next;
     }
 }

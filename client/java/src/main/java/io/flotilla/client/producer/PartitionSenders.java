@@ -2,7 +2,7 @@ package io.flotilla.client.producer;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.flotilla.client.TopicPartition;
-import io.flotilla.client.metadata.TopicView;
+import io.flotilla.client.metadata.TopicMetadata;
 import io.flotilla.client.transport.EventLoop;
 import java.time.Duration;
 import java.util.Collection;
@@ -15,16 +15,16 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * The senders of one producer: one for each partition that it writes to, until that has been idle for long. So neither a
- * producer nor its brokers keep what belongs to partitions of the past, such as those of deleted topics.
+ * The senders of one producer, one for each partition that it writes to. Idle senders are retired, so that neither the
+ * producer nor the brokers keep state for partitions that are no longer used, such as those of deleted topics.
  *
- * <p>Threading: safe.
+ * <p>Threading: thread-safe.
  */
 final class PartitionSenders {
-    private static final int LOOKS_PER_IDLE_TIME = 4;
+    private static final int CHECKS_PER_IDLE_TIME = 4;
 
     private final ConcurrentHashMap<TopicPartition, PartitionSender> senders = new ConcurrentHashMap<>();
-    private final BiFunction<TopicPartition, TopicView, PartitionSender> maker;
+    private final BiFunction<TopicPartition, TopicMetadata, PartitionSender> factory;
     private final EventLoop loop;
     private final long idleNanos;
     private final Consumer<Set<String>> onRetired;
@@ -33,40 +33,40 @@ final class PartitionSenders {
     private boolean closed;
 
     /**
-     * @param loop      the sender thread
-     * @param idle      how long a sender has nothing to do before it ends
-     * @param onRetired hears on the sender thread, before others take their places, that senders have ended, and which
-     *     topics still have some
+     * @param loop the sender thread
+     * @param idle how long a sender is idle before it is retired
+     * @param onRetired is called on the sender thread after senders were retired and before new ones replace them, with
+     *     the topics that still have senders
      */
     PartitionSenders(
-            BiFunction<TopicPartition, TopicView, PartitionSender> maker,
+            BiFunction<TopicPartition, TopicMetadata, PartitionSender> factory,
             EventLoop loop,
             Duration idle,
             Consumer<Set<String>> onRetired) {
-        this.maker = maker;
+        this.factory = factory;
         this.loop = loop;
         this.idleNanos = idle.toNanos();
         this.onRetired = onRetired;
-        lookAgain();
+        scheduleIdleCheck();
     }
 
     /**
-     * @param topic as known now
+     * @param topic the topic's current metadata
      * @throws IllegalStateException if the producer is closed
      */
-    PartitionSender of(TopicPartition partition, TopicView topic) {
+    PartitionSender of(TopicPartition partition, TopicMetadata topic) {
         PartitionSender known = senders.get(partition);
-        return known != null ? known : begin(partition, topic);
+        return known != null ? known : create(partition, topic);
     }
 
-    private synchronized PartitionSender begin(TopicPartition partition, TopicView topic) {
+    private synchronized PartitionSender create(TopicPartition partition, TopicMetadata topic) {
         if (closed) {
             throw new IllegalStateException("the producer is closed");
         }
-        return senders.computeIfAbsent(partition, absent -> maker.apply(partition, topic));
+        return senders.computeIfAbsent(partition, absent -> factory.apply(partition, topic));
     }
 
-    /** The sender that takes the place of one that has ended. */
+    /** Returns the sender that replaces a retired one. */
     PartitionSender successorOf(PartitionSender ended) {
         senders.remove(ended.partition(), ended);
         return of(ended.partition(), ended.accumulator().limit().topic());
@@ -76,21 +76,21 @@ final class PartitionSenders {
         return senders.values();
     }
 
-    /** Begins no further sender, and returns those there are. */
+    /** Stops creating senders, and returns the existing ones. */
     synchronized List<PartitionSender> close() {
         closed = true;
         return List.copyOf(senders.values());
     }
 
-    private void lookAgain() {
+    private void scheduleIdleCheck() {
         loop.schedule(
                 () -> {
                     if (!loop.isClosed()) {
                         retireIdle();
-                        lookAgain();
+                        scheduleIdleCheck();
                     }
                 },
-                idleNanos / LOOKS_PER_IDLE_TIME);
+                idleNanos / CHECKS_PER_IDLE_TIME);
     }
 
     private void retireIdle() {

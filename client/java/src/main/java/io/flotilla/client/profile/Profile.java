@@ -11,8 +11,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A profile says where a cluster is and how to log in there. The environment lies over its file, and arguments over both.
- * Methods throw IllegalArgumentException, which names the line, variable or option at fault and never a password.
+ * A cluster's address and credentials. Environment variables override the profile's file, and arguments override both.
+ * Methods throw IllegalArgumentException, whose message names the line, variable or option at fault and never contains
+ * a password.
  */
 public final class Profile {
     private final Path home;
@@ -23,22 +24,26 @@ public final class Profile {
         this.values = values;
     }
 
-    /** Takes what the environment says, without a file. An empty variable counts as one that is not set. */
+    /** Reads only the environment. An empty variable counts as unset. */
     public static Profile of(Map<String, String> environment) {
-        return new Profile(home(environment), Map.of()).under(variables(environment));
+        return new Profile(home(environment), Map.of()).overriddenBy(variables(environment));
     }
 
-    /** Reads the file that {@link #fileOf} names, and lays the environment over it. */
+    /** Reads the file that {@link #fileOf} names, and overrides it with the environment. */
     public static Profile named(String name, Map<String, String> environment) {
         Path file = fileOf(name, environment);
         if (Files.notExists(file) && !name.contains("/")) {
             throw new IllegalArgumentException("there is no profile '" + name + "': " + file
                     + " does not exist; write that file, or name another one by a path with a /, as ./" + name);
         }
-        return new Profile(home(environment), ProfileFile.read(file, home(environment))).under(variables(environment));
+        return new Profile(home(environment), ProfileFile.read(file, home(environment)))
+                .overriddenBy(variables(environment));
     }
 
-    /** Tells where a profile is kept: a name with a slash is a path, others are in the user's configuration. */
+    /**
+     * Returns a profile's file. A name with a slash is a path; other profiles are in the user's configuration
+     * directory.
+     */
     public static Path fileOf(String name, Map<String, String> environment) {
         if (name.isEmpty()) {
             throw new IllegalArgumentException("the profile's name is empty; give a name or a path");
@@ -72,16 +77,19 @@ public final class Profile {
     }
 
     /**
-     * Lays an argument over everything else.
+     * Overrides a key with an argument.
      *
-     * @param option names it in messages
+     * @param option the argument's name in messages
      */
     public Profile with(ProfileKey key, String value, String option) {
-        return under(Map.of(key, new ProfileValue(value, option, Optional.empty())));
+        return overriddenBy(Map.of(key, new ProfileValue(value, option, Optional.empty())));
     }
 
-    /** What is above also replaces the other way to give a password, and turns TLS on; it never drops a certificate file. */
-    private Profile under(Map<ProfileKey, ProfileValue> above) {
+    /**
+     * An overriding password or password file replaces both, and an overriding TLS file turns TLS on. A certificate
+     * file is never dropped.
+     */
+    private Profile overriddenBy(Map<ProfileKey, ProfileValue> above) {
         Map<ProfileKey, ProfileValue> all = new EnumMap<>(ProfileKey.class);
         all.putAll(values);
         for (ProfileKey key : above.keySet()) {
@@ -95,7 +103,7 @@ public final class Profile {
         return new Profile(home, all);
     }
 
-    /** Returns the brokers to ask first; empty if nothing names any. */
+    /** Returns the bootstrap brokers; empty if none are set. */
     public Optional<List<BrokerAddress>> bootstrap() {
         return value(ProfileKey.BOOTSTRAP).map(value -> {
             try {
@@ -106,22 +114,22 @@ public final class Profile {
         });
     }
 
-    /** Returns who logs in by password, if anybody does. */
+    /** Returns the user for password authentication, if there is one. */
     public Optional<String> user() {
         return value(ProfileKey.USER).map(ProfileValue::text);
     }
 
     /**
-     * Checks that the keys fit together, and reads the password.
+     * Checks that the keys are consistent, and reads the password.
      *
-     * @param warnings hears of a password that others can read, or that may end in a comment
+     * @param warnings receives a warning about a password that others can read, or that may end in a comment
      */
     public ClientSecurity security(Consumer<String> warnings) {
         if (!isEncrypted()) {
             Optional<ProfileValue> login = value(ProfileKey.USER).or(this::passwordSource);
             if (login.isPresent()) {
                 throw login.get()
-                        .wrong("needs TLS, since passwords are never sent in plain text; set tls.ca.file, or tls=true"
+                        .error("needs TLS, since passwords are never sent in plain text; set tls.ca.file, or tls=true"
                                 + " to trust the system's authorities");
             }
             return ClientSecurity.NONE;
@@ -141,7 +149,7 @@ public final class Profile {
             return file.isPresent();
         }
         if (!isTrue(tls) && file.isPresent()) {
-            throw tls.wrong("is false, but " + file.get().origin() + " turns TLS on; remove one of them");
+            throw tls.error("is false, but " + file.get().origin() + " turns TLS on; remove one of them");
         }
         return isTrue(tls);
     }
@@ -149,7 +157,7 @@ public final class Profile {
     private static boolean isTrue(ProfileValue value) {
         boolean yes = value.text().equalsIgnoreCase("true");
         if (!yes && !value.text().equalsIgnoreCase("false")) {
-            throw value.wrong("is '" + value.text() + "'; write true or false");
+            throw value.error("is '" + value.text() + "'; write true or false");
         }
         return yes;
     }
@@ -159,12 +167,12 @@ public final class Profile {
         ProfileValue key = values.get(ProfileKey.TLS_KEY_FILE);
         if (certificate == null) {
             if (key != null) {
-                throw key.wrong("lacks its certificate; set tls.certificate.file too");
+                throw key.error("lacks its certificate; set tls.certificate.file too");
             }
             return tls;
         }
         if (key == null) {
-            throw certificate.wrong("lacks its key; set tls.key.file too");
+            throw certificate.error("lacks its key; set tls.key.file too");
         }
         return tls.withCertificate(certificate.path(home), key.path(home));
     }
@@ -174,12 +182,12 @@ public final class Profile {
         ProfileValue source = passwordSource().orElse(null);
         if (user == null) {
             if (source != null) {
-                throw source.wrong("lacks its user; set user too");
+                throw source.error("lacks its user; set user too");
             }
             return tls;
         }
         if (source == null) {
-            throw user.wrong("lacks a password; set password.file, or FLOTILLA_PASSWORD in the environment");
+            throw user.error("lacks a password; set password.file, or FLOTILLA_PASSWORD in the environment");
         }
         String password = values.containsKey(ProfileKey.PASSWORD_FILE)
                 ? passwordIn(source.path(home), warnings)
@@ -195,7 +203,7 @@ public final class Profile {
         ProfileValue written = values.get(ProfileKey.PASSWORD);
         ProfileValue file = values.get(ProfileKey.PASSWORD_FILE);
         if (written != null && file != null) {
-            throw written.wrong("and " + file.origin() + " both give the password; remove one of them");
+            throw written.error("and " + file.origin() + " both give the password; remove one of them");
         }
         return Optional.ofNullable(written == null ? file : written);
     }
@@ -207,7 +215,7 @@ public final class Profile {
     }
 
     private static String written(ProfileValue password, Consumer<String> warnings) {
-        password.doubt().ifPresent(warnings);
+        password.warning().ifPresent(warnings);
         password.file().flatMap(TextFile::exposure).ifPresent(warnings);
         return password.text();
     }

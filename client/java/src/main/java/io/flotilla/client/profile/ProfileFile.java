@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 
 /** Reads a profile as a broker reads its configuration file, except that a backslash is an ordinary character. */
 final class ProfileFile {
-    /** Only such a key is repeated in a message: another one may be a password that has lost its key. */
+    /** Messages quote only keys of this form, because any other text may be a password without its key. */
     private static final Pattern DOTTED_WORDS = Pattern.compile("[a-z]+(\\.[a-z]+)+");
 
     private static final Pattern ADDRESSES = Pattern.compile("[\\w.:%,\\[\\]\\s-]+");
@@ -37,21 +37,24 @@ final class ProfileFile {
             ProfileValue value =
                     plain(key, new ProfileValue(entry.value(), key.text() + " in " + place, Optional.of(file)), home);
             if (value.text().isEmpty()) {
-                throw value.wrong("has no value; give it one, or remove the line");
+                throw value.error("has no value; give it one, or remove the line");
             }
             ProfileValue before = values.put(key, value);
             if (before != null) {
-                throw value.wrong("repeats " + before.origin() + "; remove one of them");
+                throw value.error("repeats " + before.origin() + "; remove one of them");
             }
         }
         return values;
     }
 
-    /** Removes quotation marks. Release 0.2.0 took every value literally, so an ambiguous one stays if it can be meant so. */
+    /**
+     * Removes quotation marks. Release 0.2.0 took every value literally, so an ambiguous one is kept if it is plausible
+     * as written.
+     */
     private static ProfileValue plain(ProfileKey key, ProfileValue written, Path home) {
         ProfileValue literal = written.withText(SettingValue.unquote(written.text()));
         if (key == ProfileKey.PASSWORD) {
-            return literal.withDoubt(
+            return literal.withWarning(
                     SettingValue.mayEndInComment(written.text())
                             ? Optional.of(written.origin() + " has ' #', which is used as a part of the password; put a"
                                     + " comment on a line of its own, or the password in quotation marks")
@@ -65,7 +68,7 @@ final class ProfileFile {
                     : key == ProfileKey.BOOTSTRAP
                             && ADDRESSES.matcher(literal.text()).matches();
             if (!usable) {
-                throw written.wrong("is unclear: " + ambiguous.getMessage());
+                throw written.error("is unclear: " + ambiguous.getMessage());
             }
             return literal;
         }

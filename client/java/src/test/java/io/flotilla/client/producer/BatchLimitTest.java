@@ -2,7 +2,7 @@ package io.flotilla.client.producer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.flotilla.client.metadata.TopicView;
+import io.flotilla.client.metadata.TopicMetadata;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -27,37 +27,37 @@ class BatchLimitTest {
     }
 
     @Test
-    void shouldBelieveTheLeaderUntilTheTopicIsDescribedAnew() {
-        limit.told(20_000);
+    void shouldBelieveTheLeaderUntilTheTopicIsDescribedAgain() {
+        limit.setLeaderLimit(20_000);
         limit.described(topic(1, Map.of(BatchLimit.SETTING, "50000")));
         assertThat(limit.batchBytesMax()).isEqualTo(20_000);
 
         limit.described(topic(2, Map.of(BatchLimit.SETTING, "50000")));
         assertThat(limit.batchBytesMax()).isEqualTo(50_000);
 
-        limit.told(60_000);
+        limit.setLeaderLimit(60_000);
         assertThat(limit.batchBytesMax()).isEqualTo(60_000);
     }
 
     @Test
     void shouldNotTakeTheLimitOfDecompressedBytesForThatOfBatches() {
-        limit.told(1_024);
-        limit.refused(32 * 1_024);
+        limit.setLeaderLimit(1_024);
+        limit.onBatchTooLarge(32 * 1_024);
         assertThat(limit.batchBytesMax()).isEqualTo(1_024);
 
-        limit.refused(1_000_000);
+        limit.onBatchTooLarge(1_000_000);
         assertThat(limit.batchBytesMax()).isEqualTo(1_024);
     }
 
     /** The leader may have refused it before it heard that the limit was raised. */
     @Test
     void shouldLetTheLeaderDecideOnARecordThatTheTopicTakesByItsDescription() {
-        limit.told(20_000);
+        limit.setLeaderLimit(20_000);
 
         assertThat(limit.recordBytesMax()).isEqualTo(50_000);
     }
 
-    private static TopicView topic(long version, Map<String, String> config) {
-        return new TopicView(version, "t", "id", config, List.of());
+    private static TopicMetadata topic(long version, Map<String, String> config) {
+        return new TopicMetadata(version, "t", "id", config, List.of());
     }
 }

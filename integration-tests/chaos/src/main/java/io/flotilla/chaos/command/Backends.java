@@ -9,25 +9,37 @@ import io.flotilla.chaos.backend.netns.NetnsSettings;
 import io.flotilla.chaos.backend.remote.RemoteBackend;
 import io.flotilla.chaos.backend.remote.RemoteSettings;
 import io.flotilla.chaos.fault.FaultId;
+import io.flotilla.chaos.workload.CompactionWorkload;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Opens what {@link BackendOptions} ask for. */
+/** Opens the backend that the {@link BackendOptions} choose. */
 final class Backends {
     private Backends() {}
 
     /**
-     * Starts a cluster in a run's folder, or connects to the user's.
+     * Starts a cluster in a run's directory, or connects to the user's.
      *
      * @param faults    that it shall be prepared for
      * @param overrides settings of brokers that are started here
+     * @param workloads the names of the workloads that will run
      */
-    static Backend open(BackendOptions options, Path directory, Set<FaultId> faults, Map<String, String> overrides)
+    static Backend open(
+            BackendOptions options,
+            Path directory,
+            Set<FaultId> faults,
+            Map<String, String> overrides,
+            Set<String> workloads)
             throws IOException {
-        LocalSettings local = new LocalSettings(options.brokers(), directory, options.heapMib(), overrides, List.of())
+        Map<String, String> settings = new HashMap<>(overrides);
+        if (workloads.contains("W5")) {
+            settings.putAll(CompactionWorkload.BROKER_SETTINGS);
+        }
+        LocalSettings local = new LocalSettings(options.brokers(), directory, options.heapMib(), settings, List.of())
                 .enabling(faults);
         return switch (options.kind()) {
             case LOCAL -> LocalBackend.open(local);

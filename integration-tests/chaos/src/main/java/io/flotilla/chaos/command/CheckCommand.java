@@ -1,8 +1,8 @@
 package io.flotilla.chaos.command;
 
-import io.flotilla.chaos.check.Judge;
-import io.flotilla.chaos.check.JudgeSettings;
-import io.flotilla.chaos.check.Judgement;
+import io.flotilla.chaos.check.CheckReport;
+import io.flotilla.chaos.check.Checker;
+import io.flotilla.chaos.check.core.CheckerSettings;
 import io.flotilla.cli.Terminal;
 import io.flotilla.cli.failure.ExitCode;
 import io.flotilla.cli.failure.Task;
@@ -15,27 +15,28 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "check",
         description = {
-            "Judge the history of a run again.",
+            "Check the history of a run again.",
             "",
-            "Reads nothing but its history, writes judgement.json beside it, and exits with 0 only if the verdict is"
-                    + " valid. 10 million operations need less than 512 MiB of heap."
+            "Reads only the history and writes judgement.json beside it. Exits with 0 only if the verdict is"
+                    + " valid. Checking 10 million operations takes less than 512 MiB of heap."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  flotilla chaos check chaos-42", "  flotilla chaos check chaos-42 --json | jq .verdict"})
 final class CheckCommand implements Callable<Integer>, Task {
     private final Terminal terminal;
 
-    @Parameters(paramLabel = "FOLDER", description = "Of a run.")
-    private Path folder;
+    @Parameters(paramLabel = "FOLDER", description = "The directory of the run.")
+    private Path directory;
 
-    @Option(names = "--json", description = "Print the judgement as JSON.")
+    @Option(names = "--json", description = "Print the results as JSON.")
     private boolean json;
 
     @Option(
             names = "--operations-min",
             paramLabel = "COUNT",
             defaultValue = "1000",
-            description = "A history with fewer successful operations proves nothing (default: ${DEFAULT-VALUE}).")
+            description =
+                    "The fewest successful operations that a valid history must have (default:" + " ${DEFAULT-VALUE}).")
     private long operationsMin;
 
     @SuppressWarnings("NullAway.Init") // set by picocli
@@ -45,17 +46,17 @@ final class CheckCommand implements Callable<Integer>, Task {
 
     @Override
     public String task() {
-        return "judge the history of " + folder;
+        return "judge the history of " + directory;
     }
 
     @Override
     public Integer call() {
-        RunFolder run = new RunFolder(folder).existing(task());
-        Judgement judgement =
-                Judge.judge(run.history(), JudgeSettings.defaults().withOkOperationsMin(operationsMin));
-        judgement.writeTo(run.path());
-        terminal.out().print(json ? judgement.toJson() : judgement.toText(RunFolder.EXAMPLES_SHOWN));
+        RunDirectory run = new RunDirectory(directory).existing(task());
+        CheckReport report =
+                Checker.check(run.history(), CheckerSettings.defaults().withOkOperationsMin(operationsMin));
+        report.writeTo(run.path());
+        terminal.out().print(json ? report.toJson() : report.toText(RunDirectory.EXAMPLES_SHOWN));
         terminal.out().flush();
-        return (judgement.passes() ? ExitCode.OK : ExitCode.FAILED).number();
+        return (report.passes() ? ExitCode.OK : ExitCode.FAILED).number();
     }
 }

@@ -1,7 +1,7 @@
 package io.flotilla.chaos.command;
 
-import io.flotilla.chaos.fault.FaultException;
 import io.flotilla.chaos.fault.journal.Cleanup;
+import io.flotilla.chaos.fault.journal.HarnessRunningException;
 import io.flotilla.cli.Terminal;
 import io.flotilla.cli.failure.CommandFailed;
 import io.flotilla.cli.failure.ExitCode;
@@ -17,18 +17,18 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "cleanup",
         description = {
-            "Undo what a killed run has left behind: processes, stopped ones too, namespaces, mounts, loop devices.",
+            "Remove what a killed run has left: processes, namespaces, mounts and loop devices.",
             "",
-            "Goes by the run's journal, and touches a process only if it is the very one that the run started. May be"
-                    + " called again. Histories and logs stay."
+            "Follows the run's journal, and touches a process, running or stopped, only if the run started it. It"
+                    + " is safe to repeat. Histories and logs are kept."
         },
         footerHeading = "%nExamples:%n",
         footer = "  flotilla chaos cleanup chaos-42")
 final class CleanupCommand implements Callable<Integer>, Task {
     private final Terminal terminal;
 
-    @Parameters(paramLabel = "FOLDER", description = "Of a run.")
-    private Path folder;
+    @Parameters(paramLabel = "FOLDER", description = "The directory of the run.")
+    private Path directory;
 
     @SuppressWarnings("NullAway.Init") // set by picocli
     CleanupCommand(Terminal terminal) {
@@ -37,18 +37,18 @@ final class CleanupCommand implements Callable<Integer>, Task {
 
     @Override
     public String task() {
-        return "clean up after the run in " + folder;
+        return "clean up after the run in " + directory;
     }
 
     @Override
     public Integer call() throws IOException {
         try {
-            List<String> undone = Cleanup.run(folder);
+            List<String> undone = Cleanup.run(directory);
             undone.forEach(terminal.out()::println);
             terminal.out().println(undone.isEmpty() ? "nothing was left" : "clean");
             terminal.out().flush();
             return ExitCode.OK.number();
-        } catch (FaultException running) {
+        } catch (HarnessRunningException running) {
             throw new CommandFailed(new Failure(
                     "cannot " + task(), String.valueOf(running.getMessage()), "try again then", ExitCode.CONFLICT));
         }

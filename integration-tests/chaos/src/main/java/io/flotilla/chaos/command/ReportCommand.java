@@ -1,8 +1,8 @@
 package io.flotilla.chaos.command;
 
-import io.flotilla.chaos.check.Judge;
-import io.flotilla.chaos.check.JudgeSettings;
-import io.flotilla.chaos.check.Judgement;
+import io.flotilla.chaos.check.CheckReport;
+import io.flotilla.chaos.check.Checker;
+import io.flotilla.chaos.check.core.CheckerSettings;
 import io.flotilla.chaos.report.FiguresMarkdown;
 import io.flotilla.chaos.report.HtmlReport;
 import io.flotilla.cli.Terminal;
@@ -19,19 +19,22 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "report",
         description = {
-            "Draw the history of a run: one HTML page that needs nothing else.",
+            "Draw the history of a run as one self-contained HTML page.",
             "",
-            "Judges the history again; the same figures go into figures.md."
+            "Checks the history again, and also writes the figures to figures.md."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  flotilla chaos report chaos-42", "  flotilla chaos report chaos-42 --output /tmp/report.html"})
 final class ReportCommand implements Callable<Integer>, Task {
     private final Terminal terminal;
 
-    @Parameters(paramLabel = "FOLDER", description = "Of a run.")
-    private Path folder;
+    @Parameters(paramLabel = "FOLDER", description = "The directory of the run.")
+    private Path directory;
 
-    @Option(names = "--output", paramLabel = "FILE", description = "The page (default: report.html in the folder).")
+    @Option(
+            names = "--output",
+            paramLabel = "FILE",
+            description = "The page to write (default: report.html in the run's directory).")
     private @Nullable Path output;
 
     @SuppressWarnings("NullAway.Init") // set by picocli
@@ -41,16 +44,16 @@ final class ReportCommand implements Callable<Integer>, Task {
 
     @Override
     public String task() {
-        return "draw the history of " + folder;
+        return "draw the history of " + directory;
     }
 
     @Override
     public Integer call() throws IOException {
-        RunFolder run = new RunFolder(folder).existing(task());
-        Judgement judgement = Judge.judge(run.history(), JudgeSettings.defaults());
-        Path page = output == null ? run.path().resolve(RunFolder.REPORT) : output;
-        HtmlReport.write(run.path(), judgement, page);
-        FiguresMarkdown.write(run.path(), judgement, run.path().resolve(RunFolder.FIGURES));
+        RunDirectory run = new RunDirectory(directory).existing(task());
+        CheckReport report = Checker.check(run.history(), CheckerSettings.defaults());
+        Path page = output == null ? run.path().resolve(RunDirectory.REPORT) : output;
+        HtmlReport.write(run.path(), report, page);
+        FiguresMarkdown.write(run.path(), report, run.path().resolve(RunDirectory.FIGURES));
         terminal.out().println(page);
         terminal.out().flush();
         return ExitCode.OK.number();

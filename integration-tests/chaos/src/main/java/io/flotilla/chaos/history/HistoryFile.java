@@ -8,8 +8,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events of one file, put in the order of their times as far as a window reaches: writers that race are some lines
- * apart. Whoever opens it closes it.
+ * Reads the events of one file in time order. Concurrent writers can reorder nearby lines, so it sorts them within a
+ * window. The caller closes it.
  */
 final class HistoryFile implements AutoCloseable {
     /** Lines held back to be put in order. */
@@ -36,8 +36,8 @@ final class HistoryFile implements AutoCloseable {
 
     private long lastNanos = Long.MIN_VALUE;
     private long lines;
-    private long behind;
-    private @Nullable String cut;
+    private long lateLines;
+    private @Nullable String truncatedAt;
 
     private HistoryFile(Path file, InputStream in) {
         this.file = file;
@@ -51,7 +51,7 @@ final class HistoryFile implements AutoCloseable {
     /**
      * The next event in time, or null at the end.
      *
-     * @throws HistoryException if a line is not one
+     * @throws HistoryException if a line is malformed
      */
     @Nullable
     Event next() throws IOException {
@@ -77,29 +77,29 @@ final class HistoryFile implements AutoCloseable {
         return lines;
     }
 
-    long behind() {
-        return behind;
+    long lateLines() {
+        return lateLines;
     }
 
     @Nullable
-    String cut() {
-        return cut;
+    String truncatedAt() {
+        return truncatedAt;
     }
 
     private void insert(Event event) {
         if (event.nanos() < lastNanos) {
-            behind++;
+            lateLines++;
         }
-        int place = held;
-        while (place > 0) {
-            Event before = window[head + place - 1 & WINDOW_LINES - 1];
+        int position = held;
+        while (position > 0) {
+            Event before = window[head + position - 1 & WINDOW_LINES - 1];
             if (before.nanos() <= event.nanos()) {
                 break;
             }
-            window[head + place & WINDOW_LINES - 1] = before;
-            place--;
+            window[head + position & WINDOW_LINES - 1] = before;
+            position--;
         }
-        window[head + place & WINDOW_LINES - 1] = event;
+        window[head + position & WINDOW_LINES - 1] = event;
         held++;
         heldRecords += recordsOf(event);
     }
@@ -133,7 +133,7 @@ final class HistoryFile implements AutoCloseable {
         }
     }
 
-    /** Moves what is left to the front and reads more behind it; false at the end of the file. */
+    /** Moves the unread bytes to the front and reads more. Returns false at the end of the file. */
     private boolean fill(int from) throws IOException {
         System.arraycopy(buffer, from, buffer, 0, limit - from);
         limit -= from;
@@ -151,8 +151,8 @@ final class HistoryFile implements AutoCloseable {
         try {
             return codec.read(buffer, from, to);
         } catch (IllegalArgumentException wrong) {
-            if (!complete) { // whoever wrote it was killed within the line
-                cut = file + ", line " + lines;
+            if (!complete) { // the writer was killed within the line
+                truncatedAt = file + ", line " + lines;
                 lines--;
                 return null;
             }

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.Writer;
 import java.util.Map;
 
-/** A line builder writes the fields of one event as a JSON object with keys of one letter. */
+/** Writes the fields of one event as a JSON object with one-letter keys. */
 final class LineBuilder {
     private final Writer out;
     private final JsonWriter json;
@@ -48,14 +48,14 @@ final class LineBuilder {
         return this;
     }
 
-    LineBuilder place(char key, Place place) throws IOException {
-        return text(key, place.toString());
+    LineBuilder partition(char key, PartitionName partition) throws IOException {
+        return text(key, partition.toString());
     }
 
-    LineBuilder places(char key, Iterable<Place> places) throws IOException {
+    LineBuilder partitions(char key, Iterable<PartitionName> partitions) throws IOException {
         key(key).beginArray();
-        for (Place place : places) {
-            json.value(place.toString());
+        for (PartitionName partition : partitions) {
+            json.value(partition.toString());
         }
         json.endArray();
         return this;

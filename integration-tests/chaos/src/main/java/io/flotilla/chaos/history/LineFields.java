@@ -8,9 +8,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The fields of one line of JSON, found in one pass over its bytes without copies: most of a history is numbers, and a
- * judge reads gigabytes of it. Gson's streaming reader takes twice as long, which makes a judgement half as long again.
- * Keys of more than one letter are passed over: later formats may have them.
+ * Parses the fields of one JSON line in a single pass without copying. A history is mostly numbers and can have
+ * gigabytes. Gson's streaming reader takes twice as long, which makes a check 50 % slower. Keys longer than one letter
+ * are skipped, since later formats may have them.
  *
  * <p>Threading: one thread; used again for each line.
  */
@@ -28,8 +28,8 @@ final class LineFields {
     private final long[] numbers = new long[KEYS];
     private final int[] from = new int[KEYS];
     private final int[] to = new int[KEYS];
-    private final Interned<String> texts = new Interned<>(TEXTS_MAX, text -> text);
-    private final Interned<Place> places = new Interned<>(TEXTS_MAX, Place::parse);
+    private final InternCache<String> texts = new InternCache<>(TEXTS_MAX, text -> text);
+    private final InternCache<PartitionName> partitions = new InternCache<>(TEXTS_MAX, PartitionName::parse);
     private byte[] bytes = new byte[0];
     private int at;
     private int end;
@@ -99,9 +99,9 @@ final class LineFields {
         return kinds[key] == ABSENT ? "" : text(key);
     }
 
-    Place place(char key) {
+    PartitionName partition(char key) {
         requireText(key);
-        return places.get(bytes, from[key], to[key], this::unescaped);
+        return partitions.get(bytes, from[key], to[key], this::unescaped);
     }
 
     Records records(char key) {
@@ -139,13 +139,13 @@ final class LineFields {
         return List.copyOf(list);
     }
 
-    List<Place> places(char key) {
+    List<PartitionName> partitions(char key) {
         openArray(key);
-        var list = new ArrayList<Place>();
+        var list = new ArrayList<PartitionName>();
         if (peek() != ']') {
             do {
                 int begin = string();
-                list.add(places.get(bytes, begin, at - 1, this::unescaped));
+                list.add(partitions.get(bytes, begin, at - 1, this::unescaped));
             } while (tryNext(','));
         }
         expect(']');
@@ -217,7 +217,7 @@ final class LineFields {
         }
     }
 
-    /** Passes over a nested value; what is in it is looked at only when it is asked for. */
+    /** Skips a nested value. It is parsed only when it is requested. */
     private void nested() {
         byte[] line = bytes; // local variables: most of a history's bytes pass here
         int i = at;

@@ -1,10 +1,10 @@
 package io.flotilla.chaos.net;
 
 import io.flotilla.chaos.fault.Fault;
+import io.flotilla.chaos.fault.FaultContext;
 import io.flotilla.chaos.fault.FaultException;
 import io.flotilla.chaos.fault.FaultSpec;
 import io.flotilla.chaos.fault.Parameters;
-import io.flotilla.chaos.fault.Site;
 import io.flotilla.chaos.net.LinkClaims.Claim;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,15 +19,15 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * What the faults of links have in common: they claim links when they are armed, prove themselves by what these links
- * counted since then, and give the links back.
+ * The base of network faults. They claim links when armed, verify themselves by what those links have counted since,
+ * and release the links when disarmed.
  */
 abstract class LinkFault implements Fault {
     private static final Duration PROOF_TIMEOUT = Duration.ofSeconds(8);
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
     /** A directed link. */
-    record Way(int from, int to) {
+    record DirectedLink(int from, int to) {
         @Override
         public String toString() {
             return name(from) + "->" + name(to);
@@ -40,23 +40,18 @@ abstract class LinkFault implements Fault {
 
     private final FaultSpec spec;
     private final LinkClaims claims;
-    private final Victims victims;
+    private final TargetResolver targetResolver;
     private final long seed;
-    private final Map<Way, LinkCounters> before = new LinkedHashMap<>();
-    private final Map<Way, Claim> claimed = new LinkedHashMap<>();
+    private final Map<DirectedLink, LinkCounters> before = new LinkedHashMap<>();
+    private final Map<DirectedLink, Claim> claimed = new LinkedHashMap<>();
     private final Parameters parameters;
 
-    LinkFault(FaultSpec spec, long seed, LinkClaims claims, Victims victims) {
+    LinkFault(FaultSpec spec, long seed, LinkClaims claims, TargetResolver targetResolver) {
         this.spec = spec;
         this.seed = seed;
         this.claims = claims;
-        this.victims = victims;
+        this.targetResolver = targetResolver;
         this.parameters = Parameters.of(spec);
-    }
-
-    @Override
-    public final FaultSpec spec() {
-        return spec;
     }
 
     final Parameters parameters() {
@@ -69,7 +64,7 @@ abstract class LinkFault implements Fault {
 
     /** The brokers that are targeted now. */
     final SortedSet<Integer> targeted() {
-        return new TreeSet<>(victims.resolve(spec.target(), seed));
+        return new TreeSet<>(targetResolver.resolve(spec.target(), seed));
     }
 
     /** All brokers but these. */
@@ -79,66 +74,66 @@ abstract class LinkFault implements Fault {
         return others;
     }
 
-    /** For what the order leaves open; the same at each call. */
+    /** Returns random numbers for the choices that the spec leaves open; the same sequence on each call. */
     final Random random() {
         return new Random(seed);
     }
 
-    /** All ways from one group to the other, none of which leads from a broker to itself. */
-    static List<Way> ways(Iterable<Integer> from, Iterable<Integer> to) {
-        List<Way> ways = new ArrayList<>();
+    /** Returns all links from one group to the other, except from a broker to itself. */
+    static List<DirectedLink> directedLinks(Iterable<Integer> from, Iterable<Integer> to) {
+        List<DirectedLink> directed = new ArrayList<>();
         for (int one : from) {
             for (int other : to) {
                 if (one != other) {
-                    ways.add(new Way(one, other));
+                    directed.add(new DirectedLink(one, other));
                 }
             }
         }
-        return ways;
+        return directed;
     }
 
-    /** The ways in one, the other, or both directions, as the word says: {@code both}, {@code inbound}, {@code outbound}. */
-    static List<Way> ways(String direction, Iterable<Integer> group, Iterable<Integer> others) {
-        List<Way> ways = new ArrayList<>();
+    /** Returns the links in the given direction: {@code both}, {@code inbound} or {@code outbound}. */
+    static List<DirectedLink> directedLinks(String direction, Iterable<Integer> group, Iterable<Integer> others) {
+        List<DirectedLink> directed = new ArrayList<>();
         if (!direction.equals("outbound")) {
-            ways.addAll(ways(others, group));
+            directed.addAll(directedLinks(others, group));
         }
         if (!direction.equals("inbound")) {
-            ways.addAll(ways(group, others));
+            directed.addAll(directedLinks(group, others));
         }
-        return ways;
+        return directed;
     }
 
-    /** Claims these ways, which are then judged by their counters. */
-    final void claim(List<Way> ways, UnaryOperator<LinkRule> wish) {
-        if (ways.isEmpty()) {
+    /** Claims the links, whose counters later verify the fault. */
+    final void claim(List<DirectedLink> directed, UnaryOperator<LinkRule> wish) {
+        if (directed.isEmpty()) {
             throw new FaultException(
                     spec.id() + " of " + spec.target() + " leaves no link to strike; take fewer brokers");
         }
-        for (Way way : ways) {
-            before.putIfAbsent(way, links().counters(way.from(), way.to()));
-            claimed.put(way, claim(way, wish));
+        for (DirectedLink directedLink : directed) {
+            before.putIfAbsent(directedLink, links().counters(directedLink.from(), directedLink.to()));
+            claimed.put(directedLink, claim(directedLink, wish));
         }
     }
 
-    private Claim claim(Way way, UnaryOperator<LinkRule> wish) {
+    private Claim claim(DirectedLink directedLink, UnaryOperator<LinkRule> wish) {
         try {
-            return claims.claim(way.from(), way.to(), wish);
+            return claims.claim(directedLink.from(), directedLink.to(), wish);
         } catch (UnsupportedOperationException impossible) {
             throw new FaultException(spec.id() + " is not possible here: " + impossible.getMessage(), impossible);
         }
     }
 
-    /** Gives one way back. */
-    final void release(Way way) {
-        Claim claim = claimed.remove(way);
+    /** Releases one link. */
+    final void release(DirectedLink directedLink) {
+        Claim claim = claimed.remove(directedLink);
         if (claim != null) {
             claims.release(claim);
         }
     }
 
-    /** The ways claimed now. */
-    final List<Way> claimed() {
+    /** Returns the links that are claimed now. */
+    final List<DirectedLink> claimed() {
         return List.copyOf(claimed.keySet());
     }
 
@@ -148,7 +143,7 @@ abstract class LinkFault implements Fault {
      * @throws FaultException if they have not in time
      */
     final String proofBy(String what, ToLongFunction<LinkCounters> counter) {
-        Site.await(
+        FaultContext.await(
                 PROOF_TIMEOUT,
                 "anything " + what + " on " + before.keySet(),
                 () -> hasCounted(counter),
@@ -162,8 +157,7 @@ abstract class LinkFault implements Fault {
     }
 
     /**
-     * The same, or else by a connection of this fault's own that gets no answer: two brokers need not have anything to
-     * tell each other.
+     * Verifies a cut by the counters, or else by a probe that gets no response, since two brokers may have no traffic.
      */
     final String proofOfSilence() {
         try {
@@ -172,19 +166,21 @@ abstract class LinkFault implements Fault {
             }
             return proofBy("stopped", LinkCounters::stopped);
         } catch (FaultException quiet) {
-            Way way = claimed().stream()
+            DirectedLink directedLink = claimed().stream()
                     .filter(candidate -> candidate.to() != Links.CLIENTS)
                     .findFirst()
                     .orElseThrow(() -> quiet);
-            if (links().probe(way.from(), way.to(), PROBE_TIMEOUT).isPresent()) {
-                throw new FaultException("a connection " + way + " was answered though the link is cut", quiet);
+            if (links().probe(directedLink.from(), directedLink.to(), PROBE_TIMEOUT)
+                    .isPresent()) {
+                throw new FaultException(
+                        "a connection " + directedLink + " was answered though the link is cut", quiet);
             }
-            return "nothing was counted on " + claimed() + "; a connection " + way + " got no answer within "
+            return "nothing was counted on " + claimed() + "; a connection " + directedLink + " got no answer within "
                     + PROBE_TIMEOUT.toMillis() + " ms";
         }
     }
 
-    private Map<Way, Long> counts(ToLongFunction<LinkCounters> counter) {
+    private Map<DirectedLink, Long> counts(ToLongFunction<LinkCounters> counter) {
         return before.entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey,

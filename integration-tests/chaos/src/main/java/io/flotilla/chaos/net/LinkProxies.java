@@ -33,16 +33,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The links of a cluster on loopback: a TCP proxy in front of each broker's listeners, whose address the broker
- * advertises, so that brokers and clients connect to it. Who has opened a connection is seen by the process that owns its
- * socket: one of the brokers, or else a client.
+ * The links of a cluster on loopback: a TCP proxy in front of each listener. Brokers advertise the proxies' addresses,
+ * so that brokers and clients connect through them. The process that owns a connection's socket identifies its source:
+ * a broker, or else a client.
  *
  * <p>A proxy listens as long as this lives, whether its broker runs or not; a connection that the broker refuses is
  * reset. Bytes of a cut link stay in the proxy, up to a bound, then in the sender's buffers, and arrive when the link is
  * healed, as TCP would send them again.
  *
- * <p>Whoever opens proxies closes them. Threading: safe for all threads. One event loop owns the connections and moves
- * their bytes. Each proxy accepts on a thread of its own, since the search for a socket's owner would stall the loop.
+ * <p>The caller closes them. Threading: safe for all threads. One event loop owns the connections and moves their
+ * bytes. Each proxy accepts on a thread of its own, since the search for a socket's owner would stall the loop.
  */
 public final class LinkProxies implements Links, AutoCloseable {
     private static final int BACKLOG = 1024;
@@ -52,7 +52,7 @@ public final class LinkProxies implements Links, AutoCloseable {
     private final EventLoop loop = new SingleThreadIoEventLoop(
             null, new DefaultThreadFactory("link-proxies", true), NioIoHandler.newFactory());
     private final Set<ProxyConnection> connections = new HashSet<>();
-    private final Map<Integer, Map<Listener, ServerSocketChannel>> doors = new TreeMap<>();
+    private final Map<Integer, Map<Listener, ServerSocketChannel>> serverSockets = new TreeMap<>();
     private final Map<Integer, Map<Listener, InetSocketAddress>> targets = new ConcurrentHashMap<>();
     private final Map<Integer, Map<Integer, Link>> links = new TreeMap<>();
     private volatile Supplier<Map<Integer, Long>> sources = Map::of;
@@ -79,7 +79,7 @@ public final class LinkProxies implements Links, AutoCloseable {
         try {
             for (int node : proxies.nodes) {
                 Map<Listener, ServerSocketChannel> ofNode = new EnumMap<>(Listener.class);
-                proxies.doors.put(node, ofNode);
+                proxies.serverSockets.put(node, ofNode);
                 proxies.targets.put(node, new ConcurrentHashMap<>());
                 for (Listener which : Listener.values()) {
                     ofNode.put(which, proxies.listen(node, which));
@@ -93,22 +93,22 @@ public final class LinkProxies implements Links, AutoCloseable {
     }
 
     private ServerSocketChannel listen(int node, Listener which) throws IOException {
-        ServerSocketChannel door = ServerSocketChannel.open();
-        door.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), BACKLOG);
-        Thread acceptor = new Thread(() -> accept(door, node, which), "link-proxy-" + node + "-" + which);
+        ServerSocketChannel server = ServerSocketChannel.open();
+        server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), BACKLOG);
+        Thread acceptor = new Thread(() -> accept(server, node, which), "link-proxy-" + node + "-" + which);
         acceptor.setDaemon(true);
         acceptor.start();
-        return door;
+        return server;
     }
 
-    private void accept(ServerSocketChannel door, int node, Listener which) {
-        while (door.isOpen()) {
+    private void accept(ServerSocketChannel server, int node, Listener which) {
+        while (server.isOpen()) {
             try {
-                admit(door.accept(), node, which);
+                admit(server.accept(), node, which);
             } catch (AsynchronousCloseException | RejectedExecutionException closed) {
                 return;
             } catch (IOException failure) {
-                if (door.isOpen()) {
+                if (server.isOpen()) {
                     // Of one connection, as one that its opener has closed again; the next may do better.
                     System.err.println("link proxy of broker " + node + " " + which + ": " + failure.getMessage());
                 }
@@ -144,11 +144,12 @@ public final class LinkProxies implements Links, AutoCloseable {
 
     /** The port on loopback at which others are to reach a broker's listener. */
     public int proxyPort(int node, Listener which) {
-        @Nullable ServerSocketChannel door = doors.getOrDefault(node, Map.of()).get(which);
-        if (door == null) {
+        @Nullable
+        ServerSocketChannel server = serverSockets.getOrDefault(node, Map.of()).get(which);
+        if (server == null) {
             throw unknown(node);
         }
-        return door.socket().getLocalPort();
+        return server.socket().getLocalPort();
     }
 
     /** {@code host:port} of that proxy. */
@@ -212,7 +213,7 @@ public final class LinkProxies implements Links, AutoCloseable {
         });
     }
 
-    /** Has the loop do something with every connection, and returns when that is done. */
+    /** Runs an action for every connection on the event loop, and waits for it. */
     private void each(Consumer<ProxyConnection> action) {
         var unused = loop.submit(() -> List.copyOf(connections).forEach(action)).syncUninterruptibly();
     }
@@ -226,15 +227,15 @@ public final class LinkProxies implements Links, AutoCloseable {
     @Override
     public Optional<Duration> probe(int from, int to, Duration timeout) {
         long startNanos = System.nanoTime();
-        try (ServerSocketChannel door = ServerSocketChannel.open()) {
-            door.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1);
-            InetSocketAddress inside = (InetSocketAddress) door.getLocalAddress();
+        try (ServerSocketChannel server = ServerSocketChannel.open()) {
+            server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1);
+            InetSocketAddress inside = (InetSocketAddress) server.getLocalAddress();
             @Nullable InetSocketAddress target = targetsOf(to).get(Listener.GRPC);
             if (target == null) {
                 return Optional.empty();
             }
             try (Socket probe = new Socket(inside.getAddress(), inside.getPort())) {
-                begin(door.accept(), target, Listener.GRPC, link(from, to), link(to, from));
+                begin(server.accept(), target, Listener.GRPC, link(from, to), link(to, from));
                 probe.setSoTimeout(Math.max(1, (int) timeout.toMillis()));
                 return probe.getInputStream().read() < 0
                         ? Optional.empty()
@@ -261,7 +262,7 @@ public final class LinkProxies implements Links, AutoCloseable {
     /** Stops listening and resets all connections. May be called twice. */
     @Override
     public synchronized void close() {
-        doors.values().forEach(ofNode -> ofNode.values().forEach(LinkProxies::close));
+        serverSockets.values().forEach(ofNode -> ofNode.values().forEach(LinkProxies::close));
         if (!loop.isShuttingDown()) {
             each(ProxyConnection::abort);
             loop.shutdownGracefully(0, CLOSE_SECONDS_MAX, TimeUnit.SECONDS)
@@ -269,9 +270,9 @@ public final class LinkProxies implements Links, AutoCloseable {
         }
     }
 
-    private static void close(ServerSocketChannel door) {
+    private static void close(ServerSocketChannel server) {
         try {
-            door.close();
+            server.close();
         } catch (IOException failure) {
             throw new UncheckedIOException("cannot stop listening", failure);
         }

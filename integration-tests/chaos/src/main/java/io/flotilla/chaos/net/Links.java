@@ -31,8 +31,8 @@ public interface Links {
     void reset(int from, int to);
 
     /**
-     * Makes {@code to} forget all connections that {@code from} has opened to it, without {@code from} being told as long
-     * as the rule in the other direction says that this is {@linkplain LinkRule#forgotten forgotten}.
+     * Makes {@code to} drop all connections that {@code from} has opened to it. {@code from} does not notice while the
+     * opposite link's rule is {@linkplain LinkRule#forgotten forgotten}.
      */
     void forget(int from, int to);
 
@@ -68,17 +68,12 @@ public interface Links {
         rule(from, to, rule(from, to).withDelay(fixed.toNanos(), jitter.toNanos()));
     }
 
-    /** From now on packets from {@code from} to {@code to} are lost or doubled by chance; shares from 0 to 1. */
-    default void lose(int from, int to, double lost, double doubled) {
-        rule(from, to, rule(from, to).withLoss(lost, doubled));
-    }
-
     /** From now on no more than so many bytes a second, 1 or more, arrive at {@code to}. */
     default void narrow(int from, int to, long bytesPerSecond) {
         rule(from, to, rule(from, to).withRate(bytesPerSecond));
     }
 
-    /** Takes back all that was asked of a link. */
+    /** Removes all faults from a link. */
     default void heal(int from, int to) {
         rule(from, to, LinkRule.NONE);
     }

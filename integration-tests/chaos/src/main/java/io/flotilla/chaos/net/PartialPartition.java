@@ -9,17 +9,17 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * N6: some brokers cannot hear each other though both hear others. {@code shape} says which: {@code pair}, a target and one
- * other; {@code bridge}, two groups that only one broker joins; {@code ring}, of five brokers or more, each of which hears
- * a majority, and no two the same one.
+ * N6: some brokers cannot reach each other, although both reach others. {@code shape} is {@code pair}, a target and one
+ * other broker; {@code bridge}, two groups that only one broker connects; or {@code ring}, five or more brokers of
+ * which each reaches a different majority.
  */
 final class PartialPartition extends LinkFault {
     private static final int RING_MIN = 5;
 
     private final String shape;
 
-    PartialPartition(FaultSpec spec, long seed, LinkClaims claims, Victims victims) {
-        super(spec, seed, claims, victims);
+    PartialPartition(FaultSpec spec, long seed, LinkClaims claims, TargetResolver targetResolver) {
+        super(spec, seed, claims, targetResolver);
         this.shape = parameters().choice("shape", "pair", "bridge", "ring");
         parameters().requireAllKnown();
         int brokers = links().nodes().size();
@@ -31,47 +31,47 @@ final class PartialPartition extends LinkFault {
 
     @Override
     public List<Integer> arm() {
-        List<Way> ways =
+        List<DirectedLink> directed =
                 switch (shape) {
                     case "bridge" -> bridge();
                     case "ring" -> ring();
                     default -> pair();
                 };
-        claim(ways, LinkRule::withCut);
-        SortedSet<Integer> struck = new TreeSet<>();
-        ways.forEach(way -> struck.add(way.from()));
-        return List.copyOf(struck);
+        claim(directed, LinkRule::withCut);
+        SortedSet<Integer> affected = new TreeSet<>();
+        directed.forEach(directedLink -> affected.add(directedLink.from()));
+        return List.copyOf(affected);
     }
 
-    private List<Way> pair() {
+    private List<DirectedLink> pair() {
         int target = targeted().first();
         List<Integer> others = new ArrayList<>(links().nodes());
         others.remove((Integer) target);
         Collections.shuffle(others, random());
-        return ways("both", List.of(target), others.subList(0, 1));
+        return directedLinks("both", List.of(target), others.subList(0, 1));
     }
 
-    private List<Way> bridge() {
+    private List<DirectedLink> bridge() {
         List<Integer> all = shuffled();
         List<Integer> banks = all.subList(1, all.size());
-        return ways("both", banks.subList(0, banks.size() / 2), banks.subList(banks.size() / 2, banks.size()));
+        return directedLinks("both", banks.subList(0, banks.size() / 2), banks.subList(banks.size() / 2, banks.size()));
     }
 
-    /** Each hears its nearest neighbours in a circle, as many on the left as on the right. */
-    private List<Way> ring() {
+    /** Each hears its nearest neighbors in a circle, as many on the left as on the right. */
+    private List<DirectedLink> ring() {
         List<Integer> circle = shuffled();
         int size = circle.size();
         int reach = (size / 2 + 1) / 2;
-        List<Way> ways = new ArrayList<>();
+        List<DirectedLink> directed = new ArrayList<>();
         for (int one = 0; one < size; one++) {
             for (int distance = reach + 1; distance < size - reach; distance++) {
-                ways.add(new Way(circle.get(one), circle.get((one + distance) % size)));
+                directed.add(new DirectedLink(circle.get(one), circle.get((one + distance) % size)));
             }
         }
-        if (ways.isEmpty()) {
+        if (directed.isEmpty()) {
             throw new FaultException("in a ring of " + size + " brokers each hears all others; take 5, 7 or more");
         }
-        return ways;
+        return directed;
     }
 
     private List<Integer> shuffled() {

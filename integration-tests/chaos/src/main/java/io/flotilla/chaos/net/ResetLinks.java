@@ -1,7 +1,7 @@
 package io.flotilla.chaos.net;
 
+import io.flotilla.chaos.fault.FaultContext;
 import io.flotilla.chaos.fault.FaultSpec;
-import io.flotilla.chaos.fault.Site;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,9 +13,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * N7: connections of the targets, with other brokers and unless {@code clients=false} with clients, are reset, by default
- * every {@code every.ms}, 10 to 60,000; or all are refused, {@code mode=refuse}; or those that are open, or the first that
- * are opened, are left half open, {@code mode=half-open}, until the end.
+ * N7: disrupts the targets' connections to other brokers and, unless {@code clients=false}, to clients. By default it
+ * resets them every {@code every.ms}, 10 to 60,000. {@code mode=refuse} refuses all connections. {@code mode=half-open}
+ * leaves the open connections, or else the next ones, half open until the fault ends.
  */
 final class ResetLinks extends LinkFault {
     private static final Duration END_TIMEOUT = Duration.ofSeconds(10);
@@ -24,11 +24,11 @@ final class ResetLinks extends LinkFault {
     private final boolean clients;
     private final long everyNanos;
     private final AtomicBoolean over = new AtomicBoolean();
-    private List<Way> ways = List.of();
-    private @Nullable Thread striker;
+    private List<DirectedLink> directed = List.of();
+    private @Nullable Thread resetter;
 
-    ResetLinks(FaultSpec spec, long seed, LinkClaims claims, Victims victims) {
-        super(spec, seed, claims, victims);
+    ResetLinks(FaultSpec spec, long seed, LinkClaims claims, TargetResolver targetResolver) {
+        super(spec, seed, claims, targetResolver);
         this.mode = parameters().choice("mode", "reset", "refuse", "half-open");
         this.clients = parameters().choice("clients", "true", "false").equals("true");
         this.everyNanos = TimeUnit.MILLISECONDS.toNanos(parameters().number("every.ms", 500, 10, 60_000));
@@ -39,18 +39,18 @@ final class ResetLinks extends LinkFault {
     public List<Integer> arm() {
         SortedSet<Integer> group = targeted();
         List<Integer> others = new ArrayList<>(others(group));
-        ways = new ArrayList<>(ways("both", group, others));
+        directed = new ArrayList<>(directedLinks("both", group, others));
         if (clients) {
-            group.forEach(node -> ways.add(new Way(Links.CLIENTS, node)));
+            group.forEach(node -> directed.add(new DirectedLink(Links.CLIENTS, node)));
         }
-        List<Way> claimable = new ArrayList<>(ways);
+        List<DirectedLink> claimable = new ArrayList<>(directed);
         if (clients) {
-            group.forEach(node -> claimable.add(new Way(node, Links.CLIENTS)));
+            group.forEach(node -> claimable.add(new DirectedLink(node, Links.CLIENTS)));
         }
         switch (mode) {
             case "refuse" -> {
                 claim(claimable, LinkRule::withRefusal);
-                strike();
+                resetAll();
             }
             case "half-open" -> {
                 claim(claimable, LinkRule::withForgotten);
@@ -58,13 +58,13 @@ final class ResetLinks extends LinkFault {
             }
             default -> {
                 claim(claimable, rule -> rule);
-                repeat(this::strikeAgain);
+                repeat(this::resetAndContinue);
             }
         }
         return List.copyOf(group);
     }
 
-    /** @param blow answers whether there is to be another one */
+    /** @param blow returns whether to repeat */
     private void repeat(BooleanSupplier blow) {
         Thread started = new Thread(
                 () -> {
@@ -75,25 +75,25 @@ final class ResetLinks extends LinkFault {
                 "reset-links");
         started.setDaemon(true);
         started.start();
-        striker = started;
+        resetter = started;
     }
 
-    /** Those who have just been reset by something else wait some time before they connect again. */
+    /** Repeats until a connection was hit, since peers that were just reset wait before they reconnect. */
     private boolean forgetUnlessSomeWereThere() {
         if (hasCounted(LinkCounters::reset)) {
             return false;
         }
-        ways.forEach(way -> links().forget(way.from(), way.to()));
+        directed.forEach(directedLink -> links().forget(directedLink.from(), directedLink.to()));
         return true;
     }
 
-    private boolean strikeAgain() {
-        strike();
+    private boolean resetAndContinue() {
+        resetAll();
         return true;
     }
 
-    private void strike() {
-        ways.forEach(way -> links().reset(way.from(), way.to()));
+    private void resetAll() {
+        directed.forEach(directedLink -> links().reset(directedLink.from(), directedLink.to()));
     }
 
     @Override
@@ -104,10 +104,10 @@ final class ResetLinks extends LinkFault {
     @Override
     public void disarm() {
         over.set(true);
-        Thread striking = striker;
+        Thread striking = resetter;
         if (striking != null) {
             LockSupport.unpark(striking);
-            Site.await(END_TIMEOUT, "resets to end", () -> !striking.isAlive(), () -> "they go on");
+            FaultContext.await(END_TIMEOUT, "resets to end", () -> !striking.isAlive(), () -> "they go on");
         }
         super.disarm();
     }

@@ -1,12 +1,11 @@
 package io.flotilla.chaos.plan;
 
 import io.flotilla.chaos.fault.FaultSpec;
-import java.util.List;
 
 /**
  * A fault of an episode.
  *
- * @param seed         of what the order leaves open
+ * @param seed the seed for the choices that the spec leaves open
  * @param delayMillis  from the episode's start until it is armed, 0 or more
  * @param lengthMillis for which it is held, 0 or more
  * @param trigger      what is awaited before it is armed, for at most some seconds
@@ -19,7 +18,7 @@ public record PlannedFault(FaultSpec spec, long seed, long delayMillis, long len
         }
     }
 
-    /** One that waits for nothing. */
+    /** Creates a fault without a trigger. */
     public PlannedFault(FaultSpec spec, long seed, long delayMillis, long lengthMillis) {
         this(spec, seed, delayMillis, lengthMillis, Trigger.NONE);
     }
@@ -27,15 +26,5 @@ public record PlannedFault(FaultSpec spec, long seed, long delayMillis, long len
     /** When it is over, from the episode's start, in milliseconds. */
     public long endMillis() {
         return delayMillis + lengthMillis;
-    }
-
-    /** Whether there is a moment at which both are armed. */
-    public boolean overlaps(PlannedFault other) {
-        return delayMillis <= other.endMillis() && other.delayMillis <= endMillis();
-    }
-
-    /** Those of a list that are armed at some moment together with this one, itself included. */
-    List<PlannedFault> together(List<PlannedFault> all) {
-        return all.stream().filter(this::overlaps).toList();
     }
 }

@@ -27,8 +27,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * The story: send every line; in the middle, kill the broker that leads most; start it again; read everything back and
- * compare it, and the replicas' files, byte by byte.
+ * The quickstart's scenario. It sends every line, kills the broker with the most leaderships halfway through, restarts
+ * it, reads everything back, and compares the records and the replicas' files byte by byte.
  */
 final class Demonstration {
     static final String TOPIC = "quickstart";
@@ -47,15 +47,13 @@ final class Demonstration {
 
     private final ProcessCluster cluster;
     private final LineHistory history;
-    private final Consumer<String> story;
+    private final Consumer<String> progress;
 
-    /**
-     * @param story takes a line at each turn of events
-     */
-    Demonstration(ProcessCluster cluster, LineHistory history, Consumer<String> story) {
+    /** @param progress receives a line for each step */
+    Demonstration(ProcessCluster cluster, LineHistory history, Consumer<String> progress) {
         this.cluster = cluster;
         this.history = history;
-        this.story = story;
+        this.progress = progress;
     }
 
     /** What is known once the killed broker is back. */
@@ -70,16 +68,16 @@ final class Demonstration {
         client.admin().createTopic(NewTopic.of(TOPIC, PARTITIONS, REPLICAS));
         Leaders leaders = cluster.leaders();
         leaders.await(TOPIC, PARTITIONS, LEADER_TIMEOUT);
-        story.accept("created topic '" + TOPIC + "' with " + PARTITIONS + " partitions on " + REPLICAS
+        progress.accept("created topic '" + TOPIC + "' with " + PARTITIONS + " partitions on " + REPLICAS
                 + " brokers each; leaders by broker: " + leaders.counts(TOPIC));
 
         ExecutorService faultThread = Executors.newSingleThreadExecutor();
         try (Producer producer = client.producer()) {
             Future<Fault> fault = send(input, lineCount, producer, faultThread);
             producer.flush();
-            story.accept("all lines sent; " + Report.number(history.acknowledged()) + " acknowledged"
+            progress.accept("all lines sent; " + Report.number(history.acknowledged()) + " acknowledged"
                     + (history.failures().isEmpty() ? "" : ", failed: " + history.failures()));
-            return judge(client, resultOf(fault));
+            return check(client, resultOf(fault));
         } finally {
             faultThread.shutdownNow();
         }
@@ -88,7 +86,7 @@ final class Demonstration {
     private Future<Fault> send(LineInput input, long lineCount, Producer producer, ExecutorService faultThread)
             throws IOException {
         double perSecond = (double) lineCount / SENDING.toSeconds();
-        story.accept(
+        progress.accept(
                 String.format(Locale.ROOT, "sending %s lines at %,.0f a second", Report.number(lineCount), perSecond));
         long startNanos = System.nanoTime();
         long killAt = lineCount / 2;
@@ -114,14 +112,14 @@ final class Demonstration {
         Leaders leaders = cluster.leaders();
         SortedMap<Integer, Integer> before = leaders.counts(TOPIC);
         int victim = leaders.busiest(TOPIC);
-        story.accept(
+        progress.accept(
                 "kill -9 broker " + victim + " (pid " + cluster.pid(victim) + "), which leads " + before.get(victim)
                         + " of " + PARTITIONS + " partitions; " + Report.number(history.acknowledged())
                         + " lines are acknowledged");
         cluster.kill9(victim);
         leaders.await(TOPIC, PARTITIONS, LEADER_TIMEOUT);
         SortedMap<Integer, Integer> without = leaders.counts(TOPIC);
-        story.accept("every partition has a leader again; leaders by broker: " + without);
+        progress.accept("every partition has a leader again; leaders by broker: " + without);
         long goal = lineCount * 3 / 4;
         Awaiting.until(
                 PROGRESS_TIMEOUT,
@@ -129,16 +127,16 @@ final class Demonstration {
                 () -> history.acknowledged() >= goal,
                 () -> history.acknowledged() + " of " + history.sent() + " sent, failed: " + history.failures());
         cluster.start(victim);
-        story.accept("broker " + victim + " runs again (pid " + cluster.pid(victim) + ")");
+        progress.accept("broker " + victim + " runs again (pid " + cluster.pid(victim) + ")");
         return new Fault(victim, before, without);
     }
 
-    private Outcome judge(FlotillaClient client, Fault fault) throws IOException {
+    private Outcome check(FlotillaClient client, Fault fault) throws IOException {
         SegmentDigests.awaitSettled(client.admin(), TOPIC, PROGRESS_TIMEOUT);
         readBack(client);
         TopicDescription topic = client.admin().describeTopic(TOPIC);
         return new Outcome(
-                history.judge(),
+                history.check(),
                 fault.broker(),
                 fault.before(),
                 fault.without(),

@@ -1,14 +1,14 @@
 package io.flotilla.chaos.quickstart;
 
-import io.flotilla.chaos.check.Judge;
-import io.flotilla.chaos.check.JudgeSettings;
-import io.flotilla.chaos.check.Judgement;
+import io.flotilla.chaos.check.CheckReport;
+import io.flotilla.chaos.check.Checker;
+import io.flotilla.chaos.check.core.CheckerSettings;
 import io.flotilla.chaos.history.Event;
 import io.flotilla.chaos.history.Outcome;
-import io.flotilla.chaos.history.Place;
+import io.flotilla.chaos.history.PartitionName;
 import io.flotilla.chaos.history.Records;
 import io.flotilla.chaos.history.RunClock;
-import io.flotilla.chaos.suite.SendFigures;
+import io.flotilla.chaos.history.SendStatistics;
 import io.flotilla.chaos.workload.Recorder;
 import io.flotilla.client.ConsumerRecord;
 import io.flotilla.client.ProducerRecord;
@@ -26,10 +26,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * This class writes the history of the lines, and has the {@link Judge} judge it. Key and value are kept byte for byte, so
- * a header names a line by its number, and a digest tells whether it has changed.
+ * Records the history of the lines and has the {@link Checker} check it. Keys and values are sent unchanged, so a
+ * header identifies a line by its number, and a digest shows whether it has changed.
  *
- * <p>Threading: one thread sends, reads and judges; any thread may note answers and ask for counts.
+ * <p>Threading: one thread sends, reads and checks; any thread may note answers and ask for counts.
  */
 final class LineHistory implements AutoCloseable {
     private static final String HEADER = "quickstart.line";
@@ -44,10 +44,11 @@ final class LineHistory implements AutoCloseable {
     private long read;
     private long changed;
 
-    /** A tally counts what became of the lines; {@code changed} ones were read with other bytes than were sent. */
-    record Tally(long sent, long acknowledged, long read, long changed, Duration longestSilence, Judgement judgement) {
+    /** Counts the outcomes of the lines. The {@code changed} ones were read with different bytes than were sent. */
+    record Tally(
+            long sent, long acknowledged, long read, long changed, Duration longestSilence, CheckReport checkReport) {
         boolean passed() {
-            return judgement.passes() && changed == 0 && acknowledged == sent;
+            return checkReport.passes() && changed == 0 && acknowledged == sent;
         }
     }
 
@@ -57,7 +58,7 @@ final class LineHistory implements AutoCloseable {
         this.digests = digests;
     }
 
-    /** Begins the history of so many lines in a folder, which is made if it is missing. */
+    /** Begins the history of so many lines in a directory, which is made if it is missing. */
     static LineHistory open(Path directory, long lineCount) {
         long[] digests = new long[Math.toIntExact(lineCount)];
         Recorder recorder = Recorder.open(directory, "lines", new RunClock());
@@ -79,9 +80,9 @@ final class LineHistory implements AutoCloseable {
                     "the input grew beyond " + digests.length + " lines while it was read; send a copy of it");
         }
         digests[number] = ContentDigest.of(key, line);
-        Place place = place(KeyHash.partitionOf(key, Demonstration.PARTITIONS));
-        recorder.write(
-                nanos -> new Event.SendInvoked(nanos, number + 1L, PRODUCER, place, PRODUCER, number, line.length));
+        PartitionName partitionName = partitionName(KeyHash.partitionOf(key, Demonstration.PARTITIONS));
+        recorder.write(nanos ->
+                new Event.SendInvoked(nanos, number + 1L, PRODUCER, partitionName, PRODUCER, number, line.length));
         byte[] name = ByteBuffer.allocate(Long.BYTES).putLong(number).array();
         return ProducerRecord.of(Demonstration.TOPIC, key, line).withHeaders(List.of(new RecordHeader(HEADER, name)));
     }
@@ -113,18 +114,19 @@ final class LineHistory implements AutoCloseable {
 
     /** Notes the next records of the last read. */
     void read(List<ConsumerRecord> polled) {
-        Map<Place, Records> byPlace = new HashMap<>();
+        Map<PartitionName, Records> byPartition = new HashMap<>();
         for (ConsumerRecord record : polled) {
             int number = numberOf(record);
             if (number >= 0 && digests[number] != ContentDigest.of(record.key(), record.value())) {
                 changed++;
             }
-            byPlace.computeIfAbsent(place(record.partition().partition()), any -> new Records())
+            byPartition
+                    .computeIfAbsent(partitionName(record.partition().partition()), any -> new Records())
                     .add(record.offset(), number < 0 ? Records.FOREIGN : PRODUCER, number, 0);
         }
         read += polled.size();
-        byPlace.forEach((place, records) ->
-                recorder.write(nanos -> new Event.FinalRead(nanos, place, Event.FinalRead.FROM_LEADER, records)));
+        byPartition.forEach((partitionName, records) -> recorder.write(
+                nanos -> new Event.FinalRead(nanos, partitionName, Event.FinalRead.FROM_LEADER, records)));
     }
 
     /** Returns -1 for a record that names no line that was sent. */
@@ -141,12 +143,12 @@ final class LineHistory implements AutoCloseable {
 
     /** Notes that a partition was read up to its end. */
     void readTo(int partition, long end) {
-        recorder.write(
-                nanos -> new Event.FinalBounds(nanos, place(partition), Event.FinalRead.FROM_LEADER, 0, end, ""));
+        recorder.write(nanos ->
+                new Event.FinalBounds(nanos, partitionName(partition), Event.FinalRead.FROM_LEADER, 0, end, ""));
     }
 
-    /** Ends the history and judges it. */
-    Tally judge() {
+    /** Ends the history and checks it. */
+    Tally check() {
         recorder.write(nanos -> new Event.PhaseBegan(nanos, "ended"));
         recorder.close();
         return new Tally(
@@ -154,8 +156,8 @@ final class LineHistory implements AutoCloseable {
                 acknowledged(),
                 read,
                 changed,
-                SendFigures.of(directory).longestSilence(),
-                Judge.judge(directory, JudgeSettings.ofSafety()));
+                SendStatistics.of(directory).longestSilence(),
+                Checker.check(directory, CheckerSettings.safetyOnly()));
     }
 
     @Override
@@ -163,7 +165,7 @@ final class LineHistory implements AutoCloseable {
         recorder.close();
     }
 
-    private static Place place(int partition) {
-        return new Place(Demonstration.TOPIC, partition);
+    private static PartitionName partitionName(int partition) {
+        return new PartitionName(Demonstration.TOPIC, partition);
     }
 }

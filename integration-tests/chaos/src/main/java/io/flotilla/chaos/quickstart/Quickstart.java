@@ -22,11 +22,11 @@ import picocli.CommandLine.Option;
         name = "quickstart",
         mixinStandardHelpOptions = true,
         description = {
-            "Starts three brokers on this machine, sends every line of the input, kills the broker that leads most in"
-                    + " the middle, starts it again, reads everything back and compares.",
-            "Exit code 0: nothing acknowledged is missing, changed or duplicated, and all replicas are alike, byte for"
-                    + " byte. 1: something else was found, or the cluster did not do its part. 2: the input cannot be"
-                    + " used."
+            "Starts three brokers on this machine and sends every line of the input. Halfway through it kills the"
+                    + " broker that leads the most partitions and restarts it. Then it reads everything back and compares.",
+            "Exits with 0 if no acknowledged line is missing, changed or duplicated and all replicas are"
+                    + " identical, byte for byte; with 1 if a check fails or the cluster does not respond in time; and with"
+                    + " 2 if the input cannot be used."
         })
 public final class Quickstart implements Callable<Integer> {
     private static final int FAILED = 1;
@@ -36,12 +36,12 @@ public final class Quickstart implements Callable<Integer> {
     @Option(
             names = "--input",
             paramLabel = "FILE",
-            description =
-                    "Send the lines of this file: of .csv keyed by the first column, of .json by the member"
-                            + " \"id\", of others by the first word. Without it: the project's own source files, keyed by name.")
+            description = "Send the lines of this file. The key is the first column of a .csv file, the member \"id\""
+                    + " of a .json file, and otherwise the first word. By default the project's source files are"
+                    + " sent, keyed by file name.")
     private Optional<Path> input = Optional.empty();
 
-    @Option(names = "--keep", description = "Leave the brokers running and say how to stop them.")
+    @Option(names = "--keep", description = "Leave the brokers running, and print how to stop them.")
     private boolean keep;
 
     @Option(names = "--project", hidden = true, description = "Root of the checkout whose sources are sent.")
@@ -74,16 +74,16 @@ public final class Quickstart implements Callable<Integer> {
     public Integer call() throws IOException {
         LineInput lines = input.isPresent() ? new FileInput(input.get()) : SourceFiles.trackedIn(project);
         long lineCount = LineInput.count(lines);
-        tell("input: " + lines.description() + ", " + Report.number(lineCount) + " lines, keyed by "
+        printProgress("input: " + lines.description() + ", " + Report.number(lineCount) + " lines, keyed by "
                 + lines.keyDescription());
 
         Path directory = Files.createTempDirectory("flotilla-quickstart-");
-        tell("starting " + BROKERS + " brokers; data and logs are in " + directory);
+        printProgress("starting " + BROKERS + " brokers; data and logs are in " + directory);
         boolean passed = false;
         try (LineHistory history = LineHistory.open(directory.resolve("history"), lineCount);
                 ProcessCluster cluster = ProcessCluster.start(settings(directory))) {
-            tell("brokers are ready at " + cluster.bootstrap());
-            Outcome outcome = new Demonstration(cluster, history, this::tell).run(lines, lineCount);
+            printProgress("brokers are ready at " + cluster.bootstrap());
+            Outcome outcome = new Demonstration(cluster, history, this::printProgress).run(lines, lineCount);
             out.println();
             Report.lines(outcome).forEach(out::println);
             passed = outcome.passed();
@@ -101,7 +101,7 @@ public final class Quickstart implements Callable<Integer> {
         return passed ? 0 : FAILED;
     }
 
-    /** Whoever keeps the brokers may go on with Kafka's tools, for which a topic is there when it is named. */
+    /** With {@code --keep} the user may continue with Kafka's tools, which expect topics to be created on first use. */
     private static ClusterSettings settings(Path directory) {
         return ClusterSettings.of(BROKERS, directory).withKafka().with("auto.create.topics.enable", "true");
     }
@@ -123,7 +123,7 @@ public final class Quickstart implements Callable<Integer> {
                 .forEach(out::println);
     }
 
-    private void tell(String event) {
+    private void printProgress(String event) {
         double seconds = (System.nanoTime() - startNanos) / 1e9;
         out.println(String.format(Locale.ROOT, "[%5.1f s] %s", seconds, event));
     }

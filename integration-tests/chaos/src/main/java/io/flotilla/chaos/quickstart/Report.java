@@ -1,6 +1,6 @@
 package io.flotilla.chaos.quickstart;
 
-import io.flotilla.chaos.check.CheckId;
+import io.flotilla.chaos.check.core.CheckId;
 import io.flotilla.cli.output.Column;
 import io.flotilla.cli.output.Table;
 import io.flotilla.cluster.SegmentDigests.PartitionDigests;
@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Puts an outcome into lines for people. */
+/** Formats an outcome for people. */
 final class Report {
     private Report() {}
 
@@ -21,9 +21,9 @@ final class Report {
         lines.addAll(brokers(outcome));
         lines.add("");
         lines.addAll(segments(outcome.digests()));
-        if (!outcome.lines().judgement().passes()) {
+        if (!outcome.lines().checkReport().passes()) {
             lines.add("");
-            outcome.lines().judgement().toText().lines().forEach(lines::add);
+            outcome.lines().checkReport().toText().lines().forEach(lines::add);
         }
         lines.add("");
         lines.add(outcome.passed() ? "RESULT PASS" : "RESULT FAIL");
@@ -91,7 +91,7 @@ final class Report {
     }
 
     private static String count(LineHistory.Tally tally, CheckId check) {
-        return number(tally.judgement().of(check).violations());
+        return number(tally.checkReport().of(check).violations());
     }
 
     static String number(long value) {

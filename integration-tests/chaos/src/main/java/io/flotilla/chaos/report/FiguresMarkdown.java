@@ -1,7 +1,7 @@
 package io.flotilla.chaos.report;
 
-import io.flotilla.chaos.check.CheckResult;
-import io.flotilla.chaos.check.Judgement;
+import io.flotilla.chaos.check.CheckReport;
+import io.flotilla.chaos.check.core.CheckResult;
 import io.flotilla.chaos.history.Event.RunStarted;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,33 +18,33 @@ public final class FiguresMarkdown {
     /**
      * Reads the history of a run and writes the page.
      *
-     * @param runDirectory with the folder {@code history}
+     * @param runDirectory with the directory {@code history}
      * @param markdownFile is replaced if it is there
      * @throws UncheckedIOException if the page cannot be written or the history not be read
      * @throws io.flotilla.chaos.history.HistoryException if there is no history
      */
-    public static void write(Path runDirectory, Judgement judgement, Path markdownFile) {
+    public static void write(Path runDirectory, CheckReport report, Path markdownFile) {
         RunFigures figures = FigureReader.read(runDirectory.resolve(HtmlReport.HISTORY));
         try {
-            Files.writeString(markdownFile, page(HtmlReport.nameOf(runDirectory), figures, judgement));
+            Files.writeString(markdownFile, page(HtmlReport.nameOf(runDirectory), figures, report));
         } catch (IOException failure) {
             throw new UncheckedIOException("cannot write the figures " + markdownFile, failure);
         }
     }
 
-    static String page(String name, RunFigures figures, Judgement judgement) {
+    static String page(String name, RunFigures figures, CheckReport report) {
         var markdown = new FiguresMarkdown();
-        markdown.header(name, figures, judgement);
-        markdown.verdicts(judgement);
+        markdown.header(name, figures, report);
+        markdown.verdicts(report);
         markdown.faults(figures);
         markdown.failovers(figures);
         markdown.calls(figures);
-        markdown.counters(judgement);
+        markdown.counters(report);
         return markdown.page.toString();
     }
 
-    private void header(String name, RunFigures figures, Judgement judgement) {
-        line("# Chaos run " + name + ": " + judgement.verdict().name().toLowerCase(Locale.ROOT));
+    private void header(String name, RunFigures figures, CheckReport report) {
+        line("# Chaos run " + name + ": " + report.verdict().name().toLowerCase(Locale.ROOT));
         line("");
         figures.run().ifPresent(this::run);
         row("duration", Numbers.duration(figures.lastNanos()));
@@ -52,7 +52,7 @@ public final class FiguresMarkdown {
         row("leader changes", Numbers.count(figures.leaderChanges()));
         row("records read", Numbers.count(figures.recordsPolled()));
         row("records compared at the end", Numbers.count(figures.recordsAtEnd()));
-        for (String unsound : figures.unsound()) {
+        for (String unsound : figures.historyDefects()) {
             row("the history is not whole", unsound);
         }
         line("");
@@ -69,11 +69,11 @@ public final class FiguresMarkdown {
         row("version", RunNames.setting(run, "version"));
     }
 
-    private void verdicts(Judgement judgement) {
+    private void verdicts(CheckReport report) {
         section("Verdict");
         row("check", "", "verdict", "violations", "looked at");
         line("|---|---|---|--:|---|");
-        for (CheckResult result : judgement.results().values()) {
+        for (CheckResult result : report.results().values()) {
             row(
                     result.id().name(),
                     result.id().title(),
@@ -81,7 +81,7 @@ public final class FiguresMarkdown {
                     Numbers.count(result.violations()),
                     result.note());
         }
-        for (CheckResult result : judgement.results().values()) {
+        for (CheckResult result : report.results().values()) {
             result.examples().stream().findFirst().ifPresent(example -> {
                 line("");
                 line(result.id() + " " + result.id().title() + ", the first example:");
@@ -98,7 +98,7 @@ public final class FiguresMarkdown {
         for (FaultTally kind : FaultTally.of(figures.bars())) {
             row(
                     kind.fault(),
-                    TimelineChart.meaning(kind.fault()),
+                    TimelineChart.description(kind.fault()),
                     Numbers.count(kind.armed()),
                     Numbers.count(kind.verified()),
                     Numbers.count(kind.unverified()),
@@ -141,11 +141,11 @@ public final class FiguresMarkdown {
         }
     }
 
-    private void counters(Judgement judgement) {
+    private void counters(CheckReport report) {
         section("Counters");
         row("counter", "");
         line("|---|--:|");
-        judgement.counters().forEach((name, count) -> row(name, Numbers.count(count)));
+        report.counters().forEach((name, count) -> row(name, Numbers.count(count)));
     }
 
     private void section(String title) {

@@ -1,6 +1,6 @@
 package io.flotilla.chaos.report;
 
-import io.flotilla.chaos.check.Judgement;
+import io.flotilla.chaos.check.CheckReport;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +40,7 @@ final class ReportTables {
         page.open("div", "class", "scroll").open("table");
         head(page, "fault", "", "#armed", "#shown to act", "#not shown", "#active together");
         for (FaultTally kind : kinds) {
-            page.open("tr").element("td", kind.fault()).element("td", TimelineChart.meaning(kind.fault()));
+            page.open("tr").element("td", kind.fault()).element("td", TimelineChart.description(kind.fault()));
             number(page, Numbers.count(kind.armed()));
             number(page, Numbers.count(kind.verified()));
             number(page, Numbers.count(kind.unverified()));
@@ -78,7 +78,7 @@ final class ReportTables {
         if (single) {
             page.element("td", Integer.toString(failover.episode())).element("td", failover.fault());
         } else {
-            page.element("td", failover.fault()).element("td", TimelineChart.meaning(failover.fault()));
+            page.element("td", failover.fault()).element("td", TimelineChart.description(failover.fault()));
         }
         number(page, Numbers.count(failover.partitions()));
         number(page, Numbers.count(failover.recovered()));
@@ -130,12 +130,12 @@ final class ReportTables {
     }
 
     /** What shows that the run was one, and what the checks have looked at. */
-    static Markup counters(RunFigures figures, Judgement judgement) {
+    static Markup counters(RunFigures figures, CheckReport report) {
         var page = new Markup();
         page.element("h2", "What the checks looked at").line();
         page.open("div", "class", "grid2").open("div").open("table");
         head(page, "counter", "#");
-        judgement.counters().forEach((name, count) -> row(page, name, count));
+        report.counters().forEach((name, count) -> row(page, name, count));
         page.close("table").close("div").open("div").open("table");
         head(page, "lines of the history", "#");
         figures.lines().forEach((kind, count) -> row(page, kind, count));

@@ -1,14 +1,14 @@
 package io.flotilla.chaos.report;
 
 import io.flotilla.chaos.fault.FaultId;
-import io.flotilla.chaos.history.Place;
-import io.flotilla.chaos.report.LeaderLanes.Reign;
+import io.flotilla.chaos.history.PartitionName;
+import io.flotilla.chaos.report.LeaderLanes.Leadership;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Which fault struck which node when, when nodes ended and started, and who led each partition. */
+/** The chart of faults, exits and starts per broker, and of the leader of each partition. */
 final class TimelineChart {
     /** Partitions beyond it are left out, and the page says so. */
     static final int LANES_MAX = 96;
@@ -24,7 +24,7 @@ final class TimelineChart {
         this.figures = figures;
         this.chart = new Chart(figures);
         nodes.addAll(FaultBars.nodesOf(figures.bars()));
-        figures.leaders().values().forEach(lane -> lane.forEach(reign -> nodes.add(reign.node())));
+        figures.leaders().values().forEach(lane -> lane.forEach(leadership -> nodes.add(leadership.node())));
         figures.starts().forEach(started -> nodes.add(started.node()));
         nodes.addAll(figures.resources().keySet());
     }
@@ -92,17 +92,17 @@ final class TimelineChart {
     }
 
     private static String describe(FaultBar bar) {
-        return "episode " + bar.episode() + ": " + bar.fault() + " " + meaning(bar.fault()) + " on " + bar.nodes()
+        return "episode " + bar.episode() + ": " + bar.fault() + " " + description(bar.fault()) + " on " + bar.nodes()
                 + ", " + Numbers.moment(bar.startNanos()) + " to " + Numbers.moment(bar.endNanos())
                 + (bar.parameters().isEmpty() ? "" : " " + bar.parameters())
                 + (bar.proof().isEmpty() ? "" : "; " + bar.proof());
     }
 
     /** In words, of a code; empty if it is none of ours. */
-    static String meaning(String code) {
+    static String description(String code) {
         for (FaultId id : FaultId.values()) {
             if (id.code().equals(code) || id.name().equals(code)) {
-                return id.meaning();
+                return id.description();
             }
         }
         return "";
@@ -144,14 +144,14 @@ final class TimelineChart {
         return "n" + Math.floorMod(node - 1, COLORS);
     }
 
-    private void lane(Place place, List<Reign> reigns) {
-        chart.marks().open("div", "class", "lane").element("b", place.toString());
-        for (int i = 0; i < reigns.size(); i++) {
-            Reign reign = reigns.get(i);
-            long end = i + 1 < reigns.size() ? reigns.get(i + 1).startNanos() : figures.lastNanos();
-            String title = place + ": node " + reign.node() + " in term " + reign.term() + " from "
-                    + Numbers.moment(reign.startNanos());
-            chart.mark(colorOf(reign.node()), reign.startNanos(), end, "", title);
+    private void lane(PartitionName partition, List<Leadership> leaderships) {
+        chart.marks().open("div", "class", "lane").element("b", partition.toString());
+        for (int i = 0; i < leaderships.size(); i++) {
+            Leadership leadership = leaderships.get(i);
+            long end = i + 1 < leaderships.size() ? leaderships.get(i + 1).startNanos() : figures.lastNanos();
+            String title = partition + ": node " + leadership.node() + " in term " + leadership.term() + " from "
+                    + Numbers.moment(leadership.startNanos());
+            chart.mark(colorOf(leadership.node()), leadership.startNanos(), end, "", title);
         }
         chart.marks().close("div").line();
     }

@@ -5,16 +5,16 @@ import io.flotilla.chaos.fault.FaultException;
 import io.flotilla.chaos.history.Event;
 import io.flotilla.chaos.history.HistoryReader;
 import io.flotilla.chaos.history.RunClock;
+import io.flotilla.chaos.port.ClientFactory;
 import io.flotilla.chaos.port.ClientKind;
-import io.flotilla.chaos.port.Ports;
-import io.flotilla.chaos.port.grpc.GrpcPorts;
-import io.flotilla.chaos.port.kafka.KafkaPorts;
+import io.flotilla.chaos.port.grpc.GrpcClientFactory;
+import io.flotilla.chaos.port.kafka.KafkaClientFactory;
 import io.flotilla.chaos.workload.ClientThreads;
 import io.flotilla.chaos.workload.Recorder;
-import io.flotilla.chaos.workload.Scene;
 import io.flotilla.chaos.workload.Topic;
-import io.flotilla.chaos.workload.Values;
+import io.flotilla.chaos.workload.ValueCodec;
 import io.flotilla.chaos.workload.Workload;
+import io.flotilla.chaos.workload.WorkloadContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,9 +28,9 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One run, from the first topic to the last read. */
+/** One run, from creating the topics to the final reads. */
 public final class ChaosRun {
-    /** Folder of the history in that of the run. */
+    /** The name of the history's directory within the run's. */
     public static final String HISTORY = "history";
 
     private static final Logger LOG = LoggerFactory.getLogger(ChaosRun.class);
@@ -41,13 +41,13 @@ public final class ChaosRun {
 
     private final RunSettings settings;
     private final Backend backend;
-    private final Story story;
+    private final ChaosScenario chaosScenario;
     private final Path history;
     private final List<String> unverified = new ArrayList<>();
     private final List<String> remarks = new ArrayList<>();
 
-    private ChaosRun(RunSettings settings, Backend backend, Path directory, Story story) {
-        this.story = story;
+    private ChaosRun(RunSettings settings, Backend backend, Path directory, ChaosScenario chaosScenario) {
+        this.chaosScenario = chaosScenario;
         this.settings = settings;
         this.backend = backend;
         this.history = directory.resolve(HISTORY);
@@ -56,17 +56,17 @@ public final class ChaosRun {
     /**
      * Runs a plan against a cluster that was just started. Where brokers can be stopped they are stopped afterwards.
      *
-     * @param directory of the run; gets {@code plan.json}, {@code run.properties} and the folder {@value #HISTORY}, which must not exist
-     * @throws IOException           if the folder cannot be written
-     * @throws IllegalArgumentException if it has no port for the clients that are to use it
+     * @param directory of the run; gets {@code plan.json}, {@code run.properties} and the directory {@value #HISTORY}, which must not exist
+     * @throws IOException           if the directory cannot be written
+     * @throws IllegalArgumentException if Kafka's clients are chosen and the cluster has no listener for them
      * @throws IllegalStateException if the cluster does not serve even before anything is done to it
      */
     public static RunSummary run(RunSettings settings, Backend backend, Path directory) throws IOException {
-        return run(settings, backend, directory, new PlannedStory(settings, backend));
+        return run(settings, backend, directory, new PlannedScenario(settings, backend));
     }
 
-    /** Runs a story in place of the plan and the workloads of the settings. */
-    public static RunSummary run(RunSettings settings, Backend backend, Path directory, Story story)
+    /** Runs a scenario instead of the plan and the workloads of the settings. */
+    public static RunSummary run(RunSettings settings, Backend backend, Path directory, ChaosScenario chaosScenario)
             throws IOException {
         if (settings.client() == ClientKind.KAFKA && backend.bootstrapServers().isEmpty()) {
             throw new IllegalArgumentException(
@@ -75,7 +75,7 @@ public final class ChaosRun {
         }
         settings.write(directory);
         Files.createDirectory(directory.resolve(HISTORY));
-        return new ChaosRun(settings, backend, directory, story).run();
+        return new ChaosRun(settings, backend, directory, chaosScenario).run();
     }
 
     private RunSummary run() throws IOException {
@@ -90,10 +90,12 @@ public final class ChaosRun {
                     settings.profile(),
                     backend.nodes().size(),
                     described()));
-            Values values = new Values(new SplittableRandom(settings.workload().seed()).nextLong() ^ System.nanoTime());
+            ValueCodec valueCodec =
+                    new ValueCodec(new SplittableRandom(settings.workload().seed()).nextLong() ^ System.nanoTime());
             try (ClientThreads threads = new ClientThreads(recorder)) {
-                Scene scene = new Scene(recorder, values, ports(), bootstrap(), threads, settings.workload());
-                counts = use(scene, view);
+                WorkloadContext context =
+                        new WorkloadContext(recorder, valueCodec, ports(), bootstrap(), threads, settings.workload());
+                counts = use(context, view);
             }
             begin(recorder, "ended");
             counts.putAll(recorder.counts());
@@ -104,11 +106,12 @@ public final class ChaosRun {
                 counts, failovers.end(), List.copyOf(unverified), List.copyOf(remarks), clock.nanos() / 1_000_000_000);
     }
 
-    private Ports ports() {
+    private ClientFactory ports() {
         return switch (settings.client()) {
-            case FLOTILLA -> new GrpcPorts();
+            case FLOTILLA -> new GrpcClientFactory();
             // Half of all seeds each.
-            case KAFKA -> settings.workload().seed() % 2 == 0 ? new KafkaPorts() : KafkaPorts.consumer();
+            case KAFKA ->
+                settings.workload().seed() % 2 == 0 ? new KafkaClientFactory() : KafkaClientFactory.consumer();
         };
     }
 
@@ -117,7 +120,7 @@ public final class ChaosRun {
     }
 
     private SortedMap<String, String> described() {
-        SortedMap<String, String> all = settings.described();
+        SortedMap<String, String> all = settings.asProperties();
         all.put("backend", backend.name());
         String version = ChaosRun.class.getPackage().getImplementationVersion();
         if (version != null) {
@@ -126,64 +129,65 @@ public final class ChaosRun {
         return all;
     }
 
-    private SortedMap<String, Long> use(Scene scene, ClusterView view) throws IOException {
+    private SortedMap<String, Long> use(WorkloadContext context, ClusterView view) throws IOException {
         List<Topic> used = new CopyOnWriteArrayList<>();
-        Groups groups = new Groups();
+        RaftGroupNames raftGroupNames = new RaftGroupNames();
         Consumer<Topic> using = topic -> {
-            // No log is read meanwhile: a new group's first votes must be written under its partition's name.
-            synchronized (groups) {
-                Topics.create(scene, topic);
-                view.topic(topic.name()).ifPresent(groups::add);
+            // No log is read meanwhile, so that a new group's first votes are recorded under its partition's name.
+            synchronized (raftGroupNames) {
+                Topics.create(context, topic);
+                view.topic(topic.name()).ifPresent(raftGroupNames::add);
             }
             used.add(topic);
         };
-        story.topics().forEach(using);
-        view.cluster().ifPresent(cluster -> groups.addMetadata(cluster.clusterId()));
+        chaosScenario.topics().forEach(using);
+        view.cluster().ifPresent(cluster -> raftGroupNames.addMetadata(cluster.clusterId()));
 
         SortedMap<String, Long> steps;
         try (Observers observers = new Observers()) {
-            Recorder recorder = scene.recorder();
+            Recorder recorder = context.recorder();
             LeaderObserver leaders = new LeaderObserver(recorder, backend, view, name -> used.stream()
                     .map(Topic::name)
                     .anyMatch(name::equals));
-            LogObserver logs = new LogObserver(recorder, backend, groups::of);
+            LogObserver logs = new LogObserver(recorder, backend, raftGroupNames::of);
             ResourceObserver resources = new ResourceObserver(recorder, backend);
             observers.start("observe-leaders", LEADERS_MILLIS, leaders);
             observers.start("observe-logs", LOGS_MILLIS, () -> {
-                synchronized (groups) {
-                    logs.look();
+                synchronized (raftGroupNames) {
+                    logs.poll();
                 }
             });
             observers.start("observe-processes", PROCESSES_MILLIS, new ProcessObserver(recorder, backend));
             observers.start("observe-resources", RESOURCES_MILLIS, resources);
             Triggers triggers = new Triggers(() -> recorder.count("send ok"), logs::votes, leaders::changes);
             EpisodeRunner runner = new EpisodeRunner(recorder, backend, triggers, unverified);
-            Recovery recovery = new Recovery(backend, view, used);
-            Stage stage = new Stage(scene, backend, runner, recovery, resources, using, remarks);
-            List<Workload> workloads = story.start(scene);
+            RecoveryGate recoveryGate = new RecoveryGate(backend, view, used);
+            ScenarioContext scenarioContext =
+                    new ScenarioContext(context, backend, runner, recoveryGate, resources, using, remarks);
+            List<Workload> workloads = chaosScenario.start(context);
             try {
                 begin(recorder, "faults");
-                story.play(stage);
+                chaosScenario.run(scenarioContext);
                 steps = new TreeMap<>(runner.steps());
                 begin(recorder, "healed");
-                stage.pass(settings.healed());
+                scenarioContext.runFor(settings.healed());
                 workloads.forEach(Workload::stop);
             } finally {
                 workloads.forEach(Workload::close);
             }
             begin(recorder, "final");
-            readAll(scene, view, used);
+            readAll(context, view, used);
         }
         return steps;
     }
 
-    private void readAll(Scene scene, ClusterView view, List<Topic> used) {
+    private void readAll(WorkloadContext context, ClusterView view, List<Topic> used) {
         try {
             if (settings.restart()) {
                 backend.restartAll();
             }
-            new LeaderReads(scene, used, settings.finalTimeout(), remarks).throughLeaders();
-            new FinalReads(scene, backend, view, used, settings.finalTimeout(), remarks).fromReplicas();
+            new LeaderReads(context, used, settings.finalTimeout(), remarks).throughLeaders();
+            new ReplicaReads(context, backend, view, used, settings.finalTimeout(), remarks).fromReplicas();
         } catch (FaultException failure) {
             LOG.warn("the cluster could not be read to its end", failure);
             remarks.add("the last reads broke off: " + failure.getMessage());

@@ -1,7 +1,7 @@
 package io.flotilla.chaos.run;
 
 import io.flotilla.chaos.backend.Backend;
-import io.flotilla.chaos.history.Place;
+import io.flotilla.chaos.history.PartitionName;
 import io.flotilla.client.BrokerAddress;
 import io.flotilla.client.ClientSettings;
 import io.flotilla.client.ClusterDescription;
@@ -18,7 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What brokers say of themselves, asked one by one by a client that gives up soon.
+ * Queries the brokers' state one by one, with short timeouts.
  *
  * <p>Threading: safe; calls block.
  */
@@ -35,7 +35,7 @@ final class ClusterView implements AutoCloseable {
                 .withAttemptTimeout(TIMEOUT));
     }
 
-    /** Replicas on a broker; empty if it does not answer. */
+    /** Replicas on a broker; empty if it does not respond. */
     Optional<List<ReplicaDescription>> replicasOn(int node) {
         try {
             return Optional.of(client.admin()
@@ -62,20 +62,21 @@ final class ClusterView implements AutoCloseable {
         }
     }
 
-    /** All replicas of all brokers that answer, by partition and broker. */
-    Map<Place, SortedMap<Integer, ReplicaDescription>> replicas() {
-        Map<Place, SortedMap<Integer, ReplicaDescription>> found = new HashMap<>();
+    /** All replicas of all brokers that respond, by partition and broker. */
+    Map<PartitionName, SortedMap<Integer, ReplicaDescription>> replicas() {
+        Map<PartitionName, SortedMap<Integer, ReplicaDescription>> found = new HashMap<>();
         for (int node : backend.nodes()) {
             replicasOn(node)
-                    .ifPresent(replicas ->
-                            replicas.forEach(replica -> found.computeIfAbsent(placeOf(replica), any -> new TreeMap<>())
+                    .ifPresent(replicas -> replicas.forEach(
+                            replica -> found.computeIfAbsent(partitionOf(replica), any -> new TreeMap<>())
                                     .put(node, replica)));
         }
         return found;
     }
 
-    static Place placeOf(ReplicaDescription replica) {
-        return new Place(replica.partition().topic(), replica.partition().partition());
+    static PartitionName partitionOf(ReplicaDescription replica) {
+        return new PartitionName(
+                replica.partition().topic(), replica.partition().partition());
     }
 
     @Override

@@ -3,7 +3,7 @@ package io.flotilla.chaos.run;
 import io.flotilla.chaos.backend.Backend;
 import io.flotilla.chaos.fault.Fault;
 import io.flotilla.chaos.fault.FaultException;
-import io.flotilla.chaos.fault.LingeringFault;
+import io.flotilla.chaos.fault.SlowRecoveryFault;
 import io.flotilla.chaos.history.Event;
 import io.flotilla.chaos.plan.Episode;
 import io.flotilla.chaos.plan.PlannedFault;
@@ -23,8 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the faults of an episode happen, one step at a time on the thread that strikes, and writes each step. A fault whose
- * effect does not show at once is asked for its proof again before it is disarmed, and once more afterwards.
+ * Injects the faults of an episode, one step at a time on the caller's thread, and records each step, like Jepsen's
+ * nemesis. A fault whose effect is not visible at once is verified again before it is disarmed, and once more
+ * afterwards.
  */
 final class EpisodeRunner {
     private static final Logger LOG = LoggerFactory.getLogger(EpisodeRunner.class);
@@ -36,8 +37,8 @@ final class EpisodeRunner {
     private final List<String> unverified;
     private final SortedMap<String, Long> steps = new TreeMap<>();
 
-    /** Taken back, but with brokers that may still be coming up, and what is left of it. */
-    private final Map<Armed, String> lingering = new LinkedHashMap<>();
+    /** Faults that are disarmed while their brokers may still be starting, each with what could not be undone. */
+    private final Map<Armed, String> recovering = new LinkedHashMap<>();
 
     EpisodeRunner(Recorder recorder, Backend backend, Triggers triggers, List<String> unverified) {
         this.recorder = recorder;
@@ -52,7 +53,7 @@ final class EpisodeRunner {
     }
 
     /** Counts an episode for which there was no time. */
-    void leftOut(Episode episode) {
+    void countOmitted(Episode episode) {
         LOG.info("no time is left for an episode episode={}", episode.number());
         steps.merge("episodes left out", 1L, Long::sum);
     }
@@ -100,11 +101,13 @@ final class EpisodeRunner {
         } finally {
             acting.forEach(EpisodeRunner::disarmQuietly);
         }
-        lingering.forEach((armed, left) -> settle(episode, armed, left));
-        lingering.clear();
+        recovering.forEach((armed, left) -> awaitRecovery(episode, armed, left));
+        recovering.clear();
     }
 
-    /** Arms the one fault of an episode, and holds it while the struck brokers are handed to {@code meanwhile}. */
+    /**
+     * Arms the single fault of an episode, and keeps it armed while {@code meanwhile} runs with the affected brokers.
+     */
     void hold(Episode episode, Consumer<List<Integer>> meanwhile) {
         PlannedFault planned = episode.faults().get(0);
         Armed armed = new Armed(planned, backend.fault(planned.spec(), planned.seed()));
@@ -115,12 +118,12 @@ final class EpisodeRunner {
             meanwhile.accept(armed.nodes);
         } finally {
             disarm(episode, armed);
-            lingering.forEach((fault, left) -> settle(episode, fault, left));
-            lingering.clear();
+            recovering.forEach((fault, left) -> awaitRecovery(episode, fault, left));
+            recovering.clear();
         }
     }
 
-    /** Whether it struck anybody. */
+    /** Returns whether the fault found a target. */
     private boolean arm(Episode episode, Armed armed, List<Armed> acting) {
         if (!triggers.await(armed.planned.trigger())) {
             LOG.info("no trigger came trigger={} episode={}", armed.planned.trigger(), episode.number());
@@ -129,7 +132,7 @@ final class EpisodeRunner {
         try {
             armed.nodes = armed.fault.arm();
         } catch (FaultException | IllegalStateException | LogException failure) {
-            // Together with another fault there may be nobody left who has the role: then nothing was struck.
+            // Another fault may have left no broker with the role. Then nothing was injected.
             write(episode, armed.planned, "skipped", List.of(), String.valueOf(failure.getMessage()));
             disarmQuietly(armed);
             return false;
@@ -162,26 +165,26 @@ final class EpisodeRunner {
             LOG.warn("a fault was not taken back fault={}", armed.planned.spec().id(), failure);
             left = String.valueOf(failure.getMessage());
         }
-        if (armed.fault instanceof LingeringFault) {
-            lingering.put(armed, left);
+        if (armed.fault instanceof SlowRecoveryFault) {
+            recovering.put(armed, left);
         } else {
-            isOver(episode, armed, left);
+            finish(episode, armed, left);
         }
     }
 
-    /** Waits for the brokers of a fault that was taken back before. */
-    private void settle(Episode episode, Armed armed, String leftBefore) {
+    /** Waits for the brokers of a disarmed fault to recover. */
+    private void awaitRecovery(Episode episode, Armed armed, String leftBefore) {
         String left = leftBefore;
         try {
-            ((LingeringFault) armed.fault).settle();
+            ((SlowRecoveryFault) armed.fault).awaitRecovery();
         } catch (FaultException | IllegalStateException | LogException failure) {
             LOG.warn("brokers did not come back fault={}", armed.planned.spec().id(), failure);
             left = left.isEmpty() ? String.valueOf(failure.getMessage()) : left + "; " + failure.getMessage();
         }
-        isOver(episode, armed, left);
+        finish(episode, armed, left);
     }
 
-    private void isOver(Episode episode, Armed armed, String left) {
+    private void finish(Episode episode, Armed armed, String left) {
         write(episode, armed.planned, "disarmed", armed.nodes, left);
         verify(episode, armed);
         if (!armed.verified) {
@@ -192,8 +195,8 @@ final class EpisodeRunner {
     private static void disarmQuietly(Armed armed) {
         try {
             armed.fault.disarm();
-            if (armed.fault instanceof LingeringFault fault) {
-                fault.settle();
+            if (armed.fault instanceof SlowRecoveryFault fault) {
+                fault.awaitRecovery();
             }
         } catch (FaultException | IllegalStateException | LogException nothingLeft) {
             LOG.warn(

@@ -2,7 +2,7 @@ package io.flotilla.chaos.run;
 
 import io.flotilla.chaos.history.Event;
 import io.flotilla.chaos.history.Outcome;
-import io.flotilla.chaos.history.Place;
+import io.flotilla.chaos.history.PartitionName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,13 +12,13 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * How long partitions could not be written when their leaders were struck: from the moment a fault was armed to the first
- * acknowledgement of a record that was sent after it. It is fed a history in the order of time.
+ * Measures how long partitions were unavailable after a fault hit their leader: from arming the fault to the first
+ * acknowledgement of a record that was sent after it. It consumes a history in time order.
  *
  * <p>Threading: confined.
  */
 public final class Failovers implements Consumer<Event> {
-    /** In the place of a time: nothing was acknowledged until the end of the history. */
+    /** Stands in for a duration if nothing was acknowledged before the history ended. */
     public static final long NEVER = -1;
 
     /**
@@ -26,21 +26,21 @@ public final class Failovers implements Consumer<Event> {
      *
      * @param episode of the fault
      * @param fault   its kind
-     * @param node    the leader that was struck
+     * @param node the leader that the fault hit
      * @param millis  until the first acknowledgement, or {@link #NEVER}
      */
-    public record Failover(int episode, String fault, Place place, int node, long millis) {}
+    public record Failover(int episode, String fault, PartitionName partition, int node, long millis) {}
 
     private record Leader(int term, int node) {}
 
-    private record Struck(int episode, String fault, int node, long armedNanos) {}
+    private record Outage(int episode, String fault, int node, long armedNanos) {}
 
-    private record Sent(Place place, long nanos) {}
+    private record Sent(PartitionName partition, long nanos) {}
 
-    private final Map<Place, Leader> leaders = new HashMap<>();
-    private final Map<Place, List<Struck>> waiting = new HashMap<>();
+    private final Map<PartitionName, Leader> leaders = new HashMap<>();
+    private final Map<PartitionName, List<Outage>> waiting = new HashMap<>();
     private final Map<Long, Sent> sent = new HashMap<>();
-    private final Set<Place> tried = new HashSet<>();
+    private final Set<PartitionName> tried = new HashSet<>();
     private final List<Failover> found = new ArrayList<>();
 
     /** All of a history. */
@@ -54,15 +54,15 @@ public final class Failovers implements Consumer<Event> {
     public void accept(Event event) {
         if (event instanceof Event.LeaderSeen seen) {
             leaders.merge(
-                    seen.place(),
+                    seen.partition(),
                     new Leader(seen.term(), seen.node()),
                     (one, other) -> one.term() > other.term() ? one : other);
         } else if (event instanceof Event.FaultStep step && step.phase().equals("armed")) {
-            strike(step);
+            faultArmed(step);
         } else if (event instanceof Event.SendInvoked send) {
-            if (waiting.containsKey(send.place())) {
-                tried.add(send.place());
-                sent.put(send.op(), new Sent(send.place(), send.nanos()));
+            if (waiting.containsKey(send.partition())) {
+                tried.add(send.partition());
+                sent.put(send.op(), new Sent(send.partition(), send.nanos()));
             }
         } else if (event instanceof Event.SendCompleted completed) {
             Sent call = sent.remove(completed.op());
@@ -72,42 +72,45 @@ public final class Failovers implements Consumer<Event> {
         }
     }
 
-    private void strike(Event.FaultStep step) {
-        leaders.forEach((place, leader) -> {
+    private void faultArmed(Event.FaultStep step) {
+        leaders.forEach((partitionName, leader) -> {
             if (step.nodes().contains(leader.node())) {
-                waiting.computeIfAbsent(place, any -> new ArrayList<>())
-                        .add(new Struck(step.episode(), step.fault(), leader.node(), step.nanos()));
+                waiting.computeIfAbsent(partitionName, any -> new ArrayList<>())
+                        .add(new Outage(step.episode(), step.fault(), leader.node(), step.nanos()));
             }
         });
     }
 
     private void acknowledged(Sent call, long nanos) {
-        List<Struck> all = waiting.get(call.place());
+        List<Outage> all = waiting.get(call.partition());
         if (all == null) {
             return;
         }
-        all.removeIf(struck -> {
-            boolean after = call.nanos() >= struck.armedNanos();
+        all.removeIf(outage -> {
+            boolean after = call.nanos() >= outage.armedNanos();
             if (after) {
-                found.add(failover(call.place(), struck, (nanos - struck.armedNanos()) / 1_000_000));
+                found.add(failover(call.partition(), outage, (nanos - outage.armedNanos()) / 1_000_000));
             }
             return after;
         });
         if (all.isEmpty()) {
-            tried.remove(call.place());
-            waiting.remove(call.place());
+            tried.remove(call.partition());
+            waiting.remove(call.partition());
         }
     }
 
-    private static Failover failover(Place place, Struck struck, long millis) {
-        return new Failover(struck.episode(), struck.fault(), place, struck.node(), millis);
+    private static Failover failover(PartitionName partitionName, Outage outage, long millis) {
+        return new Failover(outage.episode(), outage.fault(), partitionName, outage.node(), millis);
     }
 
-    /** What was found, in the order of acknowledgements, and then what never ended though somebody sent. */
+    /**
+     * Returns the failovers in the order of their acknowledgements, followed by those that never ended although a
+     * client sent.
+     */
     public List<Failover> end() {
         List<Failover> all = new ArrayList<>(found);
-        tried.forEach(place ->
-                waiting.getOrDefault(place, List.of()).forEach(struck -> all.add(failover(place, struck, NEVER))));
+        tried.forEach(partitionName -> waiting.getOrDefault(partitionName, List.of())
+                .forEach(outage -> all.add(failover(partitionName, outage, NEVER))));
         return List.copyOf(all);
     }
 }

@@ -6,7 +6,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Threads that let observers look, each at its own interval, so that one that waits for a silent broker delays no other. */
+/** Runs each observer on its own thread at its own interval, so that one that waits for a broker delays no other. */
 final class Observers implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Observers.class);
     private static final long END_MILLIS = 20_000;
@@ -24,14 +24,14 @@ final class Observers implements AutoCloseable {
     private void loop(String name, long intervalMillis, Observer observer) {
         while (!closed) {
             try {
-                observer.look();
+                observer.poll();
             } catch (RuntimeException failure) {
                 LOG.warn("an observer failed, and looks again name={}", name, failure);
             }
             LockSupport.parkNanos(intervalMillis * 1_000_000);
         }
         try {
-            observer.look(); // what happened since
+            observer.poll(); // what happened since
         } catch (RuntimeException failure) {
             LOG.warn("an observer failed at its last look name={}", name, failure);
         }

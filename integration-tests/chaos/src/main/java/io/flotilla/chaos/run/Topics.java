@@ -3,11 +3,12 @@ package io.flotilla.chaos.run;
 import io.flotilla.chaos.history.Event;
 import io.flotilla.chaos.history.Outcome;
 import io.flotilla.chaos.port.AdminPort;
-import io.flotilla.chaos.port.Answer;
+import io.flotilla.chaos.port.CallResult;
 import io.flotilla.chaos.port.ClientPort;
+import io.flotilla.chaos.workload.CompactionWorkload;
 import io.flotilla.chaos.workload.Recorder;
-import io.flotilla.chaos.workload.Scene;
 import io.flotilla.chaos.workload.Topic;
+import io.flotilla.chaos.workload.WorkloadContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,14 +24,16 @@ import java.util.concurrent.locks.LockSupport;
  * @param plain      of W1
  * @param idempotent of W2, which readers follow
  * @param grouped    of W3
- * @param retained   of W6: tiny segments, of which few are kept
+ * @param compacted  of W5
+ * @param retained of W6, with tiny segments and short retention
  */
-record Topics(Topic plain, Topic idempotent, Topic grouped, Topic retained) {
+record Topics(Topic plain, Topic idempotent, Topic grouped, Topic compacted, Topic retained) {
     private static final int REPLICAS_MAX = 3;
-    /** What is the default, too; said so that the judge knows it: a clock that jumps must not take records away. */
+    /** The default retention, set explicitly so that the checker knows it: a clock jump must not remove records. */
     private static final String RETENTION_MILLIS =
             Long.toString(Duration.ofDays(7).toMillis());
 
+    private static final int COMPACTED_PARTITIONS = 2;
     private static final int RETAINED_PARTITIONS = 2;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(200);
@@ -42,6 +45,7 @@ record Topics(Topic plain, Topic idempotent, Topic grouped, Topic retained) {
                 new Topic("plain", half, replicas, Map.of()),
                 new Topic("idempotent", partitions, replicas, Map.of("retention.ms", RETENTION_MILLIS)),
                 new Topic("grouped", half, replicas, Map.of()),
+                new Topic("compacted", COMPACTED_PARTITIONS, replicas, CompactionWorkload.TOPIC_SETTINGS),
                 new Topic(
                         "retained",
                         RETAINED_PARTITIONS,
@@ -49,7 +53,7 @@ record Topics(Topic plain, Topic idempotent, Topic grouped, Topic retained) {
                         Map.of("segment.bytes", "65536", "retention.bytes", "524288")));
     }
 
-    /** Those that some workloads use. */
+    /** Returns the topics that the given workloads use. */
     List<Topic> usedBy(Set<String> workloads) {
         List<Topic> used = new ArrayList<>();
         if (workloads.contains("W1")) {
@@ -60,6 +64,9 @@ record Topics(Topic plain, Topic idempotent, Topic grouped, Topic retained) {
         }
         if (workloads.contains("W3")) {
             used.add(grouped);
+        }
+        if (workloads.contains("W5")) {
+            used.add(compacted);
         }
         if (workloads.contains("W6")) {
             used.add(retained);
@@ -72,21 +79,21 @@ record Topics(Topic plain, Topic idempotent, Topic grouped, Topic retained) {
      *
      * @throws IllegalStateException if that takes too long
      */
-    static void create(Scene scene, Topic topic) {
+    static void create(WorkloadContext context, Topic topic) {
         long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
-        Recorder recorder = scene.recorder();
-        try (ClientPort client = scene.connect()) {
+        Recorder recorder = context.recorder();
+        try (ClientPort client = context.connect()) {
             AdminPort admin = client.admin();
             String last = "";
             boolean created = false;
             while (System.nanoTime() - deadlineNanos < 0) {
                 if (!created) {
-                    Answer<Boolean> answer =
+                    CallResult<Boolean> callResult =
                             admin.create(topic.name(), topic.partitions(), topic.replicas(), topic.settings());
-                    created = answer.isOk() || isThere(admin, topic);
-                    last = answer.error();
-                } else if (topic.places().stream()
-                        .allMatch(place -> admin.logEnd(place).isOk())) {
+                    created = callResult.isOk() || isThere(admin, topic);
+                    last = callResult.error();
+                } else if (topic.partitionNames().stream()
+                        .allMatch(partition -> admin.logEnd(partition).isOk())) {
                     recorder.write(nanos -> new Event.TopicUsed(
                             nanos,
                             topic.name(),
@@ -102,7 +109,7 @@ record Topics(Topic plain, Topic idempotent, Topic grouped, Topic retained) {
     }
 
     private static boolean isThere(AdminPort admin, Topic topic) {
-        Answer<Optional<Map<String, String>>> answer = admin.describe(topic.name());
-        return answer.outcome() == Outcome.OK && answer.get().isPresent();
+        CallResult<Optional<Map<String, String>>> callResult = admin.describe(topic.name());
+        return callResult.outcome() == Outcome.OK && callResult.get().isPresent();
     }
 }

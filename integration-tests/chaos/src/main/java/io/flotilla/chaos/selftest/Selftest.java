@@ -10,45 +10,45 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/** Tries whether planted bugs are found, and whether sound clusters are left in peace. */
+/** Tests that the checker finds injected bugs, and raises no alarm for clusters without one. */
 public final class Selftest {
-    /** Length of the history that is spoilt. */
+    /** The length of the history that is mutated. */
     private static final long HISTORY_STEPS = 20_000;
 
     private Selftest() {}
 
     /**
-     * Has the judge look at spoilt histories, and does all trials that the ledger in the directory does not have yet,
-     * each seed of all plants before the next seed. Of trials that were not as expected the run's folder is kept. Trials that end
-     * while the process is being ended count as not done.
+     * Checks the mutated histories, then runs the trials that the directory's trial log lacks, all bugs for one seed
+     * before the next seed. A trial's directory is kept if its result is unexpected. Trials that finish while the
+     * process shuts down do not count.
      *
-     * @param story told about each trial
-     * @return of all trials in the ledger
+     * @param progress receives a line for each trial
+     * @return the results of all trials in the log
      * @throws IOException if the directory cannot be written
      */
-    public static SelftestTable run(SelftestSettings settings, Consumer<String> story) throws IOException {
-        Ledger ledger = Ledger.open(settings.directory());
-        List<HistoryMutations.Row> mutations = mutations(settings, story);
+    public static SelftestTable run(SelftestSettings settings, Consumer<String> progress) throws IOException {
+        TrialLog trialLog = TrialLog.open(settings.directory());
+        List<HistoryMutations.Row> mutations = mutations(settings, progress);
         List<TrialTask> open = TrialTask.of(settings).stream()
-                .filter(task -> !ledger.has(task.name()))
+                .filter(task -> !trialLog.has(task.name()))
                 .toList();
-        story.accept(open.size() + " trials to do, " + settings.parallel() + " at a time, "
-                + ledger.trials().size() + " done before");
-        int before = ledger.trials().size();
+        progress.accept(open.size() + " trials to do, " + settings.parallel() + " at a time, "
+                + trialLog.trials().size() + " done before");
+        int before = trialLog.trials().size();
         AtomicBoolean ending = new AtomicBoolean();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> ending.set(true), "selftest-ending"));
         ParallelTrials.run(
                 open,
                 settings.parallel(),
-                task -> new Examination(task, settings.client(), settings.directory()).take(),
+                task -> new TrialRunner(task, settings.client(), settings.directory()).run(),
                 trial -> {
                     if (ending.get()) {
                         return; // its brokers were stopped in the middle, so what it says proves nothing
                     }
-                    ledger.add(trial);
-                    story.accept(line(trial, ledger.trials().size() - before, open.size()));
+                    trialLog.add(trial);
+                    progress.accept(line(trial, trialLog.trials().size() - before, open.size()));
                 });
-        return SelftestTable.of(ledger.trials(), mutations);
+        return SelftestTable.of(trialLog.trials(), mutations);
     }
 
     private static String line(Trial trial, int number, int count) {
@@ -64,13 +64,13 @@ public final class Selftest {
                 trial.seconds());
     }
 
-    private static List<HistoryMutations.Row> mutations(SelftestSettings settings, Consumer<String> story)
+    private static List<HistoryMutations.Row> mutations(SelftestSettings settings, Consumer<String> progress)
             throws IOException {
         Path directory = Files.createDirectories(settings.directory().resolve("mutations"));
         List<HistoryMutations.Row> rows = HistoryMutations.run(settings.firstSeed(), HISTORY_STEPS, directory);
         DirectoryTree.delete(directory);
-        story.accept("of " + rows.size() + " histories, valid and spoilt, "
-                + rows.stream().filter(HistoryMutations.Row::isRight).count() + " were judged right");
+        progress.accept("of " + rows.size() + " histories, valid and spoilt, "
+                + rows.stream().filter(HistoryMutations.Row::isCorrect).count() + " were judged right");
         return rows;
     }
 }

@@ -1,6 +1,6 @@
 package io.flotilla.chaos.selftest;
 
-import io.flotilla.chaos.plant.Plant;
+import io.flotilla.chaos.inject.InjectedBug;
 import io.flotilla.chaos.port.ClientKind;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -8,19 +8,25 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * How much a selftest does.
+ * The settings of a selftest.
  *
- * @param directory of its runs and of the ledger of those that are done; without a space, absent or of an earlier selftest,
- *     which then goes on
- * @param client    whose clients use the brokers; runs with others than our own have a folder of their own below the directory
- * @param plants    that are tried
- * @param firstSeed of the runs of each, which have this one and those that follow
- * @param seeds     runs of each plant, 0 or more
- * @param cleanRuns of sound clusters, through the plants' scenarios in turn, 0 or more
- * @param parallel  runs at a time, 1 to 8; what each does does not depend on it
+ * @param directory holds the runs and the trial log; its path has no space, and it is new or from an earlier selftest,
+ *     which is then resumed
+ * @param client the client library; runs with another than Flotilla's go into a subdirectory
+ * @param bugs the bugs to inject
+ * @param firstSeed the seed of each bug's first run; later runs count up
+ * @param seeds the number of runs per bug, 0 or more
+ * @param cleanRuns the number of runs without a bug, which take the bugs' scenarios in turn; 0 or more
+ * @param parallel the number of concurrent runs, 1 to 8; it does not change what a run does
  */
 public record SelftestSettings(
-        Path directory, ClientKind client, Set<Plant> plants, long firstSeed, int seeds, int cleanRuns, int parallel) {
+        Path directory,
+        ClientKind client,
+        Set<InjectedBug> bugs,
+        long firstSeed,
+        int seeds,
+        int cleanRuns,
+        int parallel) {
     private static final int PARALLEL_MAX = 8;
 
     public SelftestSettings {
@@ -28,7 +34,7 @@ public record SelftestSettings(
         if (client != ClientKind.FLOTILLA) {
             directory = directory.resolve(client.name().toLowerCase(Locale.ROOT));
         }
-        plants = java.util.Collections.unmodifiableSet(new TreeSet<>(plants));
+        bugs = java.util.Collections.unmodifiableSet(new TreeSet<>(bugs));
         if (seeds < 0 || cleanRuns < 0) {
             throw new IllegalArgumentException(
                     seeds + " seeds and " + cleanRuns + " clean runs: each must be 0 or more");

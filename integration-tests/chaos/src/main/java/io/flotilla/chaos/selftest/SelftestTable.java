@@ -1,8 +1,8 @@
 package io.flotilla.chaos.selftest;
 
-import io.flotilla.chaos.check.CheckId;
+import io.flotilla.chaos.check.core.CheckId;
 import io.flotilla.chaos.check.mutation.HistoryMutations;
-import io.flotilla.chaos.plant.Plant;
+import io.flotilla.chaos.inject.InjectedBug;
 import io.flotilla.chaos.selftest.Trial.Result;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -13,39 +13,40 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How often each plant was found, how often a sound cluster raised an alarm, and what the judge says of spoilt histories.
+ * The results of a selftest: how often each bug was found, how often a clean run raised an alarm, and how the mutated
+ * histories were checked.
  *
- * @param plants    of which there was a trial
- * @param clean     trials without a plant
- * @param mutations of a history without a cluster
+ * @param bugs a row for each bug that had a trial
+ * @param clean the trials without a bug
+ * @param mutations the results for the mutated histories
  */
-public record SelftestTable(List<Row> plants, Row clean, List<HistoryMutations.Row> mutations) {
-    /** The specification's share of a plant's runs in which it has to be found. */
+public record SelftestTable(List<Row> bugs, Row clean, List<HistoryMutations.Row> mutations) {
+    /** The share of a bug's runs in which it must be found. */
     public static final double DETECTION_MIN = 0.95;
 
     public SelftestTable {
-        plants = List.copyOf(plants);
+        bugs = List.copyOf(bugs);
         mutations = List.copyOf(mutations);
     }
 
     /**
      * Trials of one kind.
      *
-     * @param name   of the plant, or {@code clean}
+     * @param name the bug's name, or {@code clean}
      * @param counts by result
      * @param found  how often each check found something
      */
-    public record Row(String name, String meaning, Map<Result, Integer> counts, SortedMap<CheckId, Integer> found) {
+    public record Row(String name, String description, Map<Result, Integer> counts, SortedMap<CheckId, Integer> found) {
         int of(Result result) {
             return counts.getOrDefault(result, 0);
         }
 
-        /** Those that came to their end. */
+        /** Counts the trials that ran to completion. */
         public int trials() {
             return counts.values().stream().mapToInt(Integer::intValue).sum() - of(Result.BROKEN);
         }
 
-        /** Found plants, or, of clean runs, alarms. */
+        /** Counts the bugs that were found or, for clean runs, the alarms. */
         public int positive() {
             return of(Result.CAUGHT) + of(Result.ALARM);
         }
@@ -60,16 +61,16 @@ public record SelftestTable(List<Row> plants, Row clean, List<HistoryMutations.R
         Map<String, Trial> last = new TreeMap<>();
         all.forEach(trial -> last.put(trial.name(), trial));
         List<Row> rows = new ArrayList<>();
-        for (Plant plant : Plant.values()) {
+        for (InjectedBug injectedBug : InjectedBug.values()) {
             List<Trial> own = last.values().stream()
-                    .filter(trial -> trial.planted() && trial.scenario() == plant)
+                    .filter(trial -> trial.injected() && trial.scenario() == injectedBug)
                     .toList();
             if (!own.isEmpty()) {
-                rows.add(row(plant.name(), plant.meaning(), own));
+                rows.add(row(injectedBug.name(), injectedBug.description(), own));
             }
         }
         List<Trial> clean =
-                last.values().stream().filter(trial -> !trial.planted()).toList();
+                last.values().stream().filter(trial -> !trial.injected()).toList();
         return new SelftestTable(rows, row("clean", "nothing is planted", clean), mutations);
     }
 
@@ -83,18 +84,20 @@ public record SelftestTable(List<Row> plants, Row clean, List<HistoryMutations.R
         return new Row(name, meaning, counts, found);
     }
 
-    /** Whether every plant was found often enough, no sound cluster raised an alarm, and every spoilt history was seen. */
+    /**
+     * Returns whether every bug was found often enough, no clean run raised an alarm, and every mutation was detected.
+     */
     public boolean passes() {
         return clean.positive() == 0
-                && mutations.stream().allMatch(HistoryMutations.Row::isRight)
-                && plants.stream().allMatch(row -> row.trials() > 0 && row.share() >= DETECTION_MIN);
+                && mutations.stream().allMatch(HistoryMutations.Row::isCorrect)
+                && bugs.stream().allMatch(row -> row.trials() > 0 && row.share() >= DETECTION_MIN);
     }
 
-    /** A line for each spoilt history and each plant, one for the clean runs, and the verdict. */
+    /** Formats a line for each mutation and each bug, one for the clean runs, and the verdict. */
     public String toText() {
         StringBuilder text = new StringBuilder();
         mutations.forEach(row -> text.append(row).append('\n'));
-        for (Row row : plants) {
+        for (Row row : bugs) {
             text.append(line(row, "caught"));
         }
         text.append(line(clean, "alarms"));
@@ -116,7 +119,7 @@ public record SelftestTable(List<Row> plants, Row clean, List<HistoryMutations.R
         return line.append("  ")
                 .append(row.found())
                 .append("  ")
-                .append(row.meaning())
+                .append(row.description())
                 .append('\n')
                 .toString();
     }

@@ -4,33 +4,33 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.flotilla.chaos.check.CheckId;
-import io.flotilla.chaos.plant.Plant;
+import io.flotilla.chaos.check.core.CheckId;
+import io.flotilla.chaos.inject.InjectedBug;
 import java.util.Collections;
 import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * One run and what the judge made of it; a line of the ledger.
+ * The result of one selftest run; a line of the trial log.
  *
- * @param scenario  of this plant
- * @param planted   whether the brokers had the bug
+ * @param scenario the bug whose scenario was run
+ * @param injected   whether the brokers had the bug
  * @param violated  checks that found something
- * @param unplanted rules that should have been met and were not, of a run with a plant
- * @param problem   why the run came to no judgement, empty if it did
+ * @param missingHits the rules of the injected bug that should have fired and did not
+ * @param problem why the run has no verdict; empty if it has one
  * @param seconds   that it took
  */
 record Trial(
-        Plant scenario,
-        boolean planted,
+        InjectedBug scenario,
+        boolean injected,
         long seed,
         Set<CheckId> violated,
-        Set<String> unplanted,
+        Set<String> missingHits,
         String problem,
         long seconds) {
     Trial {
         violated = Collections.unmodifiableSet(new TreeSet<>(violated));
-        unplanted = Collections.unmodifiableSet(new TreeSet<>(unplanted));
+        missingHits = Collections.unmodifiableSet(new TreeSet<>(missingHits));
     }
 
     /** What came of it. */
@@ -39,7 +39,7 @@ record Trial(
         CAUGHT,
         /** The bug was there, and was not found by those checks. */
         MISSED,
-        /** No rule of the plant was met: the run proves nothing, and the plant or its scenario has to be mended. */
+        /** A rule of the bug never fired. The run proves nothing, and the script or the scenario must be fixed. */
         UNPLANTED,
         /** No bug, no alarm. */
         QUIET,
@@ -53,37 +53,37 @@ record Trial(
         if (!problem.isEmpty()) {
             return Result.BROKEN;
         }
-        if (!planted) {
+        if (!injected) {
             return violated.isEmpty() ? Result.QUIET : Result.ALARM;
         }
-        if (!unplanted.isEmpty()) {
+        if (!missingHits.isEmpty()) {
             return Result.UNPLANTED;
         }
         return Collections.disjoint(violated, scenario.caughtBy()) ? Result.MISSED : Result.CAUGHT;
     }
 
-    /** Whether it needs nobody to look at its history. */
+    /** Returns whether the result needs no investigation. */
     boolean isAsExpected() {
         return result() == Result.CAUGHT || result() == Result.QUIET;
     }
 
-    /** Of the run's folder; no two trials have the same. */
+    /** Returns the name of the run's directory, which is unique among trials. */
     String name() {
-        return name(scenario, planted, seed);
+        return name(scenario, injected, seed);
     }
 
-    static String name(Plant scenario, boolean planted, long seed) {
+    static String name(InjectedBug scenario, boolean planted, long seed) {
         return (planted ? "" : "clean-") + scenario + "-" + seed;
     }
 
     String toJson() {
         JsonObject line = new JsonObject();
         line.addProperty("scenario", scenario.name());
-        line.addProperty("planted", planted);
+        line.addProperty("planted", injected);
         line.addProperty("seed", seed);
         line.addProperty("result", result().name());
         line.add("violated", array(violated));
-        line.add("unplanted", array(unplanted));
+        line.add("unplanted", array(missingHits));
         line.addProperty("problem", problem);
         line.addProperty("seconds", seconds);
         return line.toString();
@@ -95,7 +95,7 @@ record Trial(
         return array;
     }
 
-    /** @throws RuntimeException if it is no line of a ledger */
+    /** @throws RuntimeException if the line is malformed */
     static Trial parse(String json) {
         JsonObject line = JsonParser.parseString(json).getAsJsonObject();
         Set<CheckId> violated = new TreeSet<>();
@@ -105,7 +105,7 @@ record Trial(
         Set<String> unplanted = new TreeSet<>();
         line.getAsJsonArray("unplanted").forEach(rule -> unplanted.add(rule.getAsString()));
         return new Trial(
-                Plant.valueOf(line.get("scenario").getAsString()),
+                InjectedBug.valueOf(line.get("scenario").getAsString()),
                 line.get("planted").getAsBoolean(),
                 line.get("seed").getAsLong(),
                 violated,

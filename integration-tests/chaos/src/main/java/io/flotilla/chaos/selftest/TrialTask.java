@@ -1,32 +1,32 @@
 package io.flotilla.chaos.selftest;
 
-import io.flotilla.chaos.plant.Plant;
+import io.flotilla.chaos.inject.InjectedBug;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A trial that is to be done. */
-record TrialTask(Plant plant, boolean planted, long seed) {
-    /** Of the trial. */
+/** A trial that has yet to run. */
+record TrialTask(InjectedBug bug, boolean injected, long seed) {
+    /** Returns the trial's name. */
     String name() {
-        return Trial.name(plant, planted, seed);
+        return Trial.name(bug, injected, seed);
     }
 
     /**
-     * All trials of a selftest, each seed of all plants before the next seed. The clean runs go through the plants'
-     * scenarios in turn, until there are as many as wanted.
+     * Lists the trials of a selftest, all bugs for one seed before the next seed. The clean runs take the bugs'
+     * scenarios in turn until there are enough.
      */
     static List<TrialTask> of(SelftestSettings settings) {
-        List<Plant> plants = List.copyOf(settings.plants());
+        List<InjectedBug> bugs = List.copyOf(settings.bugs());
         List<TrialTask> tasks = new ArrayList<>();
         int clean = 0;
-        for (int round = 0; !plants.isEmpty() && (round < settings.seeds() || clean < settings.cleanRuns()); round++) {
-            for (Plant plant : plants) {
+        for (int round = 0; !bugs.isEmpty() && (round < settings.seeds() || clean < settings.cleanRuns()); round++) {
+            for (InjectedBug injectedBug : bugs) {
                 long seed = settings.firstSeed() + round;
                 if (round < settings.seeds()) {
-                    tasks.add(new TrialTask(plant, true, seed));
+                    tasks.add(new TrialTask(injectedBug, true, seed));
                 }
                 if (clean < settings.cleanRuns()) {
-                    tasks.add(new TrialTask(plant, false, seed));
+                    tasks.add(new TrialTask(injectedBug, false, seed));
                     clean++;
                 }
             }

@@ -3,7 +3,7 @@ package io.flotilla.chaos.workload;
 import io.flotilla.chaos.history.Event;
 import io.flotilla.chaos.history.Outcome;
 import io.flotilla.chaos.port.AdminPort;
-import io.flotilla.chaos.port.Answer;
+import io.flotilla.chaos.port.CallResult;
 import io.flotilla.chaos.port.ClientPort;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,11 +15,11 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * W7: topics of few names are created, altered, deleted and described by several clients. A name is a register: what it
- * holds is the topic's {@code retention.ms}, of which no two calls write the same, or nothing while there is no topic.
+ * W7: several clients create, alter, delete and describe topics with a few names. Each name is a register. Its value is
+ * the topic's {@code retention.ms}, which is unique to each call, or nothing while the topic does not exist.
  */
 public final class AdminWorkload implements Workload {
-    /** The names of its topics begin so. */
+    /** The prefix of its topics' names. */
     public static final String PREFIX = "register-";
 
     private static final int CLIENTS = 3;
@@ -27,14 +27,14 @@ public final class AdminWorkload implements Workload {
     private static final double CALLS_PER_SECOND = 1;
     private static final String REGISTER = "retention.ms";
 
-    /** Values above any time that passes in a run: nothing is deleted because of them. */
+    /** Far longer than any run, so that retention deletes nothing. */
     private static final long VALUE_LEAST = 1_000_000_000_000L;
 
     private final Recorder recorder;
     private final int replicas;
     private final AtomicLong lastValue = new AtomicLong(VALUE_LEAST);
     private final List<ClientPort> clients = new ArrayList<>();
-    private final List<ClientThreads.Watched> threads = new ArrayList<>();
+    private final List<ClientThreads.ClientThread> threads = new ArrayList<>();
 
     private AdminWorkload(Recorder recorder, int replicas) {
         this.recorder = recorder;
@@ -42,44 +42,44 @@ public final class AdminWorkload implements Workload {
     }
 
     /** @param replicas of each topic */
-    public static AdminWorkload start(Scene scene, int replicas) {
-        return start(scene, replicas, CLIENTS, AdminWorkload::paced);
+    public static AdminWorkload start(WorkloadContext context, int replicas) {
+        return start(context, replicas, CLIENTS, AdminWorkload::paced);
     }
 
     /**
-     * Starts clients whose moments the caller chooses.
+     * Starts clients whose timing the caller controls.
      *
-     * @param timing makes a client's step of one that makes a single call at once
+     * @param timing wraps a step that makes one call immediately
      */
     public static AdminWorkload start(
-            Scene scene, int replicas, int clients, UnaryOperator<ClientThreads.Step> timing) {
-        AdminWorkload workload = new AdminWorkload(scene.recorder(), replicas);
+            WorkloadContext context, int replicas, int clients, UnaryOperator<ClientThreads.Step> timing) {
+        AdminWorkload workload = new AdminWorkload(context.recorder(), replicas);
         for (int i = 0; i < clients; i++) {
             String name = "W7-" + i;
-            ClientPort client = scene.connect();
+            ClientPort client = context.connect();
             workload.clients.add(client);
-            Calling calling = workload.new Calling(client.admin(), scene.random(name));
-            workload.threads.add(scene.threads().start(name, calling.process, timing.apply(calling)));
+            AdminClient calling = workload.new AdminClient(client.admin(), context.random(name));
+            workload.threads.add(context.threads().start(name, calling.process, timing.apply(calling)));
         }
         return workload;
     }
 
     private static ClientThreads.Step paced(ClientThreads.Step call) {
-        Pace pace = new Pace(CALLS_PER_SECOND);
+        RateLimiter rateLimiter = new RateLimiter(CALLS_PER_SECOND);
         return () -> {
-            if (pace.awaitDue()) {
-                pace.done(1);
+            if (rateLimiter.awaitDue()) {
+                rateLimiter.done(1);
                 call.run();
             }
         };
     }
 
-    private final class Calling implements ClientThreads.Step {
+    private final class AdminClient implements ClientThreads.Step {
         private final AdminPort admin;
         private final SplittableRandom random;
         private int process = recorder.nextProcess();
 
-        Calling(AdminPort admin, SplittableRandom random) {
+        AdminClient(AdminPort admin, SplittableRandom random) {
             this.admin = admin;
             this.random = random;
         }
@@ -97,14 +97,14 @@ public final class AdminWorkload implements Workload {
             }
         }
 
-        private void write(String call, String topic, String value, Supplier<Answer<Boolean>> asking) {
+        private void write(String call, String topic, String value, Supplier<CallResult<Boolean>> asking) {
             long op = invoked(call, topic, value);
             completed(op, asking.get().map(done -> ""));
         }
 
         private void describe(String topic) {
             long op = invoked("describe", topic, "");
-            completed(op, admin.describe(topic).map(Calling::register));
+            completed(op, admin.describe(topic).map(AdminClient::register));
         }
 
         private static String register(Optional<Map<String, String>> settings) {
@@ -117,12 +117,12 @@ public final class AdminWorkload implements Workload {
             return op;
         }
 
-        private void completed(long op, Answer<String> answer) {
-            String value = answer.value();
+        private void completed(long op, CallResult<String> callResult) {
+            String value = callResult.value();
             recorder.write(nanos -> new Event.AdminCompleted(
-                    nanos, op, process, answer.outcome(), value == null ? "" : value, answer.error()));
-            recorder.count("admin call", answer.outcome());
-            if (answer.outcome() == Outcome.INFO) {
+                    nanos, op, process, callResult.outcome(), value == null ? "" : value, callResult.error()));
+            recorder.count("admin call", callResult.outcome());
+            if (callResult.outcome() == Outcome.INFO) {
                 process = recorder.nextProcess();
             }
         }
@@ -135,8 +135,8 @@ public final class AdminWorkload implements Workload {
 
     @Override
     public void stop() {
-        threads.forEach(ClientThreads.Watched::end);
-        threads.forEach(ClientThreads.Watched::await);
+        threads.forEach(ClientThreads.ClientThread::end);
+        threads.forEach(ClientThreads.ClientThread::await);
     }
 
     @Override

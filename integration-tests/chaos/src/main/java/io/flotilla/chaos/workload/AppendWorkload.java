@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Producers that append to all partitions of a topic, each with another codec. As W1 they ask for no idempotence (a protocol
- * whose producers are idempotent always, as Flotilla's own, gives it all the same, and the history says so), have one batch
- * in flight and large batches; as W2 they are idempotent with five in flight and small batches, so that many are.
+ * Producers that append to all partitions of a topic, each with a different codec. In W1 they do not ask for
+ * idempotence and have one large batch in flight; Flotilla's own producers are idempotent anyway, and the history
+ * records that. In W2 they are idempotent and have five small batches in flight.
  */
 public final class AppendWorkload implements Workload {
     private static final List<Compression> CODECS = List.of(Compression.values());
@@ -25,30 +25,35 @@ public final class AppendWorkload implements Workload {
     private final String name;
     private final List<ClientPort> clients = new ArrayList<>();
     private final List<ProducerPort> producers = new ArrayList<>();
-    private final List<ClientThreads.Watched> threads = new ArrayList<>();
+    private final List<ClientThreads.ClientThread> threads = new ArrayList<>();
 
     private AppendWorkload(String name) {
         this.name = name;
     }
 
     /** W1. */
-    public static AppendWorkload plain(Scene scene, Topic topic, double share) {
-        return new AppendWorkload("W1").begin(scene, topic, share, false);
+    public static AppendWorkload plain(WorkloadContext context, Topic topic, double share) {
+        return new AppendWorkload("W1").begin(context, topic, context.settings().sending(share), false);
     }
 
     /** W2. */
-    public static AppendWorkload idempotent(Scene scene, Topic topic, double share) {
-        return new AppendWorkload("W2").begin(scene, topic, share, true);
+    public static AppendWorkload idempotent(WorkloadContext context, Topic topic, double share) {
+        return new AppendWorkload("W2").begin(context, topic, context.settings().sending(share), true);
     }
 
     /** As W2, for a workload of another name. */
-    static AppendWorkload named(Scene scene, String name, Topic topic, double share) {
-        return new AppendWorkload(name).begin(scene, topic, share, true);
+    static AppendWorkload named(WorkloadContext context, String name, Topic topic, double share) {
+        return new AppendWorkload(name).begin(context, topic, context.settings().sending(share), true);
     }
 
-    private AppendWorkload begin(Scene scene, Topic topic, double share, boolean idempotent) {
-        for (int i = 0; i < scene.settings().producers(); i++) {
-            ClientPort client = scene.connect();
+    /** Starts idempotent producers with settings of the caller's. */
+    static AppendWorkload named(WorkloadContext context, String name, Topic topic, SendSettings settings) {
+        return new AppendWorkload(name).begin(context, topic, settings, true);
+    }
+
+    private AppendWorkload begin(WorkloadContext context, Topic topic, SendSettings settings, boolean idempotent) {
+        for (int i = 0; i < context.settings().producers(); i++) {
+            ClientPort client = context.connect();
             clients.add(client);
             ProducerPort port = client.producer(new ProducerOptions(
                     idempotent,
@@ -56,20 +61,20 @@ public final class AppendWorkload implements Workload {
                     idempotent ? SMALL_BATCH_BYTES : LARGE_BATCH_BYTES,
                     idempotent ? SMALL_LINGER : LARGE_LINGER,
                     CODECS.get((clients.size() + (idempotent ? 2 : 0)) % CODECS.size()),
-                    scene.settings().deliveryTimeout()));
+                    context.settings().deliveryTimeout()));
             producers.add(port);
             String thread = name + "-" + i;
-            threads.add(scene.threads()
+            threads.add(context.threads()
                     .start(
                             thread,
                             0,
-                            new Producing(
-                                    scene.recorder(),
-                                    scene.values(),
+                            new ProducerClient(
+                                    context.recorder(),
+                                    context.values(),
                                     port,
-                                    topic.places(),
-                                    scene.settings().sending(share),
-                                    scene.random(thread))));
+                                    topic.partitionNames(),
+                                    settings,
+                                    context.random(thread))));
         }
         return this;
     }
@@ -81,8 +86,8 @@ public final class AppendWorkload implements Workload {
 
     @Override
     public void stop() {
-        threads.forEach(ClientThreads.Watched::end);
-        threads.forEach(ClientThreads.Watched::await);
+        threads.forEach(ClientThreads.ClientThread::end);
+        threads.forEach(ClientThreads.ClientThread::await);
         producers.forEach(producer -> producer.close(END_TIMEOUT));
     }
 

@@ -1,14 +1,14 @@
 package io.flotilla.chaos.workload;
 
 import io.flotilla.chaos.history.Event;
-import io.flotilla.chaos.history.Place;
-import io.flotilla.chaos.port.Answer;
+import io.flotilla.chaos.history.PartitionName;
+import io.flotilla.chaos.port.CallResult;
 import io.flotilla.chaos.port.ClientPort;
 import io.flotilla.chaos.port.MemberListener;
 import io.flotilla.chaos.port.MemberOptions;
 import io.flotilla.chaos.port.MemberPort;
 import io.flotilla.chaos.port.OutOfRange;
-import io.flotilla.chaos.port.Received;
+import io.flotilla.chaos.port.ReceivedRecord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,14 +20,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * One member of a group with connections of its own: it polls, takes what it got for processed, and commits that, waiting
- * for the answer or not. It leaves in order, or crashes, after which nothing of it is written any more; or it lingers: it
- * hangs for longer than its group waits for it, and then commits what it had.
+ * A group member with its own connections. It polls, treats the records as processed, and commits them synchronously or
+ * asynchronously. It can leave gracefully; or crash, after which it records nothing more; or hang until the group has
+ * removed it, and then commit as a zombie.
  *
- * <p>Where the protocol tells no generation, as that of the SDK, the harness counts them over the whole group: of two
- * assignments of a partition the later one has the higher generation.
+ * <p>If the protocol has no generations, as the SDK's does not, the harness numbers the assignments of the whole group,
+ * so that a partition's later assignment has the higher generation.
  *
- * <p>Threading: one thread steps; {@link #crash}, {@link #linger} and {@link #leave} are called by another.
+ * <p>Threading: one thread runs the steps; {@link #crash}, {@link #hangBeforeNextCommit} and {@link #leave} are called
+ * by another.
  */
 final class GroupMember implements ClientThreads.Step {
     private static final Duration POLL = Duration.ofMillis(200);
@@ -35,53 +36,53 @@ final class GroupMember implements ClientThreads.Step {
     private final Recorder recorder;
     private final ClientPort client;
     private final MemberPort port;
-    private final Reading reading;
+    private final ConsumerRecorder consumerRecorder;
     private final String group;
     private final AtomicInteger generations;
-    private final Map<Place, Long> readTo;
+    private final Map<PartitionName, Long> readTo;
     private final SplittableRandom random;
-    private final Map<Place, Integer> held = new HashMap<>();
-    private final Map<Place, Long> uncommitted = new HashMap<>();
-    private final long lingerMillis;
+    private final Map<PartitionName, Integer> held = new HashMap<>();
+    private final Map<PartitionName, Long> uncommitted = new HashMap<>();
+    private final long hangMillis;
     private final boolean commitsInStep;
-    private volatile boolean lingers;
+    private volatile boolean hangRequested;
     private volatile boolean hangs;
     private volatile boolean crashed;
 
     /** @param readTo how far the whole group has read each partition; safe for many threads */
     GroupMember(
-            Scene scene,
+            WorkloadContext context,
             GroupOptions options,
             AtomicInteger generations,
-            Map<Place, Long> readTo,
+            Map<PartitionName, Long> readTo,
             SplittableRandom random) {
-        this.recorder = scene.recorder();
+        this.recorder = context.recorder();
         this.group = options.group();
         this.generations = generations;
         this.readTo = readTo;
         this.random = random;
-        this.reading = new Reading(scene.recorder(), scene.values());
-        this.lingerMillis = options.pollIntervalMax().toMillis() * 2;
-        this.commitsInStep = options.commitsInStep();
-        this.client = scene.connect();
+        this.consumerRecorder = new ConsumerRecorder(context.recorder(), context.values());
+        this.hangMillis = options.pollIntervalMax().toMillis() * 2;
+        this.commitsInStep = options.commitsSynchronously();
+        this.client = context.connect();
         this.port = client.member(
                 new MemberOptions(
                         options.group(),
                         Set.of(options.topic().name()),
-                        "member-" + reading.consumer(),
+                        "member-" + consumerRecorder.consumer(),
                         options.sessionTimeout(),
                         options.pollIntervalMax()),
-                new Listening());
+                new RebalanceRecorder());
     }
 
     int consumer() {
-        return reading.consumer();
+        return consumerRecorder.consumer();
     }
 
     @Override
     public void run() throws InterruptedException {
         long startNanos = recorder.nanos();
-        List<Received> received;
+        List<ReceivedRecord> received;
         try {
             received = port.poll(POLL);
         } catch (OutOfRange outside) {
@@ -98,12 +99,12 @@ final class GroupMember implements ClientThreads.Step {
             if (crashed) {
                 return;
             }
-            reading.polled(startNanos, received);
+            consumerRecorder.polled(startNanos, received);
         }
-        received.forEach(one -> uncommitted.put(one.place(), one.offset() + 1));
-        uncommitted.forEach((place, offset) -> readTo.merge(place, offset, Math::max));
-        if (lingers && !uncommitted.isEmpty()) {
-            lingers = false;
+        received.forEach(one -> uncommitted.put(one.partition(), one.offset() + 1));
+        uncommitted.forEach((partition, offset) -> readTo.merge(partition, offset, Math::max));
+        if (hangRequested && !uncommitted.isEmpty()) {
+            hangRequested = false;
             hang();
         }
         if (!uncommitted.isEmpty()) {
@@ -114,7 +115,7 @@ final class GroupMember implements ClientThreads.Step {
     private void hang() throws InterruptedException {
         hangs = true;
         try {
-            TimeUnit.MILLISECONDS.sleep(lingerMillis);
+            TimeUnit.MILLISECONDS.sleep(hangMillis);
         } finally {
             hangs = false;
         }
@@ -123,27 +124,27 @@ final class GroupMember implements ClientThreads.Step {
     /** Nobody trims the group's topic: a partition that ends before its position has lost records. */
     private synchronized void returnToRange(OutOfRange outside) {
         recorder.count("group out of range", 1);
-        for (Place place : Set.copyOf(held.keySet())) {
-            if (reading.positions().getOrDefault(place, -1L) == outside.offset()) {
-                port.seek(place, outside.logStart());
-                reading.set(place, outside.logStart());
+        for (PartitionName partition : Set.copyOf(held.keySet())) {
+            if (consumerRecorder.positions().getOrDefault(partition, -1L) == outside.offset()) {
+                port.seek(partition, outside.logStart());
+                consumerRecorder.set(partition, outside.logStart());
             }
         }
     }
 
-    private void commit(Set<Place> places, boolean waits) {
-        Map<Place, Long> offsets = new HashMap<>();
-        Map<Place, Long> ops = new HashMap<>();
+    private void commit(Set<PartitionName> partitions, boolean waits) {
+        Map<PartitionName, Long> offsets = new HashMap<>();
+        Map<PartitionName, Long> ops = new HashMap<>();
         synchronized (this) {
-            for (Place place : places) {
-                Long offset = uncommitted.remove(place);
-                Integer generation = held.get(place);
+            for (PartitionName partition : partitions) {
+                Long offset = uncommitted.remove(partition);
+                Integer generation = held.get(partition);
                 if (!crashed && offset != null && generation != null) {
                     long op = recorder.nextOp();
-                    offsets.put(place, offset);
-                    ops.put(place, op);
-                    recorder.write(
-                            nanos -> new Event.CommitInvoked(nanos, op, group, consumer(), generation, place, offset));
+                    offsets.put(partition, offset);
+                    ops.put(partition, op);
+                    recorder.write(nanos ->
+                            new Event.CommitInvoked(nanos, op, group, consumer(), generation, partition, offset));
                 }
             }
         }
@@ -153,61 +154,62 @@ final class GroupMember implements ClientThreads.Step {
         if (waits) {
             committed(ops, port.commit(offsets));
         } else {
-            var unused = port.commitAsync(offsets).thenAccept(answer -> committed(ops, answer));
+            var unused = port.commitAsync(offsets).thenAccept(callResult -> committed(ops, callResult));
         }
     }
 
-    private synchronized void committed(Map<Place, Long> ops, Answer<Boolean> answer) {
+    private synchronized void committed(Map<PartitionName, Long> ops, CallResult<Boolean> callResult) {
         if (crashed) {
             return;
         }
         ops.values()
-                .forEach(op -> recorder.write(nanos ->
-                        new Event.CommitCompleted(nanos, op, group, consumer(), answer.outcome(), answer.error())));
-        recorder.count("commit", answer.outcome());
+                .forEach(op -> recorder.write(nanos -> new Event.CommitCompleted(
+                        nanos, op, group, consumer(), callResult.outcome(), callResult.error())));
+        recorder.count("commit", callResult.outcome());
     }
 
-    private final class Listening implements MemberListener {
+    private final class RebalanceRecorder implements MemberListener {
         @Override
-        public void assigned(Set<Place> places) {
+        public void assigned(Set<PartitionName> partitions) {
             int generation = port.generation().orElseGet(generations::incrementAndGet);
             synchronized (GroupMember.this) {
                 if (crashed) {
                     return;
                 }
-                places.forEach(place -> held.put(place, generation));
-                recorder.write(nanos -> new Event.Assigned(nanos, group, consumer(), generation, List.copyOf(places)));
+                partitions.forEach(partition -> held.put(partition, generation));
+                recorder.write(
+                        nanos -> new Event.Assigned(nanos, group, consumer(), generation, List.copyOf(partitions)));
             }
-            for (Place place : places) {
-                Answer<Long> position = port.position(place);
+            for (PartitionName partition : partitions) {
+                CallResult<Long> position = port.position(partition);
                 synchronized (GroupMember.this) {
                     if (position.isOk() && !crashed) {
-                        reading.set(place, position.get());
+                        consumerRecorder.set(partition, position.get());
                     }
                 }
             }
         }
 
         @Override
-        public void revoked(Set<Place> places) {
-            commit(places, true);
-            release(places, false);
+        public void revoked(Set<PartitionName> partitions) {
+            commit(partitions, true);
+            release(partitions, false);
         }
 
         @Override
-        public void lost(Set<Place> places) {
-            uncommitted.keySet().removeAll(places);
-            release(places, true);
+        public void lost(Set<PartitionName> partitions) {
+            uncommitted.keySet().removeAll(partitions);
+            release(partitions, true);
         }
     }
 
-    private synchronized void release(Set<Place> places, boolean lost) {
-        Map<Integer, List<Place>> byGeneration = new HashMap<>();
-        for (Place place : Set.copyOf(places)) {
-            Integer generation = held.remove(place);
+    private synchronized void release(Set<PartitionName> partitions, boolean lost) {
+        Map<Integer, List<PartitionName>> byGeneration = new HashMap<>();
+        for (PartitionName partition : Set.copyOf(partitions)) {
+            Integer generation = held.remove(partition);
             if (generation != null) {
-                byGeneration.merge(generation, List.of(place), GroupMember::both);
-                reading.drop(place);
+                byGeneration.merge(generation, List.of(partition), GroupMember::both);
+                consumerRecorder.drop(partition);
             }
         }
         if (!crashed) {
@@ -216,8 +218,8 @@ final class GroupMember implements ClientThreads.Step {
         }
     }
 
-    private static List<Place> both(List<Place> some, List<Place> more) {
-        List<Place> all = new ArrayList<>(some);
+    private static List<PartitionName> both(List<PartitionName> some, List<PartitionName> more) {
+        List<PartitionName> all = new ArrayList<>(some);
         all.addAll(more);
         return all;
     }
@@ -228,16 +230,16 @@ final class GroupMember implements ClientThreads.Step {
     }
 
     /** Hangs, for longer than its group waits, as soon as it has something to commit. */
-    void linger() {
-        lingers = true;
+    void hangBeforeNextCommit() {
+        hangRequested = true;
     }
 
-    /** Whether it hangs now. Who ends it then keeps it from committing too late. */
+    /** Returns whether it is hanging. Stopping it then would prevent its late commit. */
     boolean hangs() {
         return hangs;
     }
 
-    /** Everything is cut off; the group will find out by itself. */
+    /** Closes the connections without leaving the group. */
     void crash() {
         synchronized (this) {
             release(Set.copyOf(held.keySet()), true);
@@ -246,7 +248,7 @@ final class GroupMember implements ClientThreads.Step {
         client.close();
     }
 
-    /** Leaves in order, once its thread has ended. */
+    /** Leaves gracefully, once its thread has ended. */
     void leave() {
         try {
             port.close();

@@ -1,9 +1,9 @@
 package io.flotilla.chaos.workload;
 
 import io.flotilla.chaos.history.Event;
-import io.flotilla.chaos.history.Place;
+import io.flotilla.chaos.history.PartitionName;
 import io.flotilla.chaos.port.AdminPort;
-import io.flotilla.chaos.port.Answer;
+import io.flotilla.chaos.port.CallResult;
 import io.flotilla.chaos.port.ClientPort;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +16,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * W3: a producer, and a group whose members come, leave, crash and hang while it reads; somebody asks what it has committed.
+ * W3: a producer, and a consumer group whose members join, leave, crash and hang. Another client reads the group's
+ * committed offsets.
  *
  * <p>Threading: the churn's thread changes the members; {@link #stop} waits for it before it touches them.
  */
@@ -28,62 +29,64 @@ public final class GroupWorkload implements Workload {
     private static final Duration STEADY_SESSION = Duration.ofSeconds(45);
     private static final Duration DIRECTED_POLL_INTERVAL_MAX = Duration.ofMinutes(5);
 
-    private final Scene scene;
+    private final WorkloadContext context;
     private final GroupOptions options;
     private final AppendWorkload writing;
     private final AtomicInteger generations = new AtomicInteger();
-    private final Map<Place, Long> readTo = new ConcurrentHashMap<>();
+    private final Map<PartitionName, Long> readTo = new ConcurrentHashMap<>();
     private final List<Running> members = new ArrayList<>();
-    private final List<ClientThreads.Watched> threads = new ArrayList<>();
-    private final ClientPort asking;
+    private final List<ClientThreads.ClientThread> threads = new ArrayList<>();
+    private final ClientPort adminClient;
     private final SplittableRandom random;
-    private final Pace churnPace;
+    private final RateLimiter churnPace;
     private int joined;
 
-    private record Running(GroupMember member, ClientThreads.Watched thread) {}
+    private record Running(GroupMember member, ClientThreads.ClientThread thread) {}
 
-    private GroupWorkload(Scene scene, GroupOptions options, double share) {
-        this.scene = scene;
+    private GroupWorkload(WorkloadContext context, GroupOptions options, double share) {
+        this.context = context;
         this.options = options;
-        this.writing = AppendWorkload.named(scene, "W3", options.topic(), share);
-        this.random = scene.random("churn");
-        this.asking = scene.connect();
-        this.churnPace = new Pace(1_000.0 / scene.settings().churnInterval().toMillis());
+        this.writing = AppendWorkload.named(context, "W3", options.topic(), share);
+        this.random = context.random("churn");
+        this.adminClient = context.connect();
+        this.churnPace =
+                new RateLimiter(1_000.0 / context.settings().churnInterval().toMillis());
     }
 
     /** @param share of the records per second that its producer sends */
-    public static GroupWorkload start(Scene scene, Topic topic, double share) {
-        GroupWorkload workload = begin(scene, new GroupOptions(GROUP, topic), share);
-        workload.threads.add(scene.threads().start("W3-churn", 0, workload::churn));
+    public static GroupWorkload start(WorkloadContext context, Topic topic, double share) {
+        GroupWorkload workload = begin(context, new GroupOptions(GROUP, topic), share);
+        workload.threads.add(context.threads().start("W3-churn", 0, workload::churn));
         return workload;
     }
 
     /** Starts a group with its topic's name whose members stay, and have sessions as long as Kafka's by default. */
-    public static GroupWorkload steady(Scene scene, Topic topic, double share) {
-        return begin(scene, new GroupOptions(topic.name(), topic, STEADY_SESSION, STEADY_SESSION, false), share);
+    public static GroupWorkload steady(WorkloadContext context, Topic topic, double share) {
+        return begin(context, new GroupOptions(topic.name(), topic, STEADY_SESSION, STEADY_SESSION, false), share);
     }
 
     /** Starts a group whose members stay until the caller, who also stops it, restarts or kills them. */
-    public static GroupWorkload directed(Scene scene, Topic topic, Duration sessionTimeout) {
-        return begin(scene, new GroupOptions(GROUP, topic, sessionTimeout, DIRECTED_POLL_INTERVAL_MAX, true), 1);
+    public static GroupWorkload directed(WorkloadContext context, Topic topic, Duration sessionTimeout) {
+        return begin(context, new GroupOptions(GROUP, topic, sessionTimeout, DIRECTED_POLL_INTERVAL_MAX, true), 1);
     }
 
-    private static GroupWorkload begin(Scene scene, GroupOptions options, double share) {
-        GroupWorkload workload = new GroupWorkload(scene, options, share);
-        for (int i = 0; i < scene.settings().members(); i++) {
+    private static GroupWorkload begin(WorkloadContext context, GroupOptions options, double share) {
+        GroupWorkload workload = new GroupWorkload(context, options, share);
+        for (int i = 0; i < context.settings().members(); i++) {
             workload.join();
         }
-        AdminPort admin = workload.asking.admin();
-        int process = scene.recorder().nextProcess();
-        Pace pace = new Pace(COMMITTED_READS_PER_SECOND);
-        workload.threads.add(scene.threads().start("W3-committed", process, () -> workload.ask(admin, process, pace)));
+        AdminPort admin = workload.adminClient.admin();
+        int process = context.recorder().nextProcess();
+        RateLimiter rateLimiter = new RateLimiter(COMMITTED_READS_PER_SECOND);
+        workload.threads.add(context.threads()
+                .start("W3-committed", process, () -> workload.readCommitted(admin, process, rateLimiter)));
         return workload;
     }
 
     private synchronized void join() {
         String name = "W3-member-" + ++joined;
-        GroupMember member = new GroupMember(scene, options, generations, readTo, scene.random(name));
-        members.add(new Running(member, scene.threads().start(name, member.consumer(), member)));
+        GroupMember member = new GroupMember(context, options, generations, readTo, context.random(name));
+        members.add(new Running(member, context.threads().start(name, member.consumer(), member)));
     }
 
     private void churn() {
@@ -100,21 +103,21 @@ public final class GroupWorkload implements Workload {
             case 0 -> restart(one);
             case 1 -> kill(one);
             case 2 -> {
-                one.member().linger();
-                scene.recorder().count("member hung", 1);
+                one.member().hangBeforeNextCommit();
+                context.recorder().count("member hung", 1);
             }
             default -> {
-                if (count() > scene.settings().members()) {
+                if (count() > context.settings().members()) {
                     end(one);
                 } else {
                     join();
                 }
-                scene.recorder().count("member joined or left", 1);
+                context.recorder().count("member joined or left", 1);
             }
         }
     }
 
-    /** Lets the member that has been there longest leave in order, and another one join. */
+    /** Lets the member that has been there longest leave gracefully, and another one join. */
     public void restartOldest() {
         restart(members.get(0));
     }
@@ -127,7 +130,7 @@ public final class GroupWorkload implements Workload {
     private void restart(Running one) {
         end(one);
         join();
-        scene.recorder().count("member left", 1);
+        context.recorder().count("member left", 1);
     }
 
     private void kill(Running one) {
@@ -135,7 +138,7 @@ public final class GroupWorkload implements Workload {
         one.member().crash();
         forget(one);
         join();
-        scene.recorder().count("member crashed", 1);
+        context.recorder().count("member crashed", 1);
     }
 
     /** Counts the partitions that members read now. */
@@ -174,25 +177,25 @@ public final class GroupWorkload implements Workload {
         forget(one);
     }
 
-    private void ask(AdminPort admin, int process, Pace pace) {
-        if (!pace.awaitDue()) {
+    private void readCommitted(AdminPort admin, int process, RateLimiter rateLimiter) {
+        if (!rateLimiter.awaitDue()) {
             return;
         }
-        pace.done(1);
-        List<Place> places = options.topic().places();
-        Place place = places.get((int) (scene.recorder().nanos() / 1_000 % places.size()));
-        long startNanos = scene.recorder().nanos();
-        Answer<OptionalLong> answer = admin.committed(options.group(), place);
-        scene.recorder().count("committed read", answer.outcome());
-        if (answer.isOk()) {
-            scene.recorder()
+        rateLimiter.done(1);
+        List<PartitionName> partitions = options.topic().partitionNames();
+        PartitionName partition = partitions.get((int) (context.recorder().nanos() / 1_000 % partitions.size()));
+        long startNanos = context.recorder().nanos();
+        CallResult<OptionalLong> callResult = admin.committed(options.group(), partition);
+        context.recorder().count("committed read", callResult.outcome());
+        if (callResult.isOk()) {
+            context.recorder()
                     .write(nanos -> new Event.CommittedRead(
                             nanos,
                             startNanos,
                             process,
                             options.group(),
-                            place,
-                            answer.get().orElse(-1)));
+                            partition,
+                            callResult.get().orElse(-1)));
         }
     }
 
@@ -204,8 +207,8 @@ public final class GroupWorkload implements Workload {
     @Override
     public void stop() {
         writing.stop();
-        threads.forEach(ClientThreads.Watched::end);
-        threads.forEach(ClientThreads.Watched::await);
+        threads.forEach(ClientThreads.ClientThread::end);
+        threads.forEach(ClientThreads.ClientThread::await);
         for (Running one : List.copyOf(members)) {
             end(one);
         }
@@ -217,7 +220,7 @@ public final class GroupWorkload implements Workload {
             one.thread().end();
             one.member().crash();
         }
-        asking.close();
+        adminClient.close();
         writing.close();
     }
 }

@@ -1,6 +1,6 @@
 package io.flotilla.chaos.workload;
 
-import io.flotilla.chaos.history.Place;
+import io.flotilla.chaos.history.PartitionName;
 import io.flotilla.chaos.port.AdminPort;
 import io.flotilla.chaos.port.ClientPort;
 import io.flotilla.chaos.port.ReaderPort;
@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 
-/** Consumers at the tail, one that wanders, and the questions for the bounds of every partition. */
+/**
+ * Consumers that follow the end of the partitions, one that seeks at random, and clients that read every partition's
+ * bounds.
+ */
 public final class ReadWorkload implements Workload {
     private static final int TAIL_READERS = 2;
     private static final int TAIL_POLL_RECORDS = 500;
@@ -19,52 +22,73 @@ public final class ReadWorkload implements Workload {
 
     private final List<ClientPort> clients = new ArrayList<>();
     private final List<ReaderPort> readers = new ArrayList<>();
-    private final List<ClientThreads.Watched> threads = new ArrayList<>();
+    private final List<ClientThreads.ClientThread> threads = new ArrayList<>();
 
     private ReadWorkload() {}
 
-    /** @param bounded further partitions whose bounds are asked for, which nobody here reads */
-    public static ReadWorkload start(Scene scene, List<Place> places, List<Place> bounded) {
+    /** @param bounded further partitions whose bounds are read, but not their records */
+    public static ReadWorkload start(
+            WorkloadContext context, List<PartitionName> partitions, List<PartitionName> bounded) {
         ReadWorkload workload = new ReadWorkload();
         for (int i = 0; i < TAIL_READERS; i++) {
-            workload.follow(scene, "tail-" + i, places, TAIL_POLL_RECORDS, OptionalInt.empty());
+            workload.follow(context, "tail-" + i, partitions, TAIL_POLL_RECORDS, OptionalInt.empty());
         }
-        workload.follow(scene, "wander", places, WANDERING_POLL_RECORDS, OptionalInt.of(SEEK_EVERY_POLLS));
+        workload.follow(context, "wander", partitions, WANDERING_POLL_RECORDS, OptionalInt.of(SEEK_EVERY_POLLS));
         List<AdminPort> admins = new ArrayList<>();
         for (int i = 0; i < BOUND_CLIENTS; i++) {
-            ClientPort client = scene.connect();
+            ClientPort client = context.connect();
             workload.clients.add(client);
             admins.add(client.admin());
         }
-        List<Place> asked = new ArrayList<>(places);
+        List<PartitionName> asked = new ArrayList<>(partitions);
         asked.addAll(bounded);
-        double perSecond = MILLIS_PER_SECOND / scene.settings().boundInterval().toMillis();
-        for (Place place : asked) {
-            int process = scene.recorder().nextProcess();
-            workload.threads.add(scene.threads()
+        double perSecond =
+                MILLIS_PER_SECOND / context.settings().boundInterval().toMillis();
+        for (PartitionName partition : asked) {
+            int process = context.recorder().nextProcess();
+            workload.threads.add(context.threads()
                     .start(
-                            "bounds-" + place,
+                            "bounds-" + partition,
                             process,
-                            new BoundReading(scene.recorder(), admins, place, process, perSecond)));
+                            new BoundsReader(context.recorder(), admins, partition, process, perSecond)));
         }
         return workload;
     }
 
     /** Starts one consumer at the tail and nothing else, which costs little. */
-    public static ReadWorkload tail(Scene scene, List<Place> places) {
+    public static ReadWorkload tail(WorkloadContext context, List<PartitionName> partitions) {
         ReadWorkload workload = new ReadWorkload();
-        workload.follow(scene, "tail", places, TAIL_POLL_RECORDS, OptionalInt.empty());
+        workload.follow(context, "tail", partitions, TAIL_POLL_RECORDS, OptionalInt.empty());
         return workload;
     }
 
-    private void follow(Scene scene, String name, List<Place> places, int pollRecords, OptionalInt seekEvery) {
-        ClientPort client = scene.connect();
+    /** Starts one consumer that seeks to random offsets, and nothing else. */
+    static ReadWorkload seeking(
+            WorkloadContext context, String name, List<PartitionName> partitions, int seekEveryPolls) {
+        ReadWorkload workload = new ReadWorkload();
+        workload.follow(context, name, partitions, TAIL_POLL_RECORDS, OptionalInt.of(seekEveryPolls));
+        return workload;
+    }
+
+    private void follow(
+            WorkloadContext context,
+            String name,
+            List<PartitionName> partitions,
+            int pollRecords,
+            OptionalInt seekEvery) {
+        ClientPort client = context.connect();
         clients.add(client);
         ReaderPort reader = client.reader(pollRecords);
         readers.add(reader);
-        Follower follower = new Follower(
-                scene.recorder(), scene.values(), reader, client.admin(), places, seekEvery, scene.random(name));
-        threads.add(scene.threads().start(name, follower.consumer(), follower));
+        TailConsumer tailConsumer = new TailConsumer(
+                context.recorder(),
+                context.values(),
+                reader,
+                client.admin(),
+                partitions,
+                seekEvery,
+                context.random(name));
+        threads.add(context.threads().start(name, tailConsumer.consumer(), tailConsumer));
     }
 
     @Override
@@ -74,8 +98,8 @@ public final class ReadWorkload implements Workload {
 
     @Override
     public void stop() {
-        threads.forEach(ClientThreads.Watched::end);
-        threads.forEach(ClientThreads.Watched::await);
+        threads.forEach(ClientThreads.ClientThread::end);
+        threads.forEach(ClientThreads.ClientThread::await);
         readers.forEach(ReaderPort::close);
     }
 

@@ -1,9 +1,9 @@
 package io.flotilla.chaos.workload;
 
 import io.flotilla.chaos.history.Event;
-import io.flotilla.chaos.history.Place;
+import io.flotilla.chaos.history.PartitionName;
 import io.flotilla.chaos.port.AdminPort;
-import io.flotilla.chaos.port.Answer;
+import io.flotilla.chaos.port.CallResult;
 import io.flotilla.chaos.port.ClientPort;
 import io.flotilla.chaos.port.OutOfRange;
 import io.flotilla.chaos.port.ReaderPort;
@@ -15,8 +15,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * W6: a topic of tiny segments, of which retention keeps few; readers that seek around the log start, where records vanish
- * before their eyes; and somebody who trims.
+ * W6: producers on a topic with tiny segments and short retention, consumers that seek around the moving log start
+ * offset, and a client that trims.
  */
 public final class RetentionWorkload implements Workload {
     private static final Duration POLL = Duration.ofMillis(100);
@@ -28,7 +28,7 @@ public final class RetentionWorkload implements Workload {
     private final Recorder recorder;
     private final AppendWorkload writing;
     private final List<ClientPort> clients = new ArrayList<>();
-    private final List<ClientThreads.Watched> threads = new ArrayList<>();
+    private final List<ClientThreads.ClientThread> threads = new ArrayList<>();
 
     private RetentionWorkload(Recorder recorder, AppendWorkload writing) {
         this.recorder = recorder;
@@ -36,39 +36,48 @@ public final class RetentionWorkload implements Workload {
     }
 
     /** @param share of the records per second that its producers send */
-    public static RetentionWorkload start(Scene scene, Topic topic, double share) {
+    public static RetentionWorkload start(WorkloadContext context, Topic topic, double share) {
         RetentionWorkload workload =
-                new RetentionWorkload(scene.recorder(), AppendWorkload.named(scene, "W6", topic, share));
-        for (Place place : topic.places()) {
-            ClientPort client = scene.connect();
+                new RetentionWorkload(context.recorder(), AppendWorkload.named(context, "W6", topic, share));
+        for (PartitionName partition : topic.partitionNames()) {
+            ClientPort client = context.connect();
             workload.clients.add(client);
-            String name = "W6-" + place;
-            StartReading reading = workload
-            .new StartReading(new Reading(scene.recorder(), scene.values()), client, place, scene.random(name));
-            workload.threads.add(scene.threads().start(name, reading.reading.consumer(), reading));
+            String name = "W6-" + partition;
+            LogStartReader reading = workload
+            .new LogStartReader(
+                    new ConsumerRecorder(context.recorder(), context.values()),
+                    client,
+                    partition,
+                    context.random(name));
+            workload.threads.add(context.threads().start(name, reading.consumerRecorder.consumer(), reading));
         }
-        ClientPort client = scene.connect();
+        ClientPort client = context.connect();
         workload.clients.add(client);
-        int process = scene.recorder().nextProcess();
-        Trimming trimming = workload.new Trimming(client.admin(), topic.places(), process, scene.random("W6-trims"));
-        workload.threads.add(scene.threads().start("W6-trims", process, trimming));
+        int process = context.recorder().nextProcess();
+        Trimmer trimmer =
+                workload.new Trimmer(client.admin(), topic.partitionNames(), process, context.random("W6-trims"));
+        workload.threads.add(context.threads().start("W6-trims", process, trimmer));
         return workload;
     }
 
-    /** A reader of one partition, since only then it is known where it stands when it is told that it is out of range. */
-    private final class StartReading implements ClientThreads.Step {
-        private final Reading reading;
+    /** Reads a single partition, because an out-of-range error does not name the partition. */
+    private final class LogStartReader implements ClientThreads.Step {
+        private final ConsumerRecorder consumerRecorder;
         private final ReaderPort port;
         private final AdminPort admin;
-        private final Place place;
+        private final PartitionName partition;
         private final SplittableRandom random;
         private boolean assigned;
 
-        StartReading(Reading reading, ClientPort client, Place place, SplittableRandom random) {
-            this.reading = reading;
+        LogStartReader(
+                ConsumerRecorder consumerRecorder,
+                ClientPort client,
+                PartitionName partition,
+                SplittableRandom random) {
+            this.consumerRecorder = consumerRecorder;
             this.port = client.reader(POLL_RECORDS);
             this.admin = client.admin();
-            this.place = place;
+            this.partition = partition;
             this.random = random;
         }
 
@@ -80,7 +89,7 @@ public final class RetentionWorkload implements Workload {
             if (assigned) {
                 long startNanos = recorder.nanos();
                 try {
-                    reading.polled(startNanos, port.poll(POLL));
+                    consumerRecorder.polled(startNanos, port.poll(POLL));
                 } catch (OutOfRange outside) {
                     recorder.count("out of range", 1);
                     go(outside.logStart());
@@ -90,7 +99,7 @@ public final class RetentionWorkload implements Workload {
         }
 
         private void seekNearStart() {
-            Answer<Long> start = admin.logStart(place);
+            CallResult<Long> start = admin.logStart(partition);
             if (start.isOk()) {
                 go(Math.max(0, start.get() - 1 + random.nextInt(3)));
             }
@@ -98,47 +107,48 @@ public final class RetentionWorkload implements Workload {
 
         private void go(long offset) {
             if (assigned) {
-                port.seek(place, offset);
+                port.seek(partition, offset);
             } else {
-                port.assign(Map.of(place, offset));
+                port.assign(Map.of(partition, offset));
                 assigned = true;
             }
-            reading.set(place, offset);
+            consumerRecorder.set(partition, offset);
         }
     }
 
-    private final class Trimming implements ClientThreads.Step {
+    private final class Trimmer implements ClientThreads.Step {
         private final AdminPort admin;
-        private final List<Place> places;
+        private final List<PartitionName> partitions;
         private final int process;
         private final SplittableRandom random;
-        private final Pace pace = new Pace(TRIMS_PER_SECOND);
+        private final RateLimiter rateLimiter = new RateLimiter(TRIMS_PER_SECOND);
 
-        Trimming(AdminPort admin, List<Place> places, int process, SplittableRandom random) {
+        Trimmer(AdminPort admin, List<PartitionName> partitions, int process, SplittableRandom random) {
             this.admin = admin;
-            this.places = places;
+            this.partitions = partitions;
             this.process = process;
             this.random = random;
         }
 
         @Override
         public void run() {
-            if (!pace.awaitDue()) {
+            if (!rateLimiter.awaitDue()) {
                 return;
             }
-            pace.done(1);
-            Place place = places.get(random.nextInt(places.size()));
-            Answer<Long> start = admin.logStart(place);
-            Answer<Long> end = start.isOk() ? admin.logEnd(place) : start;
+            rateLimiter.done(1);
+            PartitionName partition = partitions.get(random.nextInt(partitions.size()));
+            CallResult<Long> start = admin.logStart(partition);
+            CallResult<Long> end = start.isOk() ? admin.logEnd(partition) : start;
             if (!end.isOk() || end.get() <= start.get()) {
                 return;
             }
             long offset = start.get() + random.nextLong(end.get() - start.get());
             long op = recorder.nextOp();
-            recorder.write(nanos -> new Event.TrimInvoked(nanos, op, process, place, offset));
-            Answer<Long> answer = admin.trim(place, offset);
-            recorder.write(nanos -> new Event.TrimCompleted(nanos, op, process, answer.outcome(), answer.error()));
-            recorder.count("trim", answer.outcome());
+            recorder.write(nanos -> new Event.TrimInvoked(nanos, op, process, partition, offset));
+            CallResult<Long> callResult = admin.trim(partition, offset);
+            recorder.write(
+                    nanos -> new Event.TrimCompleted(nanos, op, process, callResult.outcome(), callResult.error()));
+            recorder.count("trim", callResult.outcome());
         }
     }
 
@@ -150,8 +160,8 @@ public final class RetentionWorkload implements Workload {
     @Override
     public void stop() {
         writing.stop();
-        threads.forEach(ClientThreads.Watched::end);
-        threads.forEach(ClientThreads.Watched::await);
+        threads.forEach(ClientThreads.ClientThread::end);
+        threads.forEach(ClientThreads.ClientThread::await);
     }
 
     @Override

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.within;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
-import io.flotilla.chaos.check.CheckId;
-import io.flotilla.chaos.check.CheckResult;
-import io.flotilla.chaos.check.CheckResult.Status;
-import io.flotilla.chaos.check.Judgement;
+import io.flotilla.chaos.check.CheckReport;
+import io.flotilla.chaos.check.core.CheckId;
+import io.flotilla.chaos.check.core.CheckResult;
+import io.flotilla.chaos.check.core.CheckResult.Status;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,10 +35,10 @@ class ReportTest {
 
     @BeforeAll
     static void makeUpARun() {
-        MadeUpRun.write(run, SECONDS, SENDS_PER_SECOND);
+        SyntheticRun.write(run, SECONDS, SENDS_PER_SECOND);
     }
 
-    private static Judgement judgement() {
+    private static CheckReport report() {
         Map<CheckId, CheckResult> results = new EnumMap<>(CheckId.class);
         for (CheckId id : CheckId.values()) {
             results.put(id, new CheckResult(id, Status.VALID, 0, List.of(), "judged 39 812"));
@@ -47,9 +47,9 @@ class ReportTest {
         String example =
                 "value 1/70001 was acknowledged at orders-3 offset 418, where the final log has value 1/70002\n"
                         + "  0:41.2 send invoked by process 7 (episode 4: N3 on [5])\n  0:41.3 send ok at 418 "
-                        + MadeUpRun.HOSTILE;
+                        + SyntheticRun.HOSTILE;
         results.put(CheckId.C1, new CheckResult(CheckId.C1, Status.INVALID, 2, List.of(example), "judged 39 | 812"));
-        return new Judgement(results, new TreeMap<>(Map.of("sends acknowledged", 39_812L, "records read", 35_000L)));
+        return new CheckReport(results, new TreeMap<>(Map.of("sends acknowledged", 39_812L, "records read", 35_000L)));
     }
 
     private static Document parsed(String html) throws Exception {
@@ -64,7 +64,7 @@ class ReportTest {
 
         assertThat(figures.run())
                 .hasValueSatisfying(started -> assertThat(started.seed()).isEqualTo(42));
-        assertThat(figures.unsound()).isEmpty();
+        assertThat(figures.historyDefects()).isEmpty();
         CallFigures sends = figures.calls().get(0);
         assertThat(sends.ok() + sends.failed() + sends.unknown()).isEqualTo((long) SECONDS * SENDS_PER_SECOND);
         assertThat(sends.open()).isZero();
@@ -109,7 +109,7 @@ class ReportTest {
     void shouldWriteOneWellFormedPageThatNeedsNothingElse() throws Exception {
         Path html = run.resolve("report.html");
 
-        HtmlReport.write(run, judgement(), html);
+        HtmlReport.write(run, report(), html);
 
         String page = Files.readString(html);
         Document document = parsed(page);
@@ -150,8 +150,8 @@ class ReportTest {
 
     @Test
     void shouldShowARunOfWhichNothingIsKnown(@TempDir Path empty) throws Exception {
-        MadeUpRun.write(empty, 0, 0);
-        Judgement nothing = new Judgement(new EnumMap<>(CheckId.class), new TreeMap<>());
+        SyntheticRun.write(empty, 0, 0);
+        CheckReport nothing = new CheckReport(new EnumMap<>(CheckId.class), new TreeMap<>());
 
         HtmlReport.write(empty, nothing, empty.resolve("report.html"));
         FiguresMarkdown.write(empty, nothing, empty.resolve("figures.md"));
@@ -167,7 +167,7 @@ class ReportTest {
     void shouldPutTheFiguresDownAsTables() throws Exception {
         Path markdown = run.resolve("figures.md");
 
-        FiguresMarkdown.write(run, judgement(), markdown);
+        FiguresMarkdown.write(run, report(), markdown);
 
         String page = Files.readString(markdown);
         assertThat(page).contains("# Chaos run ").contains("| C1 | lost write | invalid | 2 | judged 39 \\| 812 |");

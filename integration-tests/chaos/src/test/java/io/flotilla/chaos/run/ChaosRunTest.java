@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.chaos.backend.local.LocalBackend;
 import io.flotilla.chaos.backend.local.LocalSettings;
-import io.flotilla.chaos.check.CheckResult;
-import io.flotilla.chaos.check.Judge;
-import io.flotilla.chaos.check.JudgeSettings;
-import io.flotilla.chaos.check.Judgement;
+import io.flotilla.chaos.check.CheckReport;
+import io.flotilla.chaos.check.Checker;
+import io.flotilla.chaos.check.core.CheckId;
+import io.flotilla.chaos.check.core.CheckResult;
+import io.flotilla.chaos.check.core.CheckerSettings;
 import io.flotilla.chaos.fault.FaultId;
 import io.flotilla.chaos.fault.FaultSpec;
 import io.flotilla.chaos.fault.Target;
@@ -18,12 +19,12 @@ import io.flotilla.chaos.plan.PlanFile;
 import io.flotilla.chaos.plan.PlannedFault;
 import io.flotilla.chaos.plan.Trigger;
 import io.flotilla.chaos.port.ClientKind;
+import io.flotilla.chaos.workload.CompactionWorkload;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A real cluster, a leader that is killed and one that is paused, and the judge's word on what was seen. */
+/** A real cluster, a leader that is killed and one that is paused, and the checker's word on what was seen. */
 @Tag("long")
 class ChaosRunTest {
     private static final long SEED = 20_261_128;
@@ -50,7 +51,7 @@ class ChaosRunTest {
                         episode(1, 3_000, fault(FaultId.KILL, 2_000, Trigger.ACK)),
                         episode(2, 15_000, fault(FaultId.PAUSE, 3_000, Trigger.NONE))),
                 28_000);
-        RunSettings usual = RunSettings.of("test", plan).withWorkloads(Set.of("W2", "W3", "reads"));
+        RunSettings usual = RunSettings.of("test", plan).withWorkloads(Set.of("W2", "W3", "W5", "reads"));
         RunSettings settings = new RunSettings(
                 usual.profile(),
                 plan,
@@ -62,18 +63,20 @@ class ChaosRunTest {
                 usual.finalTimeout());
 
         RunSummary summary;
-        try (LocalBackend backend = LocalBackend.open(new LocalSettings(3, directory, HEAP_MIB, Map.of(), List.of())
-                .enabling(EnumSet.of(FaultId.KILL, FaultId.PAUSE)))) {
+        try (LocalBackend backend = LocalBackend.open(
+                new LocalSettings(3, directory, HEAP_MIB, CompactionWorkload.BROKER_SETTINGS, List.of())
+                        .enabling(EnumSet.of(FaultId.KILL, FaultId.PAUSE)))) {
             summary = ChaosRun.run(settings, backend, directory);
         }
-        Judgement judgement = Judge.judge(directory.resolve(ChaosRun.HISTORY), JudgeSettings.defaults());
+        CheckReport report = Checker.check(directory.resolve(ChaosRun.HISTORY), CheckerSettings.defaults());
 
         assertThat(summary.unverified()).isEmpty();
         assertThat(summary.remarks()).isEmpty();
         assertThat(summary.counts()).containsEntry("fault armed", 2L).containsEntry("fault verified", 2L);
         assertThat(summary.failovers()).isNotEmpty().allSatisfy(failover -> assertThat(failover.millis())
                 .isNotEqualTo(Failovers.NEVER));
-        assertThat(judgement.verdict()).as(judgement.toText()).isEqualTo(CheckResult.Status.VALID);
+        assertThat(report.verdict()).as(report.toText()).isEqualTo(CheckResult.Status.VALID);
+        assertThat(report.of(CheckId.C14).status()).as(report.toText()).isEqualTo(CheckResult.Status.VALID);
         assertThat(PlanFile.read(directory)).isEqualTo(plan);
     }
 

@@ -4,24 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.chaos.history.Event;
 import io.flotilla.chaos.history.Outcome;
-import io.flotilla.chaos.history.Place;
+import io.flotilla.chaos.history.PartitionName;
 import io.flotilla.chaos.run.Failovers.Failover;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class FailoversTest {
-    private static final Place STRUCK = new Place("orders", 0);
-    private static final Place OTHER = new Place("orders", 1);
+    private static final PartitionName STRUCK = new PartitionName("orders", 0);
+    private static final PartitionName OTHER = new PartitionName("orders", 1);
 
     @Test
-    void shouldMeasureFromTheStrikeToTheFirstAcknowledgementOfALaterSend() {
+    void shouldMeasureFromTheInjectionToTheFirstAcknowledgementOfALaterSend() {
         List<Event> history = List.of(
                 leader(1, STRUCK, 1, 2),
                 leader(1, OTHER, 1, 3),
                 sent(9, 1, STRUCK),
                 struck(10, 2),
-                answered(11, 1, Outcome.OK), // was under way when the leader was struck
+                answered(11, 1, Outcome.OK), // was under way when the leader was hit
                 sent(12, 2, STRUCK),
                 sent(13, 3, OTHER),
                 answered(14, 3, Outcome.OK),
@@ -55,7 +55,7 @@ class FailoversTest {
     }
 
     @Test
-    void shouldMeasureTwoStrikesOfOneOutage() {
+    void shouldMeasureTwoInjectionsOfOneOutage() {
         List<Event> history = List.of(
                 leader(1, STRUCK, 1, 2),
                 struck(10, 2),
@@ -67,16 +67,16 @@ class FailoversTest {
                 .containsExactly(new Failover(4, "KILL", STRUCK, 2, 30), new Failover(4, "KILL", STRUCK, 2, 20));
     }
 
-    private static Event leader(long millis, Place place, int term, int node) {
-        return new Event.LeaderSeen(millis * 1_000_000, place, term, node);
+    private static Event leader(long millis, PartitionName partition, int term, int node) {
+        return new Event.LeaderSeen(millis * 1_000_000, partition, term, node);
     }
 
     private static Event struck(long millis, int node) {
         return new Event.FaultStep(millis * 1_000_000, 4, "KILL", "armed", List.of(node), new TreeMap<>(), "");
     }
 
-    private static Event sent(long millis, long op, Place place) {
-        return new Event.SendInvoked(millis * 1_000_000, op, 1, place, 1, op, 40);
+    private static Event sent(long millis, long op, PartitionName partition) {
+        return new Event.SendInvoked(millis * 1_000_000, op, 1, partition, 1, op, 40);
     }
 
     private static Event answered(long millis, long op, Outcome outcome) {

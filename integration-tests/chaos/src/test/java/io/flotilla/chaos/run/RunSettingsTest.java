@@ -6,10 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.flotilla.chaos.fault.FaultId;
 import io.flotilla.chaos.plan.Plan;
 import io.flotilla.chaos.plan.PlanFile;
-import io.flotilla.chaos.plan.Plans;
+import io.flotilla.chaos.plan.PlanGenerator;
 import io.flotilla.chaos.plan.Scenario;
 import io.flotilla.chaos.port.ClientKind;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -18,7 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RunSettingsTest {
-    private static final Plan PLAN = Plans.random(3, Duration.ofMinutes(1), 3, EnumSet.of(FaultId.KILL, FaultId.PAUSE));
+    private static final Plan PLAN =
+            PlanGenerator.random(3, Duration.ofMinutes(1), 3, EnumSet.of(FaultId.KILL, FaultId.PAUSE));
 
     @Test
     void shouldReplayWhatWasRun(@TempDir Path directory) throws IOException {
@@ -30,6 +32,15 @@ class RunSettingsTest {
         settings.write(directory);
 
         assertThat(RunSettings.replaying(directory)).isEqualTo(settings);
+    }
+
+    @Test
+    void shouldNotAddTheCompactionWorkloadToARunThatHadNone(@TempDir Path directory) throws IOException {
+        PlanFile.write(PLAN, directory);
+        Files.writeString(directory.resolve(RunSettings.FILE), "workloads=W1 W2 W3 W6 W7 W9 reads\n");
+
+        assertThat(RunSettings.replaying(directory).workloads())
+                .containsExactly("W1", "W2", "W3", "W6", "W7", "W9", "reads");
     }
 
     @Test
@@ -50,7 +61,7 @@ class RunSettingsTest {
     void shouldLeaveOutWhatKafkasClientsCannotDo() {
         RunSettings settings = RunSettings.of("test", PLAN).with(ClientKind.KAFKA);
 
-        assertThat(settings.workloads()).containsExactly("W1", "W2", "W3", "W6", "W9", "reads");
+        assertThat(settings.workloads()).containsExactly("W1", "W2", "W3", "W5", "W6", "W9", "reads");
         assertThatThrownBy(() -> settings.withWorkloads(Set.of("W7"))).hasMessageContaining("W7");
     }
 

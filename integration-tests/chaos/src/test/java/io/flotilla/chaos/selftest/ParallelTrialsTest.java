@@ -3,7 +3,7 @@ package io.flotilla.chaos.selftest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.flotilla.chaos.plant.Plant;
+import io.flotilla.chaos.inject.InjectedBug;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,12 +76,12 @@ final class ParallelTrialsTest {
     }
 
     private static Trial quiet(TrialTask task) {
-        return new Trial(task.plant(), task.planted(), task.seed(), Set.of(), Set.of(), "", 1);
+        return new Trial(task.bug(), task.injected(), task.seed(), Set.of(), Set.of(), "", 1);
     }
 
     private static List<TrialTask> tasks(int count) {
         return LongStream.rangeClosed(1, count)
-                .mapToObj(seed -> new TrialTask(Plant.P1, false, seed))
+                .mapToObj(seed -> new TrialTask(InjectedBug.P1, false, seed))
                 .toList();
     }
 }

@@ -2,23 +2,23 @@ package io.flotilla.chaos.selftest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.flotilla.chaos.check.CheckId;
-import io.flotilla.chaos.plant.Plant;
+import io.flotilla.chaos.check.core.CheckId;
+import io.flotilla.chaos.inject.InjectedBug;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class SelftestTableTest {
     @Test
-    void aPlantIsCaughtOnlyByTheChecksThatMustFindIt() {
+    void anInjectedBugIsCaughtOnlyByTheChecksThatMustFindIt() {
         SelftestTable table = SelftestTable.of(
                 List.of(
-                        planted(1, Set.of(CheckId.C5), Set.of()),
-                        planted(2, Set.of(CheckId.C18), Set.of()),
-                        planted(3, Set.of(CheckId.C5, CheckId.C1), Set.of())),
+                        injected(1, Set.of(CheckId.C5), Set.of()),
+                        injected(2, Set.of(CheckId.C18), Set.of()),
+                        injected(3, Set.of(CheckId.C5, CheckId.C1), Set.of())),
                 List.of());
 
-        assertThat(table.plants()).singleElement().satisfies(row -> {
+        assertThat(table.bugs()).singleElement().satisfies(row -> {
             assertThat(row.positive()).isEqualTo(2);
             assertThat(row.trials()).isEqualTo(3);
             assertThat(row.found()).containsEntry(CheckId.C5, 2).containsEntry(CheckId.C18, 1);
@@ -27,10 +27,11 @@ final class SelftestTableTest {
     }
 
     @Test
-    void aPlantWhoseRulesWereNotMetIsNotCaughtWhateverWasFound() {
-        SelftestTable table = SelftestTable.of(List.of(planted(1, Set.of(CheckId.C5), Set.of("P6-answer"))), List.of());
+    void anInjectedBugWhoseRulesWereNotMetIsNotCaughtWhateverWasFound() {
+        SelftestTable table =
+                SelftestTable.of(List.of(injected(1, Set.of(CheckId.C5), Set.of("P6-answer"))), List.of());
 
-        assertThat(table.plants()).singleElement().satisfies(row -> assertThat(row.positive())
+        assertThat(table.bugs()).singleElement().satisfies(row -> assertThat(row.positive())
                 .isZero());
         assertThat(table.passes()).isFalse();
         assertThat(table.toText()).contains("unplanted 1");
@@ -38,9 +39,9 @@ final class SelftestTableTest {
 
     @Test
     void anAlarmOfASoundClusterFailsTheSelftest() {
-        Trial caught = planted(1, Set.of(CheckId.C5), Set.of());
-        Trial quiet = new Trial(Plant.P6, false, 1, Set.of(), Set.of(), "", 30);
-        Trial alarm = new Trial(Plant.P6, false, 2, Set.of(CheckId.C18), Set.of(), "", 30);
+        Trial caught = injected(1, Set.of(CheckId.C5), Set.of());
+        Trial quiet = new Trial(InjectedBug.P6, false, 1, Set.of(), Set.of(), "", 30);
+        Trial alarm = new Trial(InjectedBug.P6, false, 2, Set.of(CheckId.C18), Set.of(), "", 30);
 
         assertThat(SelftestTable.of(List.of(caught, quiet), List.of()).passes()).isTrue();
         assertThat(SelftestTable.of(List.of(caught, quiet, alarm), List.of()).passes())
@@ -49,17 +50,17 @@ final class SelftestTableTest {
 
     @Test
     void aTrialThatWasDoneAgainCountsOnce() {
-        Trial broken = new Trial(Plant.P6, true, 1, Set.of(), Set.of(), "no broker came up", 3);
+        Trial broken = new Trial(InjectedBug.P6, true, 1, Set.of(), Set.of(), "no broker came up", 3);
 
-        SelftestTable table = SelftestTable.of(List.of(broken, planted(1, Set.of(CheckId.C5), Set.of())), List.of());
+        SelftestTable table = SelftestTable.of(List.of(broken, injected(1, Set.of(CheckId.C5), Set.of())), List.of());
 
-        assertThat(table.plants()).singleElement().satisfies(row -> {
+        assertThat(table.bugs()).singleElement().satisfies(row -> {
             assertThat(row.trials()).isEqualTo(1);
             assertThat(row.positive()).isEqualTo(1);
         });
     }
 
-    private static Trial planted(long seed, Set<CheckId> violated, Set<String> unplanted) {
-        return new Trial(Plant.P6, true, seed, violated, unplanted, "", 30);
+    private static Trial injected(long seed, Set<CheckId> violated, Set<String> missingHits) {
+        return new Trial(InjectedBug.P6, true, seed, violated, missingHits, "", 30);
     }
 }

@@ -18,59 +18,59 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
-/** This class changes users, rules and quotas for those who may, and audits each change. */
+/** Changes users, ACLs and quotas for authorized callers, and writes each change to the audit log. */
 public final class AccessAdmin {
-    /** How long an answer waits for this broker to see the change. */
-    private static final Duration SEEN_HERE_MAX = Duration.ofSeconds(5);
+    /** How long a response waits for the change to reach this broker's image. */
+    private static final Duration LOCAL_APPLY_TIMEOUT = Duration.ofSeconds(5);
 
     private static final int PASSWORD_CHARS_MAX = 1_024;
 
-    /** So many characters of Base64 hold 128 bits; a shorter password is not random, whatever its caller says. */
+    /** The length of 128 bits in Base64. A shorter password is not treated as random, whatever the caller claims. */
     private static final int RANDOM_CHARS_MIN = 22;
 
     private final Supplier<ClusterMetadata> metadata;
-    private final Guard guard;
+    private final Authorizer authorizer;
     private final Passwords passwords;
-    private final Audit audit;
-    private final Clients clients;
+    private final AuditLog auditLog;
+    private final ClientRegistry clientRegistry;
     private final SecurityMode mode;
     private final Executor checker;
 
-    /** @param checker makes keys of passwords, which is slow */
+    /** @param checker derives keys from passwords, which is slow */
     AccessAdmin(
             Supplier<ClusterMetadata> metadata,
-            Guard guard,
+            Authorizer authorizer,
             Passwords passwords,
-            Audit audit,
-            Clients clients,
+            AuditLog auditLog,
+            ClientRegistry clientRegistry,
             SecurityMode mode,
             Executor checker) {
         this.metadata = metadata;
-        this.guard = guard;
+        this.authorizer = authorizer;
         this.passwords = passwords;
-        this.audit = audit;
-        this.clients = clients;
+        this.auditLog = auditLog;
+        this.clientRegistry = clientRegistry;
         this.mode = mode;
         this.checker = checker;
     }
 
-    /** As this broker knows it. */
+    /** Returns the users, ACLs and quotas in this broker's image. */
     public Access current() {
         return metadata.get().image().access();
     }
 
-    public Clients clients() {
-        return clients;
+    public ClientRegistry clients() {
+        return clientRegistry;
     }
 
     public SecurityMode mode() {
         return mode;
     }
 
-    /** Completes when this broker goes by the change; fails with a {@code LogException}. */
+    /** Completes when this broker enforces the change; fails with a {@code LogException}. */
     public CompletableFuture<Void> change(Requester by, AccessChange change) {
         Operation needed = change instanceof AccessChange.ChangeQuota ? Operation.ALTER_CONFIGS : Operation.ALTER;
-        Optional<Refused> refusal = guard.refusalOfAdministration(by, needed);
+        Optional<Refused> refusal = authorizer.authorizeAdministration(by, needed);
         if (refusal.isPresent()) {
             return CompletableFuture.failedFuture(refusal.get());
         }
@@ -79,27 +79,27 @@ public final class AccessAdmin {
                 .whenComplete((outcome, failure) -> {
                     if (failure != null || outcome instanceof Outcome.Accepted) {
                         String doubt = failure == null ? "" : " (perhaps: the metadata's leader did not answer)";
-                        change.match(new ChangeLines()).forEach(line -> audit.changed(by, line + doubt));
+                        change.match(new AuditLines()).forEach(line -> auditLog.changed(by, line + doubt));
                     }
                 })
                 .thenCompose(outcome -> {
                     Result unused = outcome.resultAs(Result.AccessChanged.class);
                     long version = outcome instanceof Outcome.Accepted accepted ? accepted.version() : 0;
-                    return ImageAwaiter.atLeast(cluster, version, SEEN_HERE_MAX);
+                    return ImageAwaiter.atLeast(cluster, version, LOCAL_APPLY_TIMEOUT);
                 })
                 .thenAccept(seen -> {});
     }
 
     /**
-     * Gives a user a password. A user that has this very one is left as it is, so that a call can be repeated.
+     * Sets a user's password. Idempotent: a user that already has this password is left unchanged.
      *
-     * @param isRandom whether the password is 128 or more random bits
-     * @param replace  whether another password may be replaced
+     * @param isRandom whether the password has 128 or more random bits
+     * @param replace whether a different password may be replaced
      */
     public CompletableFuture<Void> setPassword(
             Requester by, String name, String password, boolean isRandom, boolean replace) {
         Optional<Refused> refusal =
-                guard.refusalOfAdministration(by, Operation.ALTER).or(() -> refusalOf(password));
+                authorizer.authorizeAdministration(by, Operation.ALTER).or(() -> refusalOf(password));
         if (refusal.isPresent()) {
             return CompletableFuture.failedFuture(refusal.get());
         }
@@ -107,7 +107,7 @@ public final class AccessAdmin {
                 .thenComposeAsync(
                         same -> {
                             User known = current().users().get(name);
-                            return known != null && !replace && passwords.proves(known, password)
+                            return known != null && !replace && passwords.verify(known, password)
                                     ? CompletableFuture.<Void>completedFuture(null)
                                     : change(
                                             by,

@@ -2,10 +2,10 @@ package io.flotilla.broker.access;
 
 import io.flotilla.broker.access.SecuritySettings.Certificates;
 import io.flotilla.metadata.access.Principal;
-import io.flotilla.raftlog.raft.tls.Renewable;
-import io.flotilla.raftlog.raft.tls.TlsFiles;
-import io.flotilla.raftlog.raft.tls.TlsIdentity;
-import io.flotilla.raftlog.raft.tls.Trust;
+import io.flotilla.raftlog.tls.CaTrustManager;
+import io.flotilla.raftlog.tls.Reloadable;
+import io.flotilla.raftlog.tls.TlsFiles;
+import io.flotilla.raftlog.tls.TlsIdentity;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.codec.http2.Http2SecurityUtil;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
 
-/** A broker's certificates as its ports for clients use them. New files serve the next connection. */
+/** The TLS contexts of a broker's gRPC, Kafka and HTTPS listeners. Renewed files take effect with the next connection. */
 public final class BrokerTls {
     private static final List<String> PROTOCOLS = List.of("TLSv1.3", "TLSv1.2");
 
@@ -36,39 +36,39 @@ public final class BrokerTls {
             ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
             ApplicationProtocolNames.HTTP_2);
 
-    /** What is made of one state of the files. */
+    /** The contexts built from one version of the files. */
     private record Loaded(
-            SslContext serving, SslContext servingGrpc, SslContext dialing, CertificateNames names, Instant end) {}
+            SslContext serving, SslContext servingGrpc, SslContext dialing, CertificatePrincipals names, Instant end) {}
 
-    private final Renewable<Loaded> loaded;
+    private final Reloadable<Loaded> loaded;
 
-    private BrokerTls(Renewable<Loaded> loaded) {
+    private BrokerTls(Reloadable<Loaded> loaded) {
         this.loaded = loaded;
     }
 
     /** @throws IOException if the files cannot be used */
     static BrokerTls open(Certificates settings) throws IOException {
         TlsFiles own = settings.own();
-        List<Path> files = new ArrayList<>(List.of(own.certificate(), own.key(), own.authorities()));
+        List<Path> files = new ArrayList<>(List.of(own.certificate(), own.key(), own.caCertificates()));
         settings.usersAuthorities().ifPresent(files::add);
-        return new BrokerTls(Renewable.open(files, () -> load(settings)));
+        return new BrokerTls(Reloadable.open(files, () -> load(settings)));
     }
 
     private static Loaded load(Certificates settings) throws IOException {
-        TlsIdentity own = OwnCertificate.load(settings);
+        TlsIdentity own = BrokerCertificate.load(settings);
         List<X509Certificate> ofUsers = settings.usersAuthorities().isPresent()
-                ? TlsIdentity.authoritiesIn(settings.usersAuthorities().get())
+                ? TlsIdentity.loadCaCertificates(settings.usersAuthorities().get())
                 : List.of();
-        List<X509Certificate> all = Stream.concat(own.authorities().stream(), ofUsers.stream())
+        List<X509Certificate> all = Stream.concat(own.caCertificates().stream(), ofUsers.stream())
                 .distinct()
                 .toList();
         SslContextBuilder serving = modern(SslContextBuilder.forServer(own.key(), own.chain()))
-                .trustManager(new Trust(all))
+                .trustManager(new CaTrustManager(all))
                 .clientAuth(ClientAuth.OPTIONAL);
         SslContext plainServing = serving.build();
         SslContext dialing = modern(SslContextBuilder.forClient())
                 .keyManager(own.key(), own.chain())
-                .trustManager(new BrokersOnly(new Trust(own.authorities())))
+                .trustManager(new BrokerTrustManager(new CaTrustManager(own.caCertificates())))
                 .applicationProtocolConfig(HTTP_2)
                 .build();
         Instant end = Stream.concat(own.chain().stream(), all.stream())
@@ -79,44 +79,44 @@ public final class BrokerTls {
                 plainServing,
                 serving.applicationProtocolConfig(HTTP_2).build(),
                 dialing,
-                new CertificateNames(own.authorities(), ofUsers, settings.mappingRules()),
+                new CertificatePrincipals(own.caCertificates(), ofUsers, settings.mappingRules()),
                 end);
     }
 
-    /** The ciphers are those that HTTP/2 allows: all have forward secrecy and authenticate what they encrypt. */
+    /** Allows only the ciphers of HTTP/2, which all have forward secrecy and authenticated encryption. */
     private static SslContextBuilder modern(SslContextBuilder builder) {
         return builder.sslProvider(SslProvider.JDK)
                 .protocols(PROTOCOLS)
                 .ciphers(Http2SecurityUtil.CIPHERS, SupportedCipherSuiteFilter.INSTANCE);
     }
 
-    /** Asks a client for a certificate, and does without one. */
+    /** Returns a server context that requests a client certificate but does not require one. */
     public SslContext forKafka() {
         return loaded.current().serving();
     }
 
-    /** The same for one connection of a server that is not Netty's. */
+    /** Returns an engine of {@link #forKafka}, for one connection of a server that does not use Netty. */
     public SSLEngine newEngine() {
         return forKafka().newEngine(ByteBufAllocator.DEFAULT);
     }
 
-    /** The same, and agrees on HTTP/2. */
+    /** Like {@link #forKafka}, and negotiates HTTP/2 by ALPN. */
     public SslContext forGrpc() {
         return loaded.current().servingGrpc();
     }
 
-    /** Shows this broker's certificate to another one, and takes only a broker's. */
-    public SslContext forDialing() {
+    /** Returns a client context that presents this broker's certificate and accepts only brokers' certificates. */
+    public SslContext forOutbound() {
         return loaded.current().dialing();
     }
 
-    /** Tells whom the certificate of a connection's other side speaks for; ANONYMOUS if there is none. */
+    /** Returns the principal of the peer's certificate; ANONYMOUS if there is none. */
     public Principal principalOf(SSLSession session) {
         return loaded.current().names().principalOf(session);
     }
 
-    /** When the first of the certificates in use ends, those of authorities included. */
-    Instant end() {
+    /** Returns when the first of the certificates in use expires, CA certificates included. */
+    Instant earliestExpiry() {
         return loaded.current().end();
     }
 

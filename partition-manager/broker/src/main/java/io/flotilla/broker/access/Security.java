@@ -1,6 +1,6 @@
 package io.flotilla.broker.access;
 
-import io.flotilla.broker.access.Audit.Lack;
+import io.flotilla.broker.access.AuditLog.Reason;
 import io.flotilla.broker.metrics.Metric;
 import io.flotilla.broker.metrics.Samples;
 import io.flotilla.manager.ClusterMetadata;
@@ -20,28 +20,28 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** All that one broker has to tell callers apart and keep them to their rights. It knows no user until it {@link #follow}s. */
+/** A broker's authentication, authorization and quota components. No user is known until {@link #follow} is called. */
 public final class Security implements AutoCloseable {
-    /** What a wrong password costs its address and user. */
+    /** The delay that a wrong password imposes on its address and user. */
     private static final Duration WRONG_PASSWORD_PAUSE = Duration.ofSeconds(1);
 
-    /** Files are looked at so often even if nobody connects, so that bad ones are logged. */
-    private static final Duration LOOK_INTERVAL = Duration.ofSeconds(10);
+    /** Certificate files are checked this often even if nobody connects, so that invalid ones are logged. */
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
 
-    private static final Duration SUM_INTERVAL = Duration.ofMinutes(1);
+    private static final Duration SUMMARY_INTERVAL = Duration.ofMinutes(1);
 
     private final SecurityMode mode;
     private final Optional<BrokerTls> tls;
-    private final Audit audit = new Audit();
+    private final AuditLog auditLog = new AuditLog();
     private final Passwords passwords = new Passwords();
-    private final Clients clients = new Clients(System::nanoTime);
-    private final Guard guard;
-    private final Logins logins;
-    private final Sessions sessions;
-    private final Throttles throttles;
+    private final ClientRegistry clientRegistry = new ClientRegistry(System::nanoTime);
+    private final Authorizer authorizer;
+    private final PasswordAuthenticator authenticator;
+    private final UserSessions userSessions;
+    private final ClientQuotaManager quotaManager;
     private final AccessAdmin admin;
 
-    /** One thread does all that is slow, so that logins cannot take the processors. {@link Logins} bounds its queue. */
+    /** One thread does all slow work, so that logins cannot starve the CPUs. {@link PasswordAuthenticator} bounds its queue. */
     private final ScheduledThreadPoolExecutor thread;
 
     private volatile @Nullable ClusterMetadata metadata;
@@ -55,15 +55,15 @@ public final class Security implements AutoCloseable {
         Executor later = task -> {
             var unused = thread.schedule(task, WRONG_PASSWORD_PAUSE.toMillis(), TimeUnit.MILLISECONDS);
         };
-        this.guard = new Guard(mode, () -> access().acls(), audit);
-        this.logins = new Logins(this::access, passwords, audit, thread, later);
-        this.sessions = new Sessions(this::access, audit, System::nanoTime);
-        this.throttles = new Throttles(this::quotas, System::nanoTime);
-        this.admin = new AccessAdmin(this::metadata, guard, passwords, audit, clients, mode, thread);
+        this.authorizer = new Authorizer(mode, () -> access().acls(), auditLog);
+        this.authenticator = new PasswordAuthenticator(this::access, passwords, auditLog, thread, later);
+        this.userSessions = new UserSessions(this::access, auditLog, System::nanoTime);
+        this.quotaManager = new ClientQuotaManager(this::quotas, System::nanoTime);
+        this.admin = new AccessAdmin(this::metadata, authorizer, passwords, auditLog, clientRegistry, mode, thread);
     }
 
     /**
-     * Reads the certificates, if there are to be any. The caller owns the result.
+     * Loads the certificates, if any are configured. The caller owns the result.
      *
      * @throws IOException if they cannot be used
      */
@@ -73,10 +73,10 @@ public final class Security implements AutoCloseable {
                 : Optional.empty();
         Security security = new Security(settings.mode(), tls, nodeId);
         if (tls.isPresent()) {
-            security.every(LOOK_INTERVAL, tls.get()::end);
-            security.every(LOOK_INTERVAL, security.throttles::tidy);
-            security.every(SUM_INTERVAL, security.audit::sumUp);
-            security.every(SUM_INTERVAL, security::logInsecureConnections);
+            security.every(CHECK_INTERVAL, tls.get()::earliestExpiry);
+            security.every(CHECK_INTERVAL, security.quotaManager::removeFullBuckets);
+            security.every(SUMMARY_INTERVAL, security.auditLog::logSummary);
+            security.every(SUMMARY_INTERVAL, security::logInsecureConnections);
         }
         return security;
     }
@@ -87,24 +87,24 @@ public final class Security implements AutoCloseable {
     }
 
     private void logInsecureConnections() {
-        audit.wouldRefuseOpen(clients.countInsecure().values().stream()
+        auditLog.wouldRefuseOpen(clientRegistry.countInsecure().values().stream()
                 .mapToLong(Long::longValue)
                 .sum());
     }
 
-    /** From now on users, rules and quotas are those of this metadata. */
+    /** Starts taking users, ACLs and quotas from this metadata. */
     public void follow(ClusterMetadata cluster) {
         metadata = cluster;
         if (mode != SecurityMode.OFF) {
             following = cluster.listen(image -> {
-                sessions.follow();
-                passwords.keep(image.access().users());
+                userSessions.closeDeletedUsers();
+                passwords.retainUsers(image.access().users());
             });
-            sessions.follow();
+            userSessions.closeDeletedUsers();
         }
     }
 
-    /** Tells whether users are known yet; before that a login is neither good nor bad. */
+    /** Returns whether the users are loaded. Until then a login can be neither accepted nor rejected. */
     public boolean knowsUsers() {
         return metadata != null;
     }
@@ -135,45 +135,45 @@ public final class Security implements AutoCloseable {
         return tls;
     }
 
-    public Guard guard() {
-        return guard;
+    public Authorizer authorizer() {
+        return authorizer;
     }
 
-    public Logins logins() {
-        return logins;
+    public PasswordAuthenticator authenticator() {
+        return authenticator;
     }
 
-    public Sessions sessions() {
-        return sessions;
+    public UserSessions sessions() {
+        return userSessions;
     }
 
-    public Clients clients() {
-        return clients;
+    public ClientRegistry clients() {
+        return clientRegistry;
     }
 
-    public Throttles throttles() {
-        return throttles;
+    public ClientQuotaManager quotaManager() {
+        return quotaManager;
     }
 
     public AccessAdmin admin() {
         return admin;
     }
 
-    public Audit audit() {
-        return audit;
+    public AuditLog audit() {
+        return auditLog;
     }
 
-    /** Tells nothing with {@code security=off}. */
-    public void tell(Samples samples) {
+    /** Adds the security metrics; none with {@code security=off}. */
+    public void collect(Samples samples) {
         tls.ifPresent(certificates -> {
-            samples.tell(Metric.CERTIFICATE_END, certificates.end().getEpochSecond());
-            samples.tell(Metric.CERTIFICATE_FILES_BAD, certificates.isOutdated());
-            audit.tell(samples);
-            throttles.tell(samples);
-            Map<Lack, Long> insecure = clients.countInsecure();
-            for (Lack lack : List.of(Lack.TLS, Lack.LOGIN, Lack.RULE)) {
-                long connections = insecure.getOrDefault(lack, 0L);
-                samples.tell(Metric.ACCESS_INSECURE_CONNECTIONS, connections, lack.label());
+            samples.add(Metric.CERTIFICATE_END, certificates.earliestExpiry().getEpochSecond());
+            samples.add(Metric.CERTIFICATE_FILES_BAD, certificates.isOutdated());
+            auditLog.report(samples);
+            quotaManager.collect(samples);
+            Map<Reason, Long> insecure = clientRegistry.countInsecure();
+            for (Reason reason : List.of(Reason.TLS, Reason.LOGIN, Reason.RULE)) {
+                long connections = insecure.getOrDefault(reason, 0L);
+                samples.add(Metric.ACCESS_INSECURE_CONNECTIONS, connections, reason.label());
             }
         });
     }
@@ -185,6 +185,6 @@ public final class Security implements AutoCloseable {
             listening.close();
         }
         thread.shutdownNow();
-        audit.sumUp();
+        auditLog.logSummary();
     }
 }

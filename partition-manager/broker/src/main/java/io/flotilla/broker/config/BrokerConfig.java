@@ -3,15 +3,15 @@ package io.flotilla.broker.config;
 import io.flotilla.broker.access.SecuritySettings;
 import io.flotilla.broker.group.GroupSettings;
 import io.flotilla.broker.kafka.net.KafkaLimits;
-import io.flotilla.manager.ControllerSettings;
-import io.flotilla.manager.LeaderWorkSettings;
+import io.flotilla.manager.LeaderReconcilerSettings;
+import io.flotilla.manager.controller.ControllerSettings;
 import io.flotilla.protocol.address.HostPort;
 import io.flotilla.raftlog.catchup.CatchUpSettings;
 import io.flotilla.raftlog.partition.PartitionSettings;
 import io.flotilla.raftlog.partition.repair.ScrubSettings;
 import io.flotilla.raftlog.partition.rules.RetentionSettings;
 import io.flotilla.raftlog.raft.RaftSettings;
-import io.flotilla.raftlog.raft.tls.TlsFiles;
+import io.flotilla.raftlog.tls.TlsFiles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -23,17 +23,17 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What one broker runs on. Every value has been checked; {@link BrokerKeys} documents them.
+ * The validated configuration of one broker. {@link BrokerKeys} documents the settings.
  *
  * @param dataDirectory absolute
- * @param rack          empty for none
- * @param listeners     addresses to bind
- * @param advertised    addresses others use
- * @param raftTls       certificates for Raft alone; without them it goes by {@code security}
- * @param autoCreateTopics whether a topic that a Kafka client names is made if it is not there
- * @param retentionCheckInterval pause between two looks for records that topics need not keep
- * @param metricsPartitionsMax   replicas that metrics tell one by one
- * @param metricsGroupsMax       pairs of consumer group and topic whose lag metrics tell
+ * @param rack empty for none
+ * @param listeners addresses to bind
+ * @param advertised addresses that clients and other brokers use
+ * @param raftTls certificates for Raft only; without them Raft follows {@code security}
+ * @param autoCreateTopics whether a topic is created when a Kafka client first uses it
+ * @param retentionCheckInterval how often the broker checks for segments to delete
+ * @param metricsPartitionsMax number of replicas that get their own metric series
+ * @param metricsGroupsMax number of pairs of consumer group and topic that get lag metrics
  */
 public record BrokerConfig(
         int nodeId,
@@ -63,19 +63,20 @@ public record BrokerConfig(
         int metricsGroupsMax) {
 
     /**
-     * How brokers look after the cluster.
+     * The settings of the control plane.
      *
-     * @param heartbeatInterval between two signs of life of this broker
-     * @param controller        when this broker leads the metadata
-     * @param leaderWork        for the groups this broker leads
+     * @param heartbeatInterval between two heartbeats of this broker
+     * @param controller used while this broker leads the metadata group
+     * @param leaderWork used for the Raft groups that this broker leads
      */
-    public record Control(Duration heartbeatInterval, ControllerSettings controller, LeaderWorkSettings leaderWork) {}
+    public record Control(
+            Duration heartbeatInterval, ControllerSettings controller, LeaderReconcilerSettings leaderWork) {}
 
     /**
-     * What a topic gets whose creator does not say.
+     * The defaults of new topics.
      *
-     * @param deleteGrace how long it can be undeleted; zero purges it at once
-     * @param cleanup     settings of compaction and of segments' age that differ from the cluster's defaults
+     * @param deleteGrace how long a deleted topic can be undeleted; zero purges it at once
+     * @param cleanup compaction and segment age settings that differ from the cluster's defaults
      */
     public record TopicDefaults(
             int partitionCount,
@@ -86,10 +87,10 @@ public record BrokerConfig(
             Map<String, String> cleanup) {}
 
     /**
-     * Bounds of what clients may ask for at one time.
+     * Limits on concurrent client work.
      *
-     * @param appendInFlightBytesMax       over the broker
-     * @param appendStreamInFlightBytesMax per partition of a stream, at most the above
+     * @param appendInFlightBytesMax for the whole broker
+     * @param appendStreamInFlightBytesMax for each partition of a stream; at most {@code appendInFlightBytesMax}
      */
     public record Limits(
             int appendInFlightBytesMax,
@@ -101,21 +102,21 @@ public record BrokerConfig(
             int requestThreads) {}
 
     /**
-     * When the disk is too full.
+     * The settings of the disk monitor.
      *
-     * @param reserveBytes  room that must be left, 0 for none
-     * @param checkInterval between two looks
+     * @param reserveBytes free space that must remain, 0 for none
+     * @param checkInterval between two checks
      */
     public record Disk(long reserveBytes, Duration checkInterval) {}
 
-    /** Silence of a leader after which a follower stands for election: a random time between the two. */
+    /** The range from which a follower picks its random election timeout. */
     public record RaftTimeouts(Duration electionMin, Duration electionMax) {}
 
     /**
-     * How replicas that were away become equal to the others again.
+     * How lagging replicas catch up.
      *
-     * @param raftLogKeptBytesMax up to here by a partition's Raft log
-     * @param files               beyond by files
+     * @param raftLogKeptBytesMax up to this lag they catch up from the partition's Raft log
+     * @param files beyond it they fetch segment files
      */
     public record CatchUp(int raftLogKeptBytesMax, CatchUpSettings files) {}
 
@@ -137,20 +138,20 @@ public record BrokerConfig(
     }
 
     /**
-     * Checks settings given by name, as tests and embedded clusters do. Every character of a value is meant.
+     * Validates settings given by name, for tests and embedded clusters. Values are taken literally.
      *
-     * @throws ConfigException if a key is unknown or a value is wrong
+     * @throws ConfigException if a key is unknown or a value is invalid
      */
     public static BrokerConfig of(Map<String, String> settings) {
         return ConfigSources.ofProgram(settings);
     }
 
     /**
-     * @param known what is wrong with the sources of the settings
-     * @throws ConfigException if anything is wrong, with all of it
+     * @param known problems already found in the sources of the settings
+     * @throws ConfigException with all problems, if there are any
      */
-    static BrokerConfig from(Settings settings, Collection<Complaint> known) {
-        settings.requireGood(
+    static BrokerConfig from(Settings settings, Collection<ConfigProblem> known) {
+        settings.validate(
                 known,
                 List.of(
                         BrokerConfig::listeners,
@@ -166,7 +167,7 @@ public record BrokerConfig(
                         BrokerConfig::groups));
         return new BrokerConfig(
                 settings.integer(BrokerKeys.NODE_ID),
-                settings.folder(BrokerKeys.DATA_DIR),
+                settings.directory(BrokerKeys.DATA_DIR),
                 settings.parsed(BrokerKeys.RACK, text -> text),
                 listeners(settings),
                 advertised(settings),
@@ -216,18 +217,18 @@ public record BrokerConfig(
         }
         Listeners shown = advertised.get();
         if (shown.http().isPresent() || shown.https().isPresent()) {
-            throw settings.wrong(
+            throw settings.invalid(
                     BrokerKeys.ADVERTISED_LISTENERS, "HTTP is not advertised; leave it out here, 'listeners' opens it");
         }
         if (shown.grpc().isWildcard()
                 || shown.internal().isWildcard()
                 || shown.kafka().filter(HostPort::isWildcard).isPresent()) {
-            throw settings.wrong(
+            throw settings.invalid(
                     BrokerKeys.ADVERTISED_LISTENERS, "others cannot reach 'every address'; name this machine");
         }
         Listeners bound = listeners(settings);
         if (shown.kafka().isPresent() && bound.kafka().isEmpty()) {
-            throw settings.wrong(
+            throw settings.invalid(
                     BrokerKeys.ADVERTISED_LISTENERS,
                     "'listeners' opens no port named KAFKA; add it there, or leave it out");
         }
@@ -246,7 +247,7 @@ public record BrokerConfig(
         long heartbeatMillis = settings.number(BrokerKeys.HEARTBEAT_INTERVAL);
         long sessionMillis = settings.number(BrokerKeys.SESSION_TIMEOUT);
         if (sessionMillis < 2 * heartbeatMillis) {
-            throw settings.wrong(
+            throw settings.invalid(
                     BrokerKeys.SESSION_TIMEOUT,
                     "one heartbeat may get lost; make it twice broker.heartbeat.interval.ms = " + heartbeatMillis
                             + " or more");
@@ -258,12 +259,12 @@ public record BrokerConfig(
                 Duration.ofMillis(settings.number(BrokerKeys.REPLACEMENT_DELAY)),
                 settings.integer(BrokerKeys.MOVES_MAX),
                 ControllerSettings.DEFAULT.retryDelay());
-        LeaderWorkSettings leaderWork = new LeaderWorkSettings(
-                LeaderWorkSettings.DEFAULT.interval(),
-                LeaderWorkSettings.DEFAULT.changesMax(),
-                LeaderWorkSettings.DEFAULT.handOversMax(),
+        LeaderReconcilerSettings leaderWork = new LeaderReconcilerSettings(
+                LeaderReconcilerSettings.DEFAULT.interval(),
+                LeaderReconcilerSettings.DEFAULT.changesMax(),
+                LeaderReconcilerSettings.DEFAULT.transfersMax(),
                 Duration.ofMillis(settings.number(BrokerKeys.LEADER_RETURN_DELAY)),
-                LeaderWorkSettings.DEFAULT.retryDelay());
+                LeaderReconcilerSettings.DEFAULT.retryDelay());
         return new Control(Duration.ofMillis(heartbeatMillis), controller, leaderWork);
     }
 
@@ -272,7 +273,7 @@ public record BrokerConfig(
         long max = settings.number(BrokerKeys.GROUP_SESSION_TIMEOUT_MAX);
         long session = settings.number(BrokerKeys.GROUP_SESSION_TIMEOUT);
         if (session < min || session > max) {
-            throw settings.wrong(
+            throw settings.invalid(
                     BrokerKeys.GROUP_SESSION_TIMEOUT,
                     "members could not ask for it; make it group.min.session.timeout.ms = " + min
                             + " to group.max.session.timeout.ms = " + max);
@@ -291,7 +292,7 @@ public record BrokerConfig(
         int batchBytesMax = settings.integer(BrokerKeys.MESSAGE_MAX_BYTES);
         int segmentBytesMax = settings.integer(BrokerKeys.SEGMENT_BYTES);
         if (batchBytesMax > segmentBytesMax) {
-            throw settings.wrong(
+            throw settings.invalid(
                     BrokerKeys.SEGMENT_BYTES,
                     "a segment must hold a batch; make it message.max.bytes = " + batchBytesMax + " or more");
         }
@@ -314,7 +315,7 @@ public record BrokerConfig(
         });
     }
 
-    /** What decides about topics whose creator does not say, by the names of this broker's settings. */
+    /** Returns the topic defaults by the names of the broker's settings. */
     public Map<String, String> topicDefaultsByName() {
         Map<ConfigKey, Object> values = Map.of(
                 BrokerKeys.NUM_PARTITIONS, topicDefaults.partitionCount(),
@@ -336,7 +337,7 @@ public record BrokerConfig(
         int broker = settings.integer(BrokerKeys.APPEND_BYTES);
         int stream = settings.integer(BrokerKeys.APPEND_STREAM_BYTES);
         if (stream > broker) {
-            throw settings.wrong(
+            throw settings.invalid(
                     BrokerKeys.APPEND_STREAM_BYTES,
                     "one stream cannot have more than append.in.flight.bytes.max; lower it, or raise that");
         }
@@ -354,7 +355,7 @@ public record BrokerConfig(
         return new KafkaLimits(
                 Math.min(settings.integer(BrokerKeys.KAFKA_REQUEST_BYTES), settings.integer(BrokerKeys.APPEND_BYTES)),
                 settings.integer(BrokerKeys.KAFKA_REQUESTS_PER_CONNECTION),
-                // The rest of the files is for partitions: a replica that cannot open one stops.
+                // The other half is reserved for partitions: a replica that cannot open a file stops.
                 (int) Math.min(
                         settings.integer(BrokerKeys.KAFKA_CONNECTIONS),
                         Capacity.Machine.current().files() / 2),
@@ -368,7 +369,7 @@ public record BrokerConfig(
         int min = settings.integer(BrokerKeys.ELECTION_TIMEOUT_MIN);
         int max = settings.integer(BrokerKeys.ELECTION_TIMEOUT_MAX);
         if (max <= min) {
-            throw settings.wrong(
+            throw settings.invalid(
                     BrokerKeys.ELECTION_TIMEOUT_MAX,
                     "it must be above raft.election.timeout.min.ms = " + min + "; raise it, or lower that");
         }

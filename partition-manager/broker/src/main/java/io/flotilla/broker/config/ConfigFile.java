@@ -15,29 +15,29 @@ import java.util.regex.Pattern;
 final class ConfigFile {
     private static final int BYTES_MAX = 1 << 20;
 
-    /** A backslash, itself not escaped, before a character that has no escape: it would vanish. */
+    /** An unescaped backslash before a character that has no escape sequence. Parsing would drop it silently. */
     private static final Pattern LOST_BACKSLASH =
             Pattern.compile("(?<!\\\\)(?:\\\\\\\\)*(\\\\[^\\\\tnrfu=:#! \"'\\r\\n])");
 
     private static final String BACKSLASH_REMEDY = "write / in a path, and \\\\ for a backslash";
 
     private final Path file;
-    private final List<Complaint> complaints;
-    private final List<WrittenSetting> settings = new ArrayList<>();
+    private final List<ConfigProblem> problems;
+    private final List<RawSetting> settings = new ArrayList<>();
 
-    private ConfigFile(Path file, List<Complaint> complaints) {
+    private ConfigFile(Path file, List<ConfigProblem> problems) {
         this.file = file;
-        this.complaints = complaints;
+        this.problems = problems;
     }
 
     /**
-     * The settings in their order.
+     * Returns the settings in file order.
      *
-     * @param complaints takes what is wrong with lines that are no settings
+     * @param problems receives the problems of lines that are not settings
      * @throws ConfigException if the file cannot be read
      */
-    static List<WrittenSetting> read(Path file, List<Complaint> complaints) {
-        ConfigFile read = new ConfigFile(file, complaints);
+    static List<RawSetting> read(Path file, List<ConfigProblem> problems) {
+        ConfigFile read = new ConfigFile(file, problems);
         SettingsFile.lines(bytes(file), SettingsFile.Backslash.ESCAPE).forEach(read::add);
         return read.settings;
     }
@@ -50,9 +50,9 @@ final class ConfigFile {
             }
             return bytes;
         } catch (IOException unreadable) {
-            String reason = Files.isDirectory(file) ? "it is a folder" : FileTrouble.of(unreadable);
+            String reason = Files.isDirectory(file) ? "it is a folder" : FileErrors.describe(unreadable);
             throw new ConfigException(
-                    new Complaint(
+                    new ConfigProblem(
                             "cannot read configuration file " + file.toAbsolutePath() + ": " + reason,
                             "check the path after --config, and the file's permissions"),
                     unreadable);
@@ -65,26 +65,27 @@ final class ConfigFile {
         try {
             entry = line.entry();
         } catch (IllegalArgumentException malformed) {
-            complaints.add(new Complaint(
+            problems.add(new ConfigProblem(
                     "'" + line.text() + "' (" + origin + ") has a \\u without four hexadecimal digits behind it",
                     BACKSLASH_REMEDY));
             return;
         }
         if (line.hasSeparator() || BrokerKeys.BY_NAME.containsKey(entry.name())) {
-            settings.add(new WrittenSetting(entry.name(), entry.value(), Source.FILE, origin, fault(line)));
+            settings.add(new RawSetting(entry.name(), entry.value(), Source.FILE, origin, fault(line)));
         } else if (!entry.name().isEmpty()) {
-            complaints.add(new Complaint(
+            problems.add(new ConfigProblem(
                     "'" + line.text() + "' (" + origin + ") is no setting", "write name=value, or # before a comment"));
         }
     }
 
-    private static Optional<Complaint> fault(SettingsFile.Line line) {
+    private static Optional<ConfigProblem> fault(SettingsFile.Line line) {
         if (!line.isUtf8()) {
-            return Optional.of(new Complaint("its line is not written in UTF-8", "save the file as UTF-8"));
+            return Optional.of(new ConfigProblem("its line is not written in UTF-8", "save the file as UTF-8"));
         }
         Matcher lost = LOST_BACKSLASH.matcher(line.text());
         return lost.find()
-                ? Optional.of(new Complaint("the backslash of '" + lost.group(1) + "' would vanish", BACKSLASH_REMEDY))
+                ? Optional.of(
+                        new ConfigProblem("the backslash of '" + lost.group(1) + "' would vanish", BACKSLASH_REMEDY))
                 : Optional.empty();
     }
 }

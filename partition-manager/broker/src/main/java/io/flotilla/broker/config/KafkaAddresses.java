@@ -12,20 +12,19 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the addresses of a Kafka file into those of a Flotilla broker: clients of Kafka find it where they are used to, and the
- * same hosts get this broker's own ports beside that. Whatever it makes of them is noted, since a cluster is formed by what
- * stands here.
+ * Converts the addresses in a Kafka configuration file into Flotilla's. Kafka clients keep their address, and the gRPC and Raft
+ * ports are added on the same host. Every conversion is logged, because the cluster forms from the result.
  */
 final class KafkaAddresses {
     private static final Pattern THIS_MACHINE = Pattern.compile("localhost|127\\..*|\\[?::1]?");
 
-    /** Where a Kafka broker finds the metadata, in the order in which they say most. */
+    /** The settings by which a Kafka broker finds the metadata, most informative first. */
     private static final List<String> METADATA =
             List.of("controller.quorum.voters", "controller.quorum.bootstrap.servers", "zookeeper.connect");
 
     private static final int GRPC_PORT = 9094;
 
-    /** For files that have Kafka's clients come to one of this broker's usual ports. */
+    /** Used if Kafka's listener occupies one of this broker's default ports. */
     private static final int OTHER_GRPC_PORT = 9194;
 
     private static final Set<String> OWN_PORTS = Set.of(Integer.toString(GRPC_PORT), Integer.toString(GRPC_PORT + 1));
@@ -34,7 +33,7 @@ final class KafkaAddresses {
     private final Map<String, Setting> kafka;
     private final List<String> notes;
 
-    /** Name of the Kafka listener that has a port here. */
+    /** The name of the Kafka listener that this broker opens. */
     private Optional<String> opened = Optional.empty();
 
     private KafkaAddresses(Map<ConfigKey, Setting> settings, Map<String, Setting> kafka, List<String> notes) {
@@ -44,9 +43,9 @@ final class KafkaAddresses {
     }
 
     /**
-     * @param settings gets what follows from {@code kafka}
-     * @param kafka    settings that only Kafka has, by name
-     * @param notes    gets what an operator should know
+     * @param settings receives the settings derived from {@code kafka}
+     * @param kafka settings that only Kafka has, by name
+     * @param notes receives messages for the operator
      */
     static void convert(Map<ConfigKey, Setting> settings, Map<String, Setting> kafka, List<String> notes) {
         KafkaAddresses addresses = new KafkaAddresses(settings, kafka, notes);
@@ -54,7 +53,7 @@ final class KafkaAddresses {
         addresses.convertAdvertised();
         if (!settings.containsKey(BrokerKeys.SEEDS)) {
             METADATA.stream()
-                    .filter(name -> !KafkaListener.words(kafka, name).isEmpty())
+                    .filter(name -> !KafkaListenerEntry.listValue(kafka, name).isEmpty())
                     .findFirst()
                     .ifPresent(name -> addresses.findSeeds(Objects.requireNonNull(kafka.get(name))));
         }
@@ -62,40 +61,42 @@ final class KafkaAddresses {
 
     private void convertListeners() {
         Setting written = listenersWritten();
-        Optional<List<KafkaListener>> listeners = listenersOf(written);
+        Optional<List<KafkaListenerEntry>> listeners = listenersOf(written);
         if (written == null || listeners.isEmpty()) {
             return;
         }
-        Optional<KafkaListener> first = listeners.get().stream().findFirst();
+        Optional<KafkaListenerEntry> first = listeners.get().stream().findFirst();
         String converted = converted(first);
-        Optional<KafkaListener> guarded = listeners.get().stream()
+        Optional<KafkaListenerEntry> secured = listeners.get().stream()
                 .filter(listener -> !listener.protocol().equals("PLAINTEXT"))
                 .findFirst();
-        if (guarded.isPresent()) {
+        if (secured.isPresent()) {
             settings.put(
                     BrokerKeys.LISTENERS,
                     written.unusable(
-                            guarded.get().name()
+                            secured.get().name()
                                     + " has clients prove who they are or encrypts, which the setting security decides here",
                             "set security=required with tls.*, or off if that will do, and write listeners="
                                     + converted));
             return;
         }
-        opened = first.map(KafkaListener::name);
+        opened = first.map(KafkaListenerEntry::name);
         settings.put(
                 BrokerKeys.LISTENERS,
                 new Setting("listeners", converted, "from " + written.value() + ", " + written.origin()));
         notes.add("listeners are " + converted + " in place of " + written.value() + " (" + written.origin()
                 + "): clients of Kafka connect to KAFKA, those of Flotilla to GRPC");
         if (listeners.get().size() > 1) {
-            String others =
-                    listeners.get().stream().skip(1).map(KafkaListener::name).collect(Collectors.joining(", "));
+            String others = listeners.get().stream()
+                    .skip(1)
+                    .map(KafkaListenerEntry::name)
+                    .collect(Collectors.joining(", "));
             notes.add("not opened: " + others + ", since a broker has one address for clients of Kafka, here that of "
                     + listeners.get().get(0).name());
         }
     }
 
-    /** Kafka listens at port 9092 if its file does not say. */
+    /** Kafka listens on port 9092 by default. */
     private @Nullable Setting listenersWritten() {
         Setting written = settings.get(BrokerKeys.LISTENERS);
         return written == null
@@ -105,25 +106,25 @@ final class KafkaAddresses {
                 : written;
     }
 
-    /** This broker's own ports beside the one that clients of Kafka are used to. */
-    private static String converted(Optional<KafkaListener> kafka) {
-        String host = kafka.map(KafkaListener::host)
+    /** Returns a value for {@code listeners} with this broker's own ports next to the Kafka port. */
+    private static String converted(Optional<KafkaListenerEntry> kafka) {
+        String host = kafka.map(KafkaListenerEntry::host)
                 .filter(Predicate.not(String::isEmpty))
                 .orElse("0.0.0.0");
-        Optional<String> port = kafka.map(KafkaListener::port);
+        Optional<String> port = kafka.map(KafkaListenerEntry::port);
         int grpcPort = port.filter(OWN_PORTS::contains).isPresent() ? OTHER_GRPC_PORT : GRPC_PORT;
         return text(host, grpcPort, grpcPort + 1, port);
     }
 
-    /** Clients are told the address that Kafka tells them of the listener which is open here. */
+    /** Advertises the address that Kafka would advertise for the opened listener. */
     private void convertAdvertised() {
         Setting written = settings.get(BrokerKeys.ADVERTISED_LISTENERS);
-        Optional<List<KafkaListener>> listeners = listenersOf(written);
+        Optional<List<KafkaListenerEntry>> listeners = listenersOf(written);
         Optional<Listeners> bound = bound();
         if (written == null || listeners.isEmpty() || bound.isEmpty()) {
             return;
         }
-        Optional<KafkaListener> shown = listeners.get().stream()
+        Optional<KafkaListenerEntry> shown = listeners.get().stream()
                 .filter(listener -> opened.filter(listener.name()::equals).isPresent())
                 .findFirst()
                 .or(() -> listeners.get().stream().findFirst())
@@ -153,11 +154,11 @@ final class KafkaAddresses {
                 + kafkaPort.map(port -> ",KAFKA://" + host + ":" + port).orElse("");
     }
 
-    private Optional<List<KafkaListener>> listenersOf(@Nullable Setting setting) {
-        return setting == null ? Optional.empty() : KafkaListener.parse(setting.value(), kafka);
+    private Optional<List<KafkaListenerEntry>> listenersOf(@Nullable Setting setting) {
+        return setting == null ? Optional.empty() : KafkaListenerEntry.parse(setting.value(), kafka);
     }
 
-    /** Empty if they are wrong, which is told when the setting itself is read. */
+    /** Empty if the value is invalid, which is reported when the setting itself is read. */
     private Optional<Listeners> bound() {
         return parsed(BrokerKeys.LISTENERS);
     }
@@ -173,8 +174,8 @@ final class KafkaAddresses {
     }
 
     /**
-     * A Kafka broker finds the metadata at controllers or at ZooKeeper, a Flotilla broker among its own kind. So only two
-     * cases are clear: nobody but this machine is named, or controllers that are brokers too.
+     * Derives {@code cluster.seeds}. Kafka keeps its metadata on controllers or in ZooKeeper, and Flotilla on brokers. So only
+     * two cases are unambiguous: only this machine is named, or the controllers are also brokers.
      */
     private void findSeeds(Setting metadata) {
         Setting node = settings.get(BrokerKeys.NODE_ID);
@@ -182,8 +183,8 @@ final class KafkaAddresses {
         if (node == null || bound.isEmpty()) {
             return;
         }
-        List<String> named = KafkaListener.words(kafka, metadata.name());
-        boolean combined = KafkaListener.words(kafka, "process.roles").contains("controller");
+        List<String> named = KafkaListenerEntry.listValue(kafka, metadata.name());
+        boolean combined = KafkaListenerEntry.listValue(kafka, "process.roles").contains("controller");
         boolean voters = metadata.name().equals(METADATA.get(0));
         String origin = "from " + metadata.name() + " = '" + metadata.value() + "', " + metadata.origin();
         if (isAlone(node, named, voters)) {
@@ -208,7 +209,7 @@ final class KafkaAddresses {
         }
     }
 
-    /** Several controllers on this machine are brokers of one cluster, with ports that the file does not tell. */
+    /** Several controllers on this machine are brokers of one cluster, whose ports the file does not contain. */
     private static boolean isAlone(Setting node, List<String> named, boolean voters) {
         if (voters && named.size() > 1) {
             return false;
@@ -241,7 +242,7 @@ final class KafkaAddresses {
         return THIS_MACHINE.matcher(host(address)).matches();
     }
 
-    /** The host of {@code id@host:port/path}, of which all but the host can be missing. */
+    /** Returns the host of {@code id@host:port/path}, in which all other parts are optional. */
     private static String host(String address) {
         String behind = address.substring(address.indexOf('@') + 1);
         int colon = behind.lastIndexOf(':');

@@ -2,20 +2,20 @@ package io.flotilla.broker.config;
 
 import io.flotilla.broker.access.SecurityMode;
 import io.flotilla.raftlog.raft.RaftSettings;
-import io.flotilla.raftlog.raft.tls.TlsFiles;
-import io.flotilla.raftlog.raft.tls.TlsFiles.Part;
-import io.flotilla.raftlog.raft.tls.TlsIdentity;
-import io.flotilla.raftlog.raft.tls.UnusableTlsFile;
+import io.flotilla.raftlog.tls.TlsFiles;
+import io.flotilla.raftlog.tls.TlsFiles.Part;
+import io.flotilla.raftlog.tls.TlsIdentity;
+import io.flotilla.raftlog.tls.UnusableTlsFile;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The settings of TLS between brokers. All of them are set, or none. */
+/** The {@code raft.tls.*} settings, for TLS between brokers. Either all of them are set, or none. */
 public final class RaftTls {
     private RaftTls() {}
 
-    /** Checks all that can be checked before the broker knows its cluster. */
+    /** Validates everything that does not depend on the cluster id. */
     static Optional<TlsFiles> of(Settings settings, RaftSettings.Transport.Kind transport) {
         Map<Part, Path> given = new EnumMap<>(Part.class);
         for (Part part : Part.values()) {
@@ -26,7 +26,7 @@ public final class RaftTls {
             return Optional.empty();
         }
         if (transport != RaftSettings.Transport.Kind.NETTY) {
-            throw settings.wrong(
+            throw settings.invalid(
                     BrokerKeys.RAFT_TRANSPORT,
                     "it has no TLS, which raft.tls.* asks for; choose netty, or remove raft.tls.*");
         }
@@ -42,7 +42,8 @@ public final class RaftTls {
         Path path = given.get(part);
         if (path == null) {
             String other = keyOf(given.keySet().iterator().next()).name();
-            throw settings.wrong(keyOf(part), "it must be set too, since " + other + " is; set all raft.tls.* or none");
+            throw settings.invalid(
+                    keyOf(part), "it must be set too, since " + other + " is; set all raft.tls.* or none");
         }
         return path;
     }
@@ -52,7 +53,7 @@ public final class RaftTls {
             TlsIdentity unused = TlsIdentity.load(files);
             return files;
         } catch (UnusableTlsFile unusable) {
-            throw settings.wrong(keyOf(unusable.part()), String.valueOf(unusable.getMessage()));
+            throw settings.invalid(keyOf(unusable.part()), String.valueOf(unusable.getMessage()));
         }
     }
 
@@ -64,8 +65,8 @@ public final class RaftTls {
         };
     }
 
-    /** Gives Raft the files of {@code raft.tls.*}, which never take plain text, or else what {@code security} asks for. */
-    public static RaftSettings.Transport protect(BrokerConfig config, RaftSettings.Transport plain) {
+    /** Configures Raft with the {@code raft.tls.*} files, which never allow plain text, or else according to {@code security}. */
+    public static RaftSettings.Transport applyTo(BrokerConfig config, RaftSettings.Transport plain) {
         boolean optional = config.security().mode() == SecurityMode.OPTIONAL;
         return config.raftTls()
                 .map(plain::withTls)
@@ -73,8 +74,8 @@ public final class RaftTls {
                 .orElse(plain);
     }
 
-    /** The setting at fault, its value and the remedy, for what showed only once the broker knew its cluster. */
-    public static String complaint(BrokerConfig config, UnusableTlsFile unusable) {
+    /** Names the setting, its value and the remedy for a problem that appears only once the broker knows its cluster. */
+    public static String errorMessage(BrokerConfig config, UnusableTlsFile unusable) {
         Part part = unusable.part();
         ConfigKey key = config.raftTls().isPresent() ? keyOf(part) : SecurityKeys.keyOf(part);
         TlsFiles files = config.raftTls()

@@ -4,14 +4,14 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.flotilla.raftlog.segment.DiskFile;
-import io.flotilla.raftlog.segment.DurableFiles;
+import io.flotilla.raftlog.io.DiskFile;
+import io.flotilla.raftlog.io.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Finds out whether a folder's disk still does what a log needs of it. */
+/** Tests whether a directory's disk still accepts durable writes. */
 final class DiskProbe {
     private static final String FILE = "disk-probe";
     private static final int BYTES = 4 << 10;
@@ -19,17 +19,17 @@ final class DiskProbe {
     private DiskProbe() {}
 
     /**
-     * Writes a file, makes it and its name durable, and deletes it.
+     * Writes a file, syncs it and its directory, and deletes it.
      *
      * @throws IOException if any of that fails
      */
-    static void check(Path folder) throws IOException {
-        Path file = folder.resolve(FILE);
+    static void check(Path directory) throws IOException {
+        Path file = directory.resolve(FILE);
         try (DiskFile written = DiskFile.open(file, CREATE, TRUNCATE_EXISTING, WRITE)) {
             written.write(ByteBuffer.allocate(BYTES), 0);
             written.force();
         }
-        DurableFiles.syncFolder(folder);
+        DurableFiles.syncDirectory(directory);
         Files.delete(file);
     }
 }

@@ -12,30 +12,30 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts and times what clients have a broker do.
+ * Counts and times client requests.
  *
- * <p>Each method costs some tens of nanoseconds, made of adders that threads do not contend for, and allocates nothing;
- * {@link #called} does once for each method.
+ * <p>Each method takes tens of nanoseconds, uses uncontended adders and allocates nothing, except that {@link #called} allocates
+ * once for each method name.
  *
  * <p>Threading: safe for all threads.
  */
 public final class ClientMetrics {
-    private final Latencies appends = new Latencies();
+    private final LatencyHistogram appends = new LatencyHistogram();
     private final LongAdder appendedBytes = new LongAdder();
     private final LongAdder appendedRecords = new LongAdder();
     private final LongAdder duplicates = new LongAdder();
     private final Map<ErrorCode, LongAdder> appendErrors = byCode();
-    private final Latencies fetches = new Latencies();
+    private final LatencyHistogram fetches = new LatencyHistogram();
     private final LongAdder fetchedBytes = new LongAdder();
     private final LongAdder fetchedRecords = new LongAdder();
     private final Map<ErrorCode, LongAdder> errors = byCode();
 
     /** By the name of the method: as many as the services have. */
-    private final Map<String, Latencies> calls = new ConcurrentHashMap<>();
+    private final Map<String, LatencyHistogram> calls = new ConcurrentHashMap<>();
 
     ClientMetrics() {}
 
-    /** All of them from the start, so that the first error is seen as an increase. */
+    /** Creates all counters up front, so that the first error shows as an increase. */
     private static Map<ErrorCode, LongAdder> byCode() {
         Map<ErrorCode, LongAdder> counters = new EnumMap<>(ErrorCode.class);
         for (ErrorCode code : ErrorCode.values()) {
@@ -45,12 +45,12 @@ public final class ClientMetrics {
     }
 
     /**
-     * A batch was answered.
+     * Records a completed append.
      *
-     * @param beganNanos when it came, by {@link System#nanoTime}
-     * @param bytes      as received
-     * @param result     null if it was not appended
-     * @param failure    why not, null if it was
+     * @param beganNanos when the batch arrived, by {@link System#nanoTime}
+     * @param bytes as received
+     * @param result null if it failed
+     * @param failure null if it succeeded
      */
     public void appended(long beganNanos, int bytes, @Nullable AppendResult result, @Nullable Throwable failure) {
         if (result == null) {
@@ -86,20 +86,20 @@ public final class ClientMetrics {
     }
 
     /**
-     * A unary call was answered.
+     * Records a completed unary call.
      *
      * @param method     one of the services' methods
      * @param beganNanos when it came, by {@link System#nanoTime}
      */
     public void called(String method, long beganNanos) {
-        Latencies latencies = calls.get(method);
-        if (latencies == null) {
-            latencies = calls.computeIfAbsent(method, first -> new Latencies());
+        LatencyHistogram latencyHistogram = calls.get(method);
+        if (latencyHistogram == null) {
+            latencyHistogram = calls.computeIfAbsent(method, first -> new LatencyHistogram());
         }
-        latencies.record(System.nanoTime() - beganNanos);
+        latencyHistogram.record(System.nanoTime() - beganNanos);
     }
 
-    /** Somebody was told of an error. */
+    /** Counts an error response. */
     public void refused(ErrorCode code) {
         counter(errors, code).increment();
     }
@@ -108,16 +108,16 @@ public final class ClientMetrics {
         return Objects.requireNonNull(counters.get(code)); // there is one for each
     }
 
-    void tell(Samples samples) {
-        samples.tell(Metric.APPEND_DURATION, appends);
-        samples.tell(Metric.APPEND_BYTES, appendedBytes.sum());
-        samples.tell(Metric.APPEND_RECORDS, appendedRecords.sum());
-        samples.tell(Metric.APPEND_DUPLICATES, duplicates.sum());
-        appendErrors.forEach((code, count) -> samples.tell(Metric.APPEND_ERRORS, count.sum(), code.name()));
-        samples.tell(Metric.FETCH_DURATION, fetches);
-        samples.tell(Metric.FETCH_BYTES, fetchedBytes.sum());
-        samples.tell(Metric.FETCH_RECORDS, fetchedRecords.sum());
-        calls.forEach((method, latencies) -> samples.tell(Metric.CALL_DURATION, latencies, method));
-        errors.forEach((code, count) -> samples.tell(Metric.ERRORS, count.sum(), code.name()));
+    void collect(Samples samples) {
+        samples.add(Metric.APPEND_DURATION, appends);
+        samples.add(Metric.APPEND_BYTES, appendedBytes.sum());
+        samples.add(Metric.APPEND_RECORDS, appendedRecords.sum());
+        samples.add(Metric.APPEND_DUPLICATES, duplicates.sum());
+        appendErrors.forEach((code, count) -> samples.add(Metric.APPEND_ERRORS, count.sum(), code.name()));
+        samples.add(Metric.FETCH_DURATION, fetches);
+        samples.add(Metric.FETCH_BYTES, fetchedBytes.sum());
+        samples.add(Metric.FETCH_RECORDS, fetchedRecords.sum());
+        calls.forEach((method, latencyHistogram) -> samples.add(Metric.CALL_DURATION, latencyHistogram, method));
+        errors.forEach((code, count) -> samples.add(Metric.ERRORS, count.sum(), code.name()));
     }
 }

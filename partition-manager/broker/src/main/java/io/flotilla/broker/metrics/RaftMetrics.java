@@ -10,19 +10,17 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Counts and times what a broker's members of Raft groups do.
- *
- * <p>A flush costs some tens of nanoseconds more; the others are rare.
+ * Counts and times the events of a broker's Raft members. Recording a flush takes tens of nanoseconds; the other events are rare.
  *
  * <p>Threading: safe for all threads.
  */
 final class RaftMetrics implements RaftObserver {
-    private final Latencies flushes = new Latencies();
+    private final LatencyHistogram flushes = new LatencyHistogram();
     private final LongAdder gained = new LongAdder();
     private final LongAdder lost = new LongAdder();
     private final LongAdder elections = new LongAdder();
 
-    /** By reason, all from the start, so that the first one is seen as an increase. */
+    /** By reason. All are created up front, so that the first refusal shows as an increase. */
     private final Map<String, LongAdder> refusals = RatisHost.refusalReasons().stream()
             .collect(Collectors.toUnmodifiableMap(Function.identity(), reason -> new LongAdder()));
 
@@ -33,7 +31,7 @@ final class RaftMetrics implements RaftObserver {
 
     @Override
     public void leadershipChanged(Leadership before, Leadership now) {
-        if (before.term() > 0 && now.term() > before.term()) { // else it has only learned at which term its group is
+        if (before.term() > 0 && now.term() > before.term()) { // from term 0 it has only learned the current term
             elections.add(now.term() - before.term());
         }
         if (now.isLeader() && !before.isLeader()) {
@@ -48,11 +46,11 @@ final class RaftMetrics implements RaftObserver {
         Objects.requireNonNull(refusals.get(reason)).increment(); // there is one for each
     }
 
-    void tell(Samples samples) {
-        samples.tell(Metric.RAFT_FLUSH, flushes);
-        samples.tell(Metric.LEADERSHIP_CHANGES, gained.sum(), "gained");
-        samples.tell(Metric.LEADERSHIP_CHANGES, lost.sum(), "lost");
-        samples.tell(Metric.ELECTIONS, elections.sum());
-        refusals.forEach((reason, count) -> samples.tell(Metric.RAFT_REFUSALS, count.sum(), reason));
+    void collect(Samples samples) {
+        samples.add(Metric.RAFT_FLUSH, flushes);
+        samples.add(Metric.LEADERSHIP_CHANGES, gained.sum(), "gained");
+        samples.add(Metric.LEADERSHIP_CHANGES, lost.sum(), "lost");
+        samples.add(Metric.ELECTIONS, elections.sum());
+        refusals.forEach((reason, count) -> samples.add(Metric.RAFT_REFUSALS, count.sum(), reason));
     }
 }

@@ -3,7 +3,7 @@ package io.flotilla.broker.peer;
 import com.google.protobuf.UnsafeByteOperations;
 import io.flotilla.broker.concurrent.OpenStreams;
 import io.flotilla.broker.config.BrokerConfig;
-import io.flotilla.broker.identity.DataFolder;
+import io.flotilla.broker.identity.DataDirectory;
 import io.flotilla.broker.identity.Identity;
 import io.flotilla.broker.internal.v1.ChangePeerRequest;
 import io.flotilla.broker.internal.v1.ChangePeerResponse;
@@ -62,94 +62,92 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code flotilla.internal.v1.InternalService}. It answers Identify from the moment the port is open, the rest once this
- * broker's voter runs.
+ * Implements {@code flotilla.internal.v1.InternalService}. It serves Identify as soon as the port is open, and each other method
+ * once its handler is installed.
  */
 public final class InternalEndpoint extends InternalServiceImplBase {
     private final BrokerConfig config;
-    private final DataFolder folder;
+    private final DataDirectory directory;
     private final Executor executor;
     private final ScheduledExecutorService timer;
     private final OpenStreams streams;
     private final Function<Throwable, StatusRuntimeException> errors;
     private volatile @Nullable VoterMetadata voter;
-    private volatile @Nullable ServedReplicas replicas;
-    private volatile @Nullable ServedPeerChanges peerChanges;
-    private volatile @Nullable ServedMembers members;
-    private volatile @Nullable ServedOffsets offsets;
-    private volatile @Nullable ServedReplicaStates states;
-    private volatile @Nullable ServedVoters voters;
-    private volatile @Nullable ServedLeaders leaders;
+    private volatile @Nullable ReplicaFilesHandler replicas;
+    private volatile @Nullable ChangePeerHandler peerChanges;
+    private volatile @Nullable DescribeMemberHandler members;
+    private volatile @Nullable HighWatermarksHandler offsets;
+    private volatile @Nullable ReplicaStatesHandler states;
+    private volatile @Nullable DescribeVotersHandler voters;
+    private volatile @Nullable LeaderRequestHandler leaders;
     private volatile @Nullable Consumer<PeerId> heartbeats;
     private volatile Supplier<OptionalLong> steadyTime = OptionalLong::empty;
 
-    /**
-     * @param errors makes the status of a failure
-     */
+    /** @param errors converts a failure to a status */
     public InternalEndpoint(
             BrokerConfig config,
-            DataFolder folder,
+            DataDirectory directory,
             Executor executor,
             ScheduledExecutorService timer,
             OpenStreams streams,
             Function<Throwable, StatusRuntimeException> errors) {
         this.config = config;
-        this.folder = folder;
+        this.directory = directory;
         this.executor = executor;
         this.timer = timer;
         this.streams = streams;
         this.errors = errors;
     }
 
-    /** From now on this broker answers for the metadata group. */
+    /** Starts serving the metadata group's requests. */
     public void serve(VoterMetadata running) {
         voter = running;
     }
 
-    /** This broker answers for the metadata group no more. */
+    /** Stops serving the metadata group's requests. */
     public void withdrawVoter() {
         voter = null;
     }
 
-    /** From now on this broker tells who votes on the metadata. */
-    public void serve(ServedVoters described) {
+    /** Starts serving DescribeVoters. */
+    public void serve(DescribeVotersHandler described) {
         voters = described;
     }
 
-    /** From now on this broker gives its replicas' files. */
-    public void serve(ServedReplicas exported) {
+    /** Starts serving replica files. */
+    public void serve(ReplicaFilesHandler exported) {
         replicas = exported;
     }
 
-    /** From now on this broker changes the peers of groups it leads. */
-    public void serve(ServedPeerChanges changes) {
+    /** Starts serving ChangePeer. */
+    public void serve(ChangePeerHandler changes) {
         peerChanges = changes;
     }
 
-    /** From now on this broker tells how far its replicas have come. */
-    public void serve(ServedMembers described) {
+    /** Starts serving DescribeMember. */
+    public void serve(DescribeMemberHandler described) {
         members = described;
     }
 
-    /** From now on this broker hands partitions over when it is asked to. */
-    public void serve(ServedLeaders led) {
+    /** Starts serving leadership transfers. */
+    public void serve(LeaderRequestHandler led) {
         leaders = led;
     }
 
-    /** From now on this broker reports the state of its replicas. */
-    public void serve(ServedReplicaStates reported) {
+    /** Starts serving ReadReplicaStates. */
+    public void serve(ReplicaStatesHandler reported) {
         states = reported;
     }
 
-    /** From now on this broker tells where partitions end. */
-    public void serve(ServedOffsets told) {
-        offsets = told;
+    /** Starts serving ReadHighWatermarks. */
+    public void serve(HighWatermarksHandler handler) {
+        offsets = handler;
     }
 
     /**
-     * From now on this voter listens to heartbeats.
+     * Starts accepting heartbeats.
      *
-     * @param time the cluster's steady time for the answer; empty while this broker does not lead the metadata
+     * @param time the cluster time for the response; empty while this broker does not lead the metadata group
      */
     public void serveHeartbeats(Consumer<PeerId> heard, Supplier<OptionalLong> time) {
         steadyTime = time;
@@ -158,7 +156,7 @@ public final class InternalEndpoint extends InternalServiceImplBase {
 
     @Override
     public void heartbeat(HeartbeatRequest request, StreamObserver<HeartbeatResponse> observer) {
-        answer(observer, () -> {
+        respond(observer, () -> {
             var unused = voterOf(request.getClusterId());
             Consumer<PeerId> heard = heartbeats;
             if (heard != null) {
@@ -172,7 +170,7 @@ public final class InternalEndpoint extends InternalServiceImplBase {
 
     @Override
     public void identify(IdentifyRequest request, StreamObserver<IdentifyResponse> observer) {
-        Identity identity = folder.identity(); // durable, or it would not be in memory
+        Identity identity = directory.identity(); // always durable
         IdentifyResponse.Builder response = IdentifyResponse.newBuilder()
                 .setNodeId(identity.nodeId())
                 .setDirectoryId(identity.directoryId())
@@ -242,42 +240,46 @@ public final class InternalEndpoint extends InternalServiceImplBase {
 
     @Override
     public void describeReplica(DescribeReplicaRequest request, StreamObserver<DescribeReplicaResponse> observer) {
-        answer(observer, () -> opened(replicas).describe(request));
+        respond(observer, () -> opened(replicas).describe(request));
     }
 
     @Override
     public void readSegment(ReadSegmentRequest request, StreamObserver<ReadSegmentResponse> observer) {
-        answer(observer, () -> opened(replicas).read(request));
+        respond(observer, () -> opened(replicas).read(request));
     }
 
     @Override
     public void describeSegments(DescribeSegmentsRequest request, StreamObserver<DescribeSegmentsResponse> observer) {
-        answer(
+        respond(
                 observer,
                 () -> CompletableFuture.completedFuture(opened(replicas).digests(request)));
     }
 
     @Override
     public void describeMember(DescribeMemberRequest request, StreamObserver<DescribeMemberResponse> observer) {
-        answer(observer, () -> CompletableFuture.completedFuture(opened(members).describe(request)));
+        respond(
+                observer,
+                () -> CompletableFuture.completedFuture(opened(members).describe(request)));
     }
 
     @Override
     public void readHighWatermarks(
             ReadHighWatermarksRequest request, StreamObserver<ReadHighWatermarksResponse> observer) {
-        answer(observer, () -> CompletableFuture.completedFuture(opened(offsets).answer(request)));
+        respond(
+                observer,
+                () -> CompletableFuture.completedFuture(opened(offsets).handle(request)));
     }
 
     @Override
     public void readReplicaStates(
             ReadReplicaStatesRequest request, StreamObserver<ReadReplicaStatesResponse> observer) {
-        answer(observer, () -> CompletableFuture.completedFuture(opened(states).answer(request)));
+        respond(observer, () -> CompletableFuture.completedFuture(opened(states).handle(request)));
     }
 
     @Override
     public void describeVoters(DescribeVotersRequest request, StreamObserver<DescribeVotersResponse> observer) {
-        answer(observer, () -> {
-            ServedVoters described = voters;
+        respond(observer, () -> {
+            DescribeVotersHandler described = voters;
             if (described == null) {
                 throw new Refused(ErrorCode.BROKER_NOT_AVAILABLE, "this broker knows no metadata yet");
             }
@@ -287,23 +289,24 @@ public final class InternalEndpoint extends InternalServiceImplBase {
 
     @Override
     public void changePeer(ChangePeerRequest request, StreamObserver<ChangePeerResponse> observer) {
-        answer(observer, () -> peerChanges().change(request));
+        respond(observer, () -> peerChanges().change(request));
     }
 
     @Override
     public void describeQuorum(DescribeQuorumRequest request, StreamObserver<DescribeQuorumResponse> observer) {
-        answer(
+        respond(
                 observer,
-                () -> CompletableFuture.completedFuture(ServedLeaders.quorumOf(voterOf(request.getClusterId()))));
+                () -> CompletableFuture.completedFuture(
+                        LeaderRequestHandler.quorumOf(voterOf(request.getClusterId()))));
     }
 
     @Override
     public void handOver(HandOverRequest request, StreamObserver<HandOverResponse> observer) {
-        answer(observer, () -> opened(leaders).handOver(request));
+        respond(observer, () -> opened(leaders).transferLeadership(request));
     }
 
-    private ServedPeerChanges peerChanges() {
-        ServedPeerChanges served = peerChanges;
+    private ChangePeerHandler peerChanges() {
+        ChangePeerHandler served = peerChanges;
         if (served == null) {
             throw new Refused(ErrorCode.BROKER_NOT_AVAILABLE, "this broker has not started Raft yet");
         }
@@ -313,7 +316,7 @@ public final class InternalEndpoint extends InternalServiceImplBase {
     @Override
     public void readMetadataSnapshot(
             ReadMetadataSnapshotRequest request, StreamObserver<ReadMetadataSnapshotResponse> observer) {
-        answer(observer, () -> {
+        respond(observer, () -> {
             ByteBuffer snapshot = voterOf(request.getClusterId()).snapshot(request.getMinIndex());
             return CompletableFuture.completedFuture(ReadMetadataSnapshotResponse.newBuilder()
                     .setSnapshot(UnsafeByteOperations.unsafeWrap(snapshot))
@@ -328,7 +331,7 @@ public final class InternalEndpoint extends InternalServiceImplBase {
         return served;
     }
 
-    private <T> void answer(StreamObserver<T> observer, Supplier<CompletableFuture<T>> call) {
+    private <T> void respond(StreamObserver<T> observer, Supplier<CompletableFuture<T>> call) {
         try {
             var unused = call.get().whenComplete((response, failure) -> {
                 if (failure != null) {

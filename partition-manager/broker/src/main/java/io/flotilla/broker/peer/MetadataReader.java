@@ -10,9 +10,9 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * The calling end of a stream of metadata: makes images of what comes.
+ * The client side of a metadata stream, which turns updates into images.
  *
- * <p>Threading: one call at a time, as gRPC has it.
+ * <p>Threading: gRPC calls it serially.
  */
 final class MetadataReader implements StreamObserver<FollowMetadataResponse> {
     private final int brokerId;
@@ -23,9 +23,9 @@ final class MetadataReader implements StreamObserver<FollowMetadataResponse> {
     private boolean ended;
 
     /**
-     * @param version of the image that the caller has
-     * @param image   that one, if the stream is to lead on from it
-     * @param stop    ends the stream
+     * @param version of the caller's image
+     * @param image that image, if the stream sends deltas from it
+     * @param stop cancels the stream
      */
     MetadataReader(int brokerId, long version, Optional<MetadataImage> image, MetadataFeed feed, Runnable stop) {
         this.brokerId = brokerId;
@@ -38,9 +38,9 @@ final class MetadataReader implements StreamObserver<FollowMetadataResponse> {
     @Override
     public void onNext(FollowMetadataResponse response) {
         if (ended) {
-            return; // what was on its way when the stream was given up
+            return; // in flight when the stream was cancelled
         }
-        feed.held(new Quorum(
+        feed.onQuorum(new Quorum(
                 response.hasLeaderBrokerId() ? Optional.of(response.getLeaderBrokerId()) : Optional.empty(),
                 response.getVoterBrokerIdsList()));
         if (response.getImage().isEmpty() && response.getDelta().isEmpty()) {
@@ -50,14 +50,14 @@ final class MetadataReader implements StreamObserver<FollowMetadataResponse> {
         try {
             next = next(response);
         } catch (IOException | IllegalArgumentException misfit) {
-            feed.outOfStep(brokerId, String.valueOf(misfit.getMessage()));
+            feed.onDivergence(brokerId, String.valueOf(misfit.getMessage()));
             end("what it sent does not lead on from version " + version);
             stop.run();
             return;
         }
         version = next.version();
         image = Optional.of(next);
-        feed.received(next);
+        feed.onImage(next);
     }
 
     private MetadataImage next(FollowMetadataResponse response) throws IOException {
@@ -87,7 +87,7 @@ final class MetadataReader implements StreamObserver<FollowMetadataResponse> {
     private void end(String reason) {
         if (!ended) {
             ended = true;
-            feed.ended(brokerId, reason);
+            feed.onEnd(brokerId, reason);
         }
     }
 }

@@ -16,14 +16,14 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One follower of this voter's metadata: it gets what has changed whenever it takes more bytes. */
+/** The server side of a metadata stream, which sends changes to one follower whenever its connection is writable. */
 final class MetadataStream implements OpenStreams.Stream {
-    /** How often a change of the group's leader is looked for. */
+    /** How often the group's leader is checked for a change. */
     private static final Duration QUORUM_INTERVAL = Duration.ofSeconds(1);
 
     /**
-     * A voter that knew no leader for this long may be cut off, as may one that is behind its follower: that one should
-     * try another.
+     * The stream ends after this long without a leader, or behind its follower. This voter may be partitioned, so the follower
+     * should try another.
      */
     private static final Duration USELESS_MAX = Duration.ofSeconds(10);
 
@@ -37,7 +37,7 @@ final class MetadataStream implements OpenStreams.Stream {
     private volatile @Nullable ScheduledFuture<?> quorumWatch;
 
     // Confined to the task.
-    private final FollowerNews news;
+    private final MetadataUpdates updates;
 
     private boolean ended;
     private long usefulUntilNanos = System.nanoTime();
@@ -49,12 +49,12 @@ final class MetadataStream implements OpenStreams.Stream {
             Executor executor,
             ScheduledExecutorService timer,
             OpenStreams streams) {
-        this.news = new FollowerNews(request, source::recentImage);
+        this.updates = new MetadataUpdates(request, source::recentImage);
         this.call = call;
         this.source = source;
         this.timer = timer;
         this.streams = streams;
-        this.task = new WakeableTask(executor, this::turn);
+        this.task = new WakeableTask(executor, this::process);
     }
 
     void start() {
@@ -73,7 +73,7 @@ final class MetadataStream implements OpenStreams.Stream {
         task.wake();
     }
 
-    private void turn() {
+    private void process() {
         if (ended) {
             return;
         }
@@ -83,7 +83,7 @@ final class MetadataStream implements OpenStreams.Stream {
         }
         Quorum quorum = source.quorum();
         MetadataImage image = source.image();
-        if (quorum.leader().isPresent() && !news.isBehind(image)) {
+        if (quorum.leader().isPresent() && !updates.isBehind(image)) {
             usefulUntilNanos = System.nanoTime();
         }
         if (leaving || source.isRetired() || System.nanoTime() - usefulUntilNanos > USELESS_MAX.toNanos()) {
@@ -93,7 +93,7 @@ final class MetadataStream implements OpenStreams.Stream {
             return;
         }
         if (call.isReady()) {
-            news.next(image, quorum).ifPresent(call::onNext);
+            updates.next(image, quorum).ifPresent(call::onNext);
         }
     }
 

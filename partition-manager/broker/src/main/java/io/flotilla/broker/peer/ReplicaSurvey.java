@@ -4,8 +4,8 @@ import io.flotilla.broker.health.ReplicaReports;
 import io.flotilla.broker.health.ReplicaState;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Topic;
-import io.flotilla.raftlog.partition.PartitionHost;
 import io.flotilla.raftlog.partition.PartitionId;
+import io.flotilla.raftlog.partition.replica.PartitionHost;
 import io.flotilla.raftlog.raft.PeerId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,18 +35,18 @@ public final class ReplicaSurvey {
 
     private final int self;
     private final PartitionHost partitions;
-    private final BrokerLinks links;
+    private final PeerClient peerClient;
 
-    public ReplicaSurvey(int self, PartitionHost partitions, BrokerLinks links) {
+    public ReplicaSurvey(int self, PartitionHost partitions, PeerClient peerClient) {
         this.self = self;
         this.partitions = partitions;
-        this.links = links;
+        this.peerClient = peerClient;
     }
 
     /** Completes after about {@code timeout} at the latest and does not fail. Fenced brokers are not waited for. */
-    public CompletableFuture<ReplicaReports> ask(MetadataImage image, Collection<Topic> topics, Duration timeout) {
+    public CompletableFuture<ReplicaReports> query(MetadataImage image, Collection<Topic> topics, Duration timeout) {
         Set<UUID> ids = topics.stream().map(Topic::id).collect(Collectors.toSet());
-        Map<Integer, Map<PartitionId, ReplicaState>> answers = new ConcurrentHashMap<>();
+        Map<Integer, Map<PartitionId, ReplicaState>> byBroker = new ConcurrentHashMap<>();
         Set<Integer> unreachable = ConcurrentHashMap.newKeySet();
         List<CompletableFuture<?>> calls = new ArrayList<>();
         for (int broker : otherHolders(topics)) {
@@ -54,16 +54,16 @@ public final class ReplicaSurvey {
                 unreachable.add(broker);
                 continue;
             }
-            calls.add(twice(timeout, () -> links.readReplicaStates(broker, image, ids, timeout))
-                    .thenAccept(answer -> answer.ifPresent(states -> answers.put(broker, states)))
-                    .exceptionally(noAnswer -> {
+            calls.add(twice(timeout, () -> peerClient.readReplicaStates(broker, image, ids, timeout))
+                    .thenAccept(response -> response.ifPresent(states -> byBroker.put(broker, states)))
+                    .exceptionally(noResponse -> {
                         unreachable.add(broker);
                         return null;
                     }));
         }
-        answers.put(self, ServedReplicaStates.statesOf(partitions, ids));
+        byBroker.put(self, ReplicaStatesHandler.statesOf(partitions, ids));
         return CompletableFuture.allOf(calls.toArray(CompletableFuture[]::new))
-                .thenApply(all -> new ReplicaReports(answers, unreachable));
+                .thenApply(all -> new ReplicaReports(byBroker, unreachable));
     }
 
     private Set<Integer> otherHolders(Collection<Topic> topics) {

@@ -2,7 +2,7 @@ package io.flotilla.broker.peer;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.flotilla.broker.config.SeedList;
-import io.flotilla.broker.identity.DataFolder;
+import io.flotilla.broker.identity.DataDirectory;
 import io.flotilla.broker.identity.VoterContact;
 import io.flotilla.broker.metadata.Quorum;
 import io.flotilla.metadata.BrokerRegistration;
@@ -22,67 +22,67 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where the metadata may be found: the voters last known, which the data folder keeps, what other brokers have told since,
- * and the seeds. A broker that starts finds the cluster by them, also when none of the first voters is there any more.
+ * The addresses at which the metadata may be found: the last known voters from the data directory, those that other brokers have
+ * reported since, and the seeds. They let a starting broker find the cluster even after all initial voters are gone.
  *
  * <p>Threading: every method may be called by any thread.
  */
 public final class VoterContacts {
     private static final Logger LOG = LoggerFactory.getLogger(VoterContacts.class);
 
-    /** How many of the brokers that others have named are kept, the most recent ones; more than any cluster has voters. */
-    static final int TOLD_MAX = 100;
+    /** How many of the most recently reported brokers are kept; more than any cluster has voters. */
+    static final int LEARNED_MAX = 100;
 
-    private final DataFolder folder;
+    private final DataDirectory directory;
     private final SeedList seeds;
 
-    /** The least recently named first. */
+    /** The least recently reported first. */
     @GuardedBy("this")
-    private final Map<Integer, HostPort> told = new LinkedHashMap<>();
+    private final Map<Integer, HostPort> learned = new LinkedHashMap<>();
 
-    /** How often a broker did not answer where it was looked for. */
+    /** The failed attempts to reach each broker. */
     private final Map<Integer, Integer> failures = new ConcurrentHashMap<>();
 
-    public VoterContacts(DataFolder folder, SeedList seeds) {
-        this.folder = folder;
+    public VoterContacts(DataDirectory directory, SeedList seeds) {
+        this.directory = directory;
         this.seeds = seeds;
     }
 
-    /** Brokers to be asked, those that are most likely to know first. */
+    /** Returns the brokers to ask, the most promising first. */
     public List<Integer> brokerIds() {
         Set<Integer> ids = new LinkedHashSet<>();
-        folder.identity().contacts().forEach(contact -> ids.add(contact.brokerId()));
+        directory.identity().contacts().forEach(contact -> ids.add(contact.brokerId()));
         synchronized (this) {
-            ids.addAll(told.keySet());
+            ids.addAll(learned.keySet());
         }
         seeds.seeds().forEach(seed -> ids.add(seed.nodeId()));
         return List.copyOf(ids);
     }
 
     /**
-     * Where a broker may be reached: where it was last known, or, while it does not answer there, each place that it is known
-     * by in turn. Its address in {@code cluster.seeds} may be newer than what the data folder keeps.
+     * Returns a broker's last known address, or after failures each of its known addresses in rotation. The one in
+     * {@code cluster.seeds} may be newer than the one in the data directory.
      */
     Optional<HostPort> addressOf(int brokerId) {
-        List<HostPort> places = places(brokerId);
+        List<HostPort> places = addresses(brokerId);
         return places.isEmpty()
                 ? Optional.empty()
                 : Optional.of(places.get(failures.getOrDefault(brokerId, 0) % places.size()));
     }
 
-    /** The broker did not answer at this address. */
+    /** Records that the broker did not respond at this address. */
     void failed(int brokerId, HostPort address) {
         if (addressOf(brokerId).filter(address::equals).isPresent()) {
             failures.merge(brokerId, 1, (count, one) -> count == Integer.MAX_VALUE ? 0 : count + one);
         }
     }
 
-    private List<HostPort> places(int brokerId) {
+    private List<HostPort> addresses(int brokerId) {
         Set<HostPort> places = new LinkedHashSet<>();
         synchronized (this) {
-            Optional.ofNullable(told.get(brokerId)).ifPresent(places::add);
+            Optional.ofNullable(learned.get(brokerId)).ifPresent(places::add);
         }
-        folder.identity().contacts().stream()
+        directory.identity().contacts().stream()
                 .filter(contact -> contact.brokerId() == brokerId)
                 .map(VoterContact::grpc)
                 .forEach(places::add);
@@ -90,21 +90,21 @@ public final class VoterContacts {
         return List.copyOf(places);
     }
 
-    /** What another broker says, who may not be up to date. */
-    synchronized void told(Collection<VoterContact> contacts) {
+    /** Adds the voters that another broker reported, which may be stale. */
+    synchronized void learned(Collection<VoterContact> contacts) {
         for (VoterContact contact : contacts) {
-            told.remove(contact.brokerId());
-            told.put(contact.brokerId(), contact.grpc());
-            if (told.size() > TOLD_MAX) {
-                Integer oldest = told.keySet().iterator().next();
-                told.remove(oldest);
+            learned.remove(contact.brokerId());
+            learned.put(contact.brokerId(), contact.grpc());
+            if (learned.size() > LEARNED_MAX) {
+                Integer oldest = learned.keySet().iterator().next();
+                learned.remove(oldest);
                 failures.remove(oldest);
             }
         }
     }
 
-    /** Keeps, for good, who the voters are; nothing while they have no leader. */
-    public void keep(Quorum quorum, MetadataImage image) {
+    /** Stores the voters in the data directory, unless they have no leader. */
+    public void persist(Quorum quorum, MetadataImage image) {
         List<VoterContact> voters = new ArrayList<>();
         quorum.voters().stream().sorted().forEach(id -> image.broker(id)
                 .map(BrokerRegistration::grpc)
@@ -113,7 +113,7 @@ public final class VoterContacts {
             return;
         }
         try {
-            folder.contacts(voters);
+            directory.contacts(voters);
         } catch (IOException failure) {
             LOG.warn("cannot write down who votes on the metadata voters={}", voters, failure);
         }

@@ -31,8 +31,8 @@ class ConfigFileTest {
 
     private final Path file;
 
-    ConfigFileTest(@TempDir Path folder) {
-        this.file = folder.resolve("broker.properties");
+    ConfigFileTest(@TempDir Path directory) {
+        this.file = directory.resolve("broker.properties");
     }
 
     @ParameterizedTest
@@ -147,7 +147,7 @@ class ConfigFileTest {
                 .hasMessageContaining("a comment behind a value");
     }
 
-    /** Earlier releases made a folder of the whole text, which the corrected one does not name any more. */
+    /** Earlier releases made a directory of the whole text, which the corrected one does not name any more. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -159,7 +159,7 @@ class ConfigFileTest {
                 "da\\mp | damp",
                 "$NOWHERE | $NOWHERE",
             })
-    void shouldTellToMoveTheDataBeforeTheirFolderIsNamedAnew(String written, String earlier) throws IOException {
+    void shouldTellToMoveTheDataBeforeTheirDirectoryIsNamedAgain(String written, String earlier) throws IOException {
         Files.writeString(
                 file, GOOD.replace("/srv/flotilla", file.resolveSibling(written).toString()));
         String remedy = "first move '" + file.resolveSibling(earlier) + "'";
@@ -198,8 +198,8 @@ class ConfigFileTest {
 
         ConfigException wrong = catchThrowableOfType(ConfigException.class, this::load);
 
-        assertThat(wrong.complaints())
-                .extracting(Complaint::why)
+        assertThat(wrong.problems())
+                .extracting(ConfigProblem::why)
                 .satisfiesExactlyInAnyOrder(
                         why -> assertThat(why).contains("Our broker"),
                         why -> assertThat(why).contains("num.partitions = '0'"),

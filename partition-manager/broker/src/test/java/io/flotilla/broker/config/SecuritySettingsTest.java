@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.broker.Broker;
-import io.flotilla.broker.access.TestAuthority;
+import io.flotilla.broker.access.TestCa;
 import io.netty.pkitesting.CertificateBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,22 +19,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SecuritySettingsTest {
-    private static final TestAuthority AUTHORITY = new TestAuthority("ours");
+    private static final TestCa AUTHORITY = new TestCa("ours");
 
-    private final Path folder;
+    private final Path directory;
     private final Map<String, String> settings = new HashMap<>();
 
-    SecuritySettingsTest(@TempDir Path folder) {
-        this.folder = folder;
+    SecuritySettingsTest(@TempDir Path directory) {
+        this.directory = directory;
         settings.put("node.id", "1");
-        settings.put("data.dir", folder.resolve("data").toString());
+        settings.put("data.dir", directory.resolve("data").toString());
         settings.put("listeners", "GRPC://127.0.0.1:9094,INTERNAL://127.0.0.1:9095");
         settings.put("advertised.listeners", "GRPC://127.0.0.1:9094,INTERNAL://127.0.0.1:9095");
         settings.put("cluster.seeds", "1@127.0.0.1:9094");
     }
 
-    private void close(TestAuthority signer, CertificateBuilder certificate) throws IOException {
-        settings.putAll(TestAuthority.settings("required", signer.write(folder, certificate)));
+    private void close(TestCa signer, CertificateBuilder certificate) throws IOException {
+        settings.putAll(TestCa.settings("required", signer.write(directory, certificate)));
     }
 
     @ParameterizedTest
@@ -46,7 +46,8 @@ class SecuritySettingsTest {
     void shouldSayNothingOnLoopback(String listeners) {
         settings.put("listeners", listeners);
 
-        assertThat(OpenToAll.check(BrokerConfig.of(settings), false)).isEmpty();
+        assertThat(InsecureListenerException.check(BrokerConfig.of(settings), false))
+                .isEmpty();
     }
 
     @ParameterizedTest
@@ -63,10 +64,13 @@ class SecuritySettingsTest {
         settings.put("security", "Off");
 
         assertThatThrownBy(() -> Broker.start(unsaid))
-                .isInstanceOf(OpenToAll.class)
+                .isInstanceOf(InsecureListenerException.class)
                 .hasMessageContainingAll("security=required", "flotilla cert create", "security=off", "127.0.0.1");
-        assertThat(OpenToAll.check(unsaid, true)).get().asString().contains("'security' is not set");
-        assertThat(OpenToAll.check(BrokerConfig.of(settings), false))
+        assertThat(InsecureListenerException.check(unsaid, true))
+                .get()
+                .asString()
+                .contains("'security' is not set");
+        assertThat(InsecureListenerException.check(BrokerConfig.of(settings), false))
                 .get()
                 .asString()
                 .startsWith("security=off");
@@ -74,7 +78,7 @@ class SecuritySettingsTest {
 
     @Test
     void shouldRefuseCertificatesThatWouldProtectNothing() throws IOException {
-        close(AUTHORITY, TestAuthority.ofBroker(1));
+        close(AUTHORITY, TestCa.ofBroker(1));
         settings.remove("security");
 
         assertThatThrownBy(() -> BrokerConfig.of(settings))
@@ -83,7 +87,7 @@ class SecuritySettingsTest {
 
     @Test
     void shouldRefuseTheCertificateOfAnotherBroker() throws IOException {
-        close(AUTHORITY, TestAuthority.ofBroker(2));
+        close(AUTHORITY, TestCa.ofBroker(2));
 
         assertThatThrownBy(() -> BrokerConfig.of(settings))
                 .hasMessageContainingAll(
@@ -92,7 +96,7 @@ class SecuritySettingsTest {
 
     @Test
     void shouldRefuseACertificateForOtherHosts() throws IOException {
-        close(AUTHORITY, TestAuthority.ofBroker(1));
+        close(AUTHORITY, TestCa.ofBroker(1));
         settings.put("listeners", "GRPC://127.0.0.1:9094,INTERNAL://127.0.0.1:9095,KAFKA://127.0.0.1:9092");
         settings.put("advertised.listeners", "GRPC://127.0.0.1:9094,INTERNAL://127.0.0.1:9095,KAFKA://outside:9092");
 
@@ -102,15 +106,15 @@ class SecuritySettingsTest {
 
     @Test
     void shouldRefuseACertificateThatHasEnded() throws IOException {
-        close(AUTHORITY, TestAuthority.ofBroker(1).notAfter(Instant.now().minusSeconds(60)));
+        close(AUTHORITY, TestCa.ofBroker(1).notAfter(Instant.now().minusSeconds(60)));
 
         assertThatThrownBy(() -> BrokerConfig.of(settings)).hasMessageContainingAll("tls.certificate.file", "renew it");
     }
 
     @Test
     void shouldRefuseACertificateOfAnotherAuthority() throws IOException {
-        close(new TestAuthority("theirs"), TestAuthority.ofBroker(1));
-        Files.writeString(folder.resolve("ca.pem"), AUTHORITY.root().getCertificatePEM());
+        close(new TestCa("theirs"), TestCa.ofBroker(1));
+        Files.writeString(directory.resolve("ca.pem"), AUTHORITY.root().getCertificatePEM());
 
         assertThatThrownBy(() -> BrokerConfig.of(settings)).hasMessageContaining("have it signed by CN=ours");
     }
@@ -126,7 +130,7 @@ class SecuritySettingsTest {
                 "raft.transport | grpc | choose netty"
             })
     void shouldNameTheSettingAndTheRemedy(String name, String value, String remedy) throws IOException {
-        close(AUTHORITY, TestAuthority.ofBroker(1));
+        close(AUTHORITY, TestCa.ofBroker(1));
         settings.put(name, value);
 
         assertThatThrownBy(() -> BrokerConfig.of(settings)).hasMessageContainingAll(name, remedy);

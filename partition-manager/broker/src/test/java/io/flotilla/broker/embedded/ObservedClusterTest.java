@@ -23,24 +23,26 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("long")
 class ObservedClusterTest {
     private static final Duration PATIENCE = Duration.ofSeconds(40);
     private static final Pattern TYPE_LINE = Pattern.compile("# TYPE (\\S+) (\\S+)");
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"");
 
-    private final Path folder;
+    private final Path directory;
 
-    ObservedClusterTest(@TempDir Path folder) {
-        this.folder = folder;
+    ObservedClusterTest(@TempDir Path directory) {
+        this.directory = directory;
     }
 
     @Test
     void shouldTellEveryMetricOfTheCatalogueAndNoOther() throws Exception {
         double begun = System.currentTimeMillis() / 1_000.0;
-        try (EmbeddedCluster cluster = EmbeddedCluster.start(new EmbeddedSettings(1, folder, 0));
+        try (EmbeddedCluster cluster = EmbeddedCluster.start(new EmbeddedSettings(1, directory, 0));
                 WireClient client = new WireClient(cluster.brokers().get(0))) {
             useEverything(client);
             await().atMost(PATIENCE).until(() -> Page.of(cluster.brokers().get(0), "/metrics")
@@ -88,7 +90,7 @@ class ObservedClusterTest {
 
     private static Map<String, String> expectedTypes() {
         Map<String, String> types = new TreeMap<>();
-        for (MetricDescription metric : BrokerMetrics.catalogue()) {
+        for (MetricDescription metric : BrokerMetrics.catalog()) {
             types.put(metric.name(), metric.kind().name().toLowerCase(Locale.ROOT));
             switch (metric.kind()) {
                 case SUMMARY -> types.put(metric.name() + "_max", "gauge");
@@ -108,7 +110,7 @@ class ObservedClusterTest {
     }
 
     private static void assertLabels(String scraped) {
-        Map<String, List<String>> labels = BrokerMetrics.catalogue().stream()
+        Map<String, List<String>> labels = BrokerMetrics.catalog().stream()
                 .collect(Collectors.toMap(MetricDescription::name, MetricDescription::labels));
         scraped.lines()
                 .filter(line -> !line.startsWith("#") && line.contains("{"))
@@ -127,7 +129,7 @@ class ObservedClusterTest {
 
     @Test
     void shouldCountWhatClientsAndRaftDo() throws Exception {
-        try (EmbeddedCluster cluster = EmbeddedCluster.start(new EmbeddedSettings(1, folder, 0));
+        try (EmbeddedCluster cluster = EmbeddedCluster.start(new EmbeddedSettings(1, directory, 0));
                 WireClient client = new WireClient(cluster.brokers().get(0))) {
             useEverything(client);
 
@@ -154,7 +156,7 @@ class ObservedClusterTest {
 
     @Test
     void shouldTellThatOneBrokerIsMissingAndThenThatAMajorityIs() throws Exception {
-        try (EmbeddedCluster cluster = EmbeddedCluster.start(new EmbeddedSettings(3, folder, 0))) {
+        try (EmbeddedCluster cluster = EmbeddedCluster.start(new EmbeddedSettings(3, directory, 0))) {
             try (WireClient any = new WireClient(cluster.brokers().get(0))) {
                 any.createTopic("orders", 3);
             }
@@ -195,7 +197,7 @@ class ObservedClusterTest {
 
     @Test
     void shouldFindItsHttpPortAgainAfterARestartOfOneBroker() throws IOException, InterruptedException {
-        try (EmbeddedCluster cluster = EmbeddedCluster.start(new EmbeddedSettings(1, folder, 0))) {
+        try (EmbeddedCluster cluster = EmbeddedCluster.start(new EmbeddedSettings(1, directory, 0))) {
             var address = cluster.brokers().get(0).http();
 
             cluster.stop(1);

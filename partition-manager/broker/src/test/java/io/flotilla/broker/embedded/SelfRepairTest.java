@@ -18,25 +18,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** One of three brokers finds its files damaged when it starts, and is a full member again without anybody's help. */
+@Tag("long")
 class SelfRepairTest {
     private static final Duration PATIENCE = Duration.ofSeconds(40);
     private static final int DAMAGED = 2;
 
-    private final Path folder;
+    private final Path directory;
 
-    SelfRepairTest(@TempDir Path folder) {
-        this.folder = folder;
+    SelfRepairTest(@TempDir Path directory) {
+        this.directory = directory;
     }
 
-    /** What is done to the folder of each Raft group, of the partition's as of the metadata's. */
+    /** What is done to the directory of each Raft group, of the partition's as of the metadata's. */
     enum Loss {
-        WHOLE_FOLDER {
+        WHOLE_DIRECTORY {
             @Override
             void happenTo(Path group) throws IOException {
                 delete(group);
@@ -65,7 +67,7 @@ class SelfRepairTest {
     @ParameterizedTest
     @EnumSource(Loss.class)
     void shouldTakePartAgainAfterItsRaftFilesWereLost(Loss loss) throws IOException {
-        try (EmbeddedCluster cluster = EmbeddedCluster.start(new EmbeddedSettings(3, folder, 0))) {
+        try (EmbeddedCluster cluster = EmbeddedCluster.start(new EmbeddedSettings(3, directory, 0))) {
             TopicPartition partition = topicWithRecords(cluster);
             cluster.stop(DAMAGED); // its last checkpoints prove what its logs must hold
             List<Path> groups = groups();
@@ -86,7 +88,7 @@ class SelfRepairTest {
 
     @Test
     void shouldGetTheMetadataFromOtherVotersWhenItsSnapshotIsDamaged() throws IOException {
-        try (EmbeddedCluster cluster = EmbeddedCluster.start(new EmbeddedSettings(3, folder, 0))) {
+        try (EmbeddedCluster cluster = EmbeddedCluster.start(new EmbeddedSettings(3, directory, 0))) {
             TopicPartition partition = topicWithRecords(cluster);
             cluster.stop(DAMAGED);
             overwrite(broker(DAMAGED).resolve("metadata").resolve("metadata.snapshot"));
@@ -100,8 +102,8 @@ class SelfRepairTest {
     }
 
     @Test
-    void shouldMakeAPartitionsReplicaAnewThatIsGone() throws IOException {
-        try (EmbeddedCluster cluster = EmbeddedCluster.start(new EmbeddedSettings(3, folder, 0))) {
+    void shouldMakeAPartitionsReplicaAgainThatIsGone() throws IOException {
+        try (EmbeddedCluster cluster = EmbeddedCluster.start(new EmbeddedSettings(3, directory, 0))) {
             TopicPartition partition = topicWithRecords(cluster);
             cluster.stop(DAMAGED);
             Path replica = replica(DAMAGED);
@@ -140,7 +142,7 @@ class SelfRepairTest {
     }
 
     private Path broker(int node) {
-        return folder.resolve("broker-" + node);
+        return directory.resolve("broker-" + node);
     }
 
     private List<Path> groups() throws IOException {
@@ -155,8 +157,8 @@ class SelfRepairTest {
         boolean setAside = Files.exists(quarantine)
                 && filesIn(quarantine).stream().anyMatch(path -> String.valueOf(path.getFileName())
                         .startsWith(String.valueOf(group.getFileName())));
-        boolean anew = Files.exists(group.resolve("current").resolve("raft-meta"));
-        return anew && !Files.exists(group.resolve("rejoining")) && (setAside || !Files.exists(quarantine));
+        boolean recreated = Files.exists(group.resolve("current").resolve("raft-meta"));
+        return recreated && !Files.exists(group.resolve("rejoining")) && (setAside || !Files.exists(quarantine));
     }
 
     /** Of the one partition there is. */
@@ -178,14 +180,14 @@ class SelfRepairTest {
         return found;
     }
 
-    private static List<Path> filesIn(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+    private static List<Path> filesIn(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.sorted().toList();
         }
     }
 
-    private static void delete(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
+    private static void delete(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
             }

@@ -10,7 +10,7 @@ import io.flotilla.broker.Page;
 import io.flotilla.broker.embedded.EmbeddedCluster;
 import io.flotilla.broker.embedded.EmbeddedSettings;
 import io.flotilla.broker.grpc.WireClient;
-import io.flotilla.broker.grpc.WireMember;
+import io.flotilla.broker.grpc.group.WireMember;
 import io.flotilla.protocol.address.HostPort;
 import io.flotilla.protocol.v1.DeleteGroupRequest;
 import io.flotilla.protocol.v1.DescribeGroupRequest;
@@ -56,7 +56,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What Kafka's own admin client, and older ones, ask of groups and do to them. */
+/** Group administration by Kafka's own admin client and by older request versions. */
 class KafkaGroupAdminTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final TopicPartition READ = new TopicPartition("read", 0);
@@ -66,8 +66,8 @@ class KafkaGroupAdminTest {
     private static Admin admin;
 
     @BeforeAll
-    static void start(@TempDir Path folder) throws Exception {
-        cluster = EmbeddedCluster.start(new EmbeddedSettings(1, folder, 0));
+    static void start(@TempDir Path directory) throws Exception {
+        cluster = EmbeddedCluster.start(new EmbeddedSettings(1, directory, 0));
         admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()));
         admin.createTopics(
                         List.of(new NewTopic(READ.topic(), 2, (short) 1), new NewTopic(FORMER.topic(), 1, (short) 1)))

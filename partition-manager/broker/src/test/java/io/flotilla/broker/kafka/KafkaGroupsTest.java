@@ -46,18 +46,20 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Groups of Kafka's clients on three brokers. */
+@Tag("long")
 class KafkaGroupsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(40);
 
     private static EmbeddedCluster cluster;
 
     @BeforeAll
-    static void start(@TempDir Path folder) throws IOException {
-        cluster = EmbeddedCluster.start(new EmbeddedSettings(3, folder, 0));
+    static void start(@TempDir Path directory) throws IOException {
+        cluster = EmbeddedCluster.start(new EmbeddedSettings(3, directory, 0));
     }
 
     @AfterAll

@@ -1,7 +1,7 @@
 package io.flotilla.broker.kafka;
 
-import static io.flotilla.broker.kafka.ClosedKafka.allow;
-import static io.flotilla.broker.kafka.ClosedKafka.errorsIn;
+import static io.flotilla.broker.kafka.SecuredKafka.allow;
+import static io.flotilla.broker.kafka.SecuredKafka.errorsIn;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -52,17 +52,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Kafka's clients reach a closed broker over TLS, and are served once they have said who they are. */
+/** Kafka clients connect to a secured broker over TLS, and are served once they have authenticated. */
 class KafkaLoginTest {
     private static final String PASSWORD = "ann's secret";
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final MetadataRequestData ALL_TOPICS = new MetadataRequestData().setTopics(null);
 
-    private static ClosedKafka kafka;
+    private static SecuredKafka kafka;
 
     @BeforeAll
-    static void start(@TempDir Path folder) throws Exception {
-        kafka = new ClosedKafka(folder, "required");
+    static void start(@TempDir Path directory) throws Exception {
+        kafka = new SecuredKafka(directory, "required");
         kafka.create("anns");
         kafka.create("bobs");
         kafka.cluster().user("ann", PASSWORD);

@@ -3,7 +3,7 @@ package io.flotilla.broker.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.broker.config.SeedList;
-import io.flotilla.broker.identity.DataFolder;
+import io.flotilla.broker.identity.DataDirectory;
 import io.flotilla.broker.identity.VoterContact;
 import io.flotilla.protocol.address.HostPort;
 import java.io.IOException;
@@ -22,9 +22,9 @@ class VoterContactsTest {
 
     @Test
     void shouldLookInEachPlaceInTurnWhileABrokerDoesNotAnswer() throws IOException {
-        try (DataFolder folder = DataFolder.open(path, 2)) {
-            folder.contacts(List.of(new VoterContact(1, KEPT)));
-            VoterContacts contacts = new VoterContacts(folder, SeedList.parse("1@" + SEED));
+        try (DataDirectory directory = DataDirectory.open(path, 2)) {
+            directory.contacts(List.of(new VoterContact(1, KEPT)));
+            VoterContacts contacts = new VoterContacts(directory, SeedList.parse("1@" + SEED));
 
             assertThat(contacts.addressOf(1)).contains(KEPT);
             contacts.failed(1, KEPT);
@@ -39,18 +39,18 @@ class VoterContactsTest {
 
     @Test
     void shouldKnowTheNewestVotersAfterTenTimesAsManyAsItKeeps() throws IOException {
-        try (DataFolder folder = DataFolder.open(path, 2)) {
-            VoterContacts contacts = new VoterContacts(folder, SeedList.parse("1@" + SEED));
+        try (DataDirectory directory = DataDirectory.open(path, 2)) {
+            VoterContacts contacts = new VoterContacts(directory, SeedList.parse("1@" + SEED));
 
-            for (int id = 10; id < 10 + 10 * VoterContacts.TOLD_MAX; id++) {
+            for (int id = 10; id < 10 + 10 * VoterContacts.LEARNED_MAX; id++) {
                 HostPort address = new HostPort("broker-" + id, 9094);
-                contacts.told(List.of(new VoterContact(3, KEPT), new VoterContact(id, address)));
+                contacts.learned(List.of(new VoterContact(3, KEPT), new VoterContact(id, address)));
 
                 assertThat(contacts.addressOf(id)).contains(address);
                 assertThat(contacts.addressOf(3)).as("a voter that stays").contains(KEPT);
             }
 
-            assertThat(contacts.brokerIds()).as("and the seed").hasSize(VoterContacts.TOLD_MAX + 1);
+            assertThat(contacts.brokerIds()).as("and the seed").hasSize(VoterContacts.LEARNED_MAX + 1);
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.flotilla.raftlog.partition.repair;
 
-import io.flotilla.raftlog.background.Obstacles;
+import io.flotilla.raftlog.background.LogThrottle;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.raft.PeerChanges;
 import io.flotilla.raftlog.raft.RaftHost;
@@ -22,35 +22,35 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings replicas back whose files are damaged or lost.
+ * Repairs replicas whose files are damaged or lost.
  *
  * <ul>
- *   <li>Segments and checkpoint are fetched anew from another broker; the replica's Raft log must go on from there.
- *   <li>A Raft member that has lost log, vote or peers leaves its group, so that what it forgot counts no more, opens
- *       anew with nothing to remember, catches up and is made a voter again. If its segments are damaged too, they are
- *       fetched while it is out of the group; nothing needs to be proven then.
- *   <li>A replica that has stopped though its files are good is opened from them again, see {@link Reopenings}.
+ *   <li>Segments and checkpoint are fetched again from another broker; the replica's Raft log must continue from them.
+ *   <li>A Raft member that has lost its log, vote or configuration leaves its group, so that its earlier votes and
+ *       acknowledgments no longer count. It reopens empty, catches up as a learner and is promoted to voter. If its
+ *       segments are damaged too, they are fetched while it is out of the group, without a minimum index.
+ *   <li>A replica that has stopped although its files are intact is reopened; see {@link ReopenBackoff}.
  * </ul>
  *
- * Each attempt is bounded, but for fetching; who owns the replicas calls {@link #look} again and again.
+ * <p>Each attempt is bounded, except for fetching. The owner of the replicas calls {@link #check} periodically.
  *
- * <p>Threading: safe for all threads; attempts run on threads of their own, one at one time for each replica.
+ * <p>Threading: thread-safe; attempts run on their own threads, one at a time per replica.
  *
- * @param <K> names a partition
+ * @param <K> identifies a partition
  */
 public final class ReplicaRepairs<K> implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ReplicaRepairs.class);
 
-    /** Attempts at one time: each may wait for another broker, and a group that is joined costs its leader work. */
+    /** Concurrent attempts. Each may wait for another broker, and a rejoin is work for the group's leader. */
     private static final int ATTEMPTS_MAX = 4;
 
     private static final long CLOSE_TIMEOUT_SECONDS = 30;
 
-    /** How far a member is on its way out of its group and back. */
+    /** The progress of a member that leaves and rejoins its group. */
     private enum Stage {
-        /** It is not known to be out of the group, or does not open yet. */
+        /** Its removal from the group is not confirmed, or it has not reopened yet. */
         LEAVING,
-        /** It is open and no voter yet. */
+        /** It is open as a learner. */
         JOINING
     }
 
@@ -59,21 +59,21 @@ public final class ReplicaRepairs<K> implements AutoCloseable {
     private final LongSupplier nanoTime;
     private final ThreadPoolExecutor threads;
     private final Map<K, Stage> rejoining = new ConcurrentHashMap<>();
-    private final Set<K> underWay = ConcurrentHashMap.newKeySet();
+    private final Set<K> inProgress = ConcurrentHashMap.newKeySet();
 
-    /** Of replicas whose last attempt failed. */
-    private final Map<K, Obstacles> obstacles = new ConcurrentHashMap<>();
+    /** For replicas whose last attempt failed. */
+    private final Map<K, LogThrottle> throttles = new ConcurrentHashMap<>();
 
-    /** Of replicas that have stopped without damage. */
-    private final Map<K, Reopenings> reopenings = new ConcurrentHashMap<>();
+    /** For replicas that have stopped without damage. */
+    private final Map<K, ReopenBackoff> reopenings = new ConcurrentHashMap<>();
 
     private volatile @Nullable RaftHost raft;
     private volatile PeerChanges peers = PeerChanges.NONE;
 
     /**
-     * @param canFetch  tells whether there is anybody to fetch files from
-     * @param lifecycle held by whoever opens, closes or removes a replica
-     * @param nanoTime  tells how long a replica has been waiting, in nanoseconds
+     * @param canFetch returns whether there is a source to fetch files from
+     * @param lifecycle the lock for opening, closing or removing a replica
+     * @param nanoTime a monotonic clock in nanoseconds, which measures how long a replica has waited
      */
     public ReplicaRepairs(BooleanSupplier canFetch, Object lifecycle, LongSupplier nanoTime) {
         this.canFetch = canFetch;
@@ -90,51 +90,51 @@ public final class ReplicaRepairs<K> implements AutoCloseable {
         this.threads.allowCoreThreadTimeOut(true);
     }
 
-    /** From now on there is something to repair with. */
+    /** Enables repairs. */
     public void attach(RaftHost host, PeerChanges changes) {
         raft = host;
         peers = changes;
     }
 
-    /** Learns why a replica's member does not open. */
+    /** Records why a replica's member does not open. */
     public void refused(K id, Throwable reason) {
         if (Damage.of(Optional.of(reason)) == Damage.MEMBER) {
             rejoining.putIfAbsent(id, Stage.LEAVING);
         }
     }
 
-    /** Learns of a replica that is new, and open, and no voter yet. */
+    /** Registers a new replica that is open as a learner. */
     public void joining(Repairable<K> replica) {
         rejoining.put(replica.id(), Stage.JOINING);
-        look(replica);
+        check(replica);
     }
 
-    /** Forgets a replica that is here no more. */
+    /** Discards the state of a replica that was removed. */
     public void forget(K id) {
         rejoining.remove(id);
-        obstacles.remove(id);
+        throttles.remove(id);
         reopenings.remove(id);
     }
 
-    /** Starts what a replica needs, if it needs anything and that is not under way. */
-    public void look(Repairable<K> replica) {
+    /** Starts a repair if the replica needs one and none is in progress. */
+    public void check(Repairable<K> replica) {
         RaftHost host = raft;
         K id = replica.id();
-        if (host == null || !needsRepair(replica) || !underWay.add(id)) {
+        if (host == null || !needsRepair(replica) || !inProgress.add(id)) {
             return;
         }
         try {
             threads.execute(() -> attempt(replica, host));
         } catch (RejectedExecutionException closed) {
-            underWay.remove(id);
-        } catch (Throwable noThread) { // the next look tries again
-            underWay.remove(id);
-            met(id, noThread);
+            inProgress.remove(id);
+        } catch (Throwable noThread) { // the next check tries again
+            inProgress.remove(id);
+            logFailure(id, noThread);
         }
     }
 
-    boolean isUnderWay(Repairable<K> replica) {
-        return underWay.contains(replica.id());
+    boolean isInProgress(Repairable<K> replica) {
+        return inProgress.contains(replica.id());
     }
 
     private boolean needsRepair(Repairable<K> replica) {
@@ -151,31 +151,31 @@ public final class ReplicaRepairs<K> implements AutoCloseable {
         };
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // what it would hold is handled
+    @SuppressWarnings("FutureReturnValueIgnored") // its failure is handled
     private void attempt(Repairable<K> replica, RaftHost host) {
         K id = replica.id();
         CompletableFuture<?> fetch = CompletableFuture.completedFuture(null);
         try {
             fetch = repair(replica, host);
-            obstacles.remove(id);
-        } catch (Throwable obstacle) { // an Error too, or the replica would count as being repaired for ever
-            met(id, obstacle);
+            throttles.remove(id);
+        } catch (Throwable failure) { // including an Error, or the repair would count as in progress forever
+            logFailure(id, failure);
         } finally {
-            fetch.whenComplete((done, failure) -> underWay.remove(id));
+            fetch.whenComplete((done, failure) -> inProgress.remove(id));
         }
     }
 
-    private void met(K id, Throwable obstacle) {
+    private void logFailure(K id, Throwable failure) {
         long now = nanoTime.getAsLong();
-        obstacles
-                .computeIfAbsent(id, first -> new Obstacles(now))
-                .met(obstacle.toString(), now)
+        throttles
+                .computeIfAbsent(id, first -> new LogThrottle(now))
+                .onFailure(failure.toString(), now)
                 .ifPresent(waiting -> log.error(
                         "a replica is not repaired yet, it is tried again partition={} waitingSeconds={}: {}",
                         id,
                         waiting.toSeconds(),
-                        obstacle.toString(),
-                        obstacle));
+                        failure.toString(),
+                        failure));
     }
 
     private CompletableFuture<?> repair(Repairable<K> replica, RaftHost host) throws IOException {
@@ -194,25 +194,25 @@ public final class ReplicaRepairs<K> implements AutoCloseable {
                 yield CompletableFuture.completedFuture(null);
             }
             case FILES -> refetch(replica, host);
-            case NONE -> CompletableFuture.completedFuture(null); // helped otherwise while it waited for its turn
+            case NONE -> CompletableFuture.completedFuture(null); // resolved otherwise while the attempt was queued
         };
     }
 
     private boolean isReopeningDue(K id) {
-        return reopenings.getOrDefault(id, Reopenings.NONE).isDue(nanoTime.getAsLong());
+        return reopenings.getOrDefault(id, ReopenBackoff.NONE).isDue(nanoTime.getAsLong());
     }
 
     private void reopen(Repairable<K> replica) throws IOException {
         K id = replica.id();
-        Reopenings tries = reopenings.getOrDefault(id, Reopenings.NONE).triedAt(nanoTime.getAsLong());
+        ReopenBackoff tries = reopenings.getOrDefault(id, ReopenBackoff.NONE).triedAt(nanoTime.getAsLong());
         reopenings.put(id, tries);
         log.warn(
                 "opening a stopped replica again partition={} try={} of {}: {}",
                 id,
                 tries.tries(),
-                Reopenings.TRIES_MAX,
+                ReopenBackoff.TRIES_MAX,
                 replica.failure().map(Throwable::toString).orElse(""));
-        if (tries.isGivenUp()) {
+        if (tries.isExhausted()) {
             log.error(
                     "a replica that stops again and again is opened for the last time; if it stops once more, look for the"
                             + " cause and restart the broker partition={}",
@@ -224,12 +224,12 @@ public final class ReplicaRepairs<K> implements AutoCloseable {
     private CompletableFuture<?> refetch(Repairable<K> replica, RaftHost host) throws IOException {
         K id = replica.id();
         synchronized (lifecycle) {
-            if (!replica.isHere()) {
+            if (!replica.isCurrent()) {
                 return CompletableFuture.completedFuture(null);
             }
-            host.suspend(replica.groupId()); // what is left of its member
+            host.suspend(replica.groupId()); // closes the remains of its member
         }
-        // The Raft log must go on from what is fetched, and what was durable here must be in it.
+        // The Raft log must continue from the fetched checkpoint, which must include all that was durable here.
         long minIndex = Math.max(durablePosition(replica).index(), logStart(replica, host) - 1);
         log.error(
                 "fetching a damaged replica anew partition={} minIndex={}: {}",
@@ -243,12 +243,12 @@ public final class ReplicaRepairs<K> implements AutoCloseable {
         try {
             return host.logStart(replica.groupId());
         } catch (IOException unreadable) {
-            rejoining.putIfAbsent(replica.id(), Stage.LEAVING); // a log that cannot be read is none
+            rejoining.putIfAbsent(replica.id(), Stage.LEAVING); // an unreadable log counts as lost
             throw unreadable;
         }
     }
 
-    /** That of a replica's checkpoint; NONE if it cannot be read, which proves nothing. */
+    /** Returns the position of a replica's checkpoint, or NONE if it is unreadable and so proves nothing. */
     private LogPosition durablePosition(Repairable<K> replica) {
         try {
             return replica.durablePosition();
@@ -262,7 +262,7 @@ public final class ReplicaRepairs<K> implements AutoCloseable {
     private void openRepaired(Repairable<K> replica) {
         try {
             replica.reopen();
-            replica.learnSettings();
+            replica.reloadSettings();
             log.warn("repaired replica partition={}", replica.id());
         } catch (Throwable failure) {
             log.error("a replica was fetched anew, but does not open partition={}", replica.id(), failure);
@@ -271,7 +271,7 @@ public final class ReplicaRepairs<K> implements AutoCloseable {
 
     private CompletableFuture<?> rejoin(Repairable<K> replica, RaftHost host) throws IOException {
         K id = replica.id();
-        if (rejoining.put(id, Stage.LEAVING) == null || !obstacles.containsKey(id)) {
+        if (rejoining.put(id, Stage.LEAVING) == null || !throttles.containsKey(id)) {
             log.error(
                     "a damaged member leaves its group to join it anew partition={}: {}",
                     id,
@@ -279,7 +279,7 @@ public final class ReplicaRepairs<K> implements AutoCloseable {
         }
         peers.remove(replica.groupId());
         try {
-            if (!openAnew(replica, host)) {
+            if (!openEmptyMember(replica, host)) {
                 return CompletableFuture.completedFuture(null);
             }
         } catch (IOException failure) {
@@ -293,11 +293,11 @@ public final class ReplicaRepairs<K> implements AutoCloseable {
         return CompletableFuture.completedFuture(null);
     }
 
-    /** Returns whether the replica is still here. */
-    private boolean openAnew(Repairable<K> replica, RaftHost host) throws IOException {
+    /** Returns whether the replica still exists. */
+    private boolean openEmptyMember(Repairable<K> replica, RaftHost host) throws IOException {
         K id = replica.id();
         synchronized (lifecycle) {
-            if (!replica.isHere()) {
+            if (!replica.isCurrent()) {
                 return false;
             }
             host.suspend(replica.groupId());
@@ -311,7 +311,7 @@ public final class ReplicaRepairs<K> implements AutoCloseable {
         K id = replica.id();
         peers.add(replica.groupId());
         synchronized (lifecycle) {
-            if (replica.isHere()) {
+            if (replica.isCurrent()) {
                 host.rejoined(replica.groupId());
                 rejoining.remove(id);
                 log.warn("a replica's member has joined its group and votes partition={}", id);
@@ -319,7 +319,7 @@ public final class ReplicaRepairs<K> implements AutoCloseable {
         }
     }
 
-    /** Breaks off what is under way; the next start goes on with it. */
+    /** Aborts running repairs; they resume after the next start. */
     @Override
     public void close() {
         threads.shutdownNow();

@@ -3,15 +3,15 @@ package io.flotilla.raftlog.partition.repair;
 import io.flotilla.raftlog.catchup.ReplicaDigests;
 import io.flotilla.raftlog.catchup.ReplicaSource;
 import io.flotilla.raftlog.catchup.plan.DigestVote;
-import io.flotilla.raftlog.catchup.plan.Pace;
 import io.flotilla.raftlog.catchup.plan.SegmentSummary;
+import io.flotilla.raftlog.catchup.plan.Throttler;
 import io.flotilla.raftlog.clock.SteadyClock;
 import io.flotilla.raftlog.compaction.RecordsDigest;
 import io.flotilla.raftlog.raft.GroupId;
-import io.flotilla.raftlog.segment.CleanedPart;
+import io.flotilla.raftlog.segment.CleanedRange;
 import io.flotilla.raftlog.segment.CorruptLog;
-import io.flotilla.raftlog.segment.SegmentCheck;
 import io.flotilla.raftlog.segment.SegmentDescription;
+import io.flotilla.raftlog.segment.SegmentVerifier;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
@@ -31,26 +31,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads all segments that are written no more, again and again, slowly: every batch's CRC-32C, the density of offsets,
- * and whether all bytes are what they were before and what most of the other replicas have, since checksums of batches
- * do not cover everything. Compacted segments are compared with the other replicas by their records, since their bytes
- * can differ. A replica with a damaged segment fails, so that it stops before a reader meets the damage.
- * Closed files of Raft logs are read as well, all of one group at once.
+ * Periodically reads all closed segments at a limited rate to detect corruption. It checks the CRC-32C of every batch
+ * and that offsets are contiguous. Because batch checksums do not cover everything, it also checks that each file is
+ * unchanged since the last pass and matches a majority of the replicas. Compacted segments are compared by their
+ * records, since their bytes can differ. A replica with a damaged segment fails, so that it stops before a consumer
+ * reads the damage. The closed files of Raft logs are verified too, one whole group at a time.
  *
- * <p>Threading: one thread of its own; {@link #close} by any.
+ * <p>Threading: runs on its own thread; any thread may call {@link #close}.
  */
 public final class Scrubber implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Scrubber.class);
 
-    /** Not a whole interval, or a broker that is restarted more often would never look. */
-    private static final Duration FIRST_LOOK_AFTER = Duration.ofMinutes(10);
+    /** Shorter than the interval, or a broker that restarts more often than that would never scrub. */
+    private static final Duration INITIAL_DELAY = Duration.ofMinutes(10);
 
     private final Supplier<List<Scrubbable>> replicas;
     private final ReplicaSource others;
     private final LogCheck logs;
     private final Collection<GroupId> otherGroups;
     private final ScrubSettings settings;
-    private final Pace pace;
+    private final Throttler throttler;
     private final ScrubProgress progress;
     private final SteadyClock clock;
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -60,7 +60,7 @@ public final class Scrubber implements AutoCloseable {
         void verify(GroupId group) throws IOException;
     }
 
-    /** @param otherGroups groups without a replica of a partition, whose Raft logs are read too */
+    /** @param otherGroups groups that are not partitions, whose Raft logs are also verified */
     public Scrubber(
             Supplier<List<Scrubbable>> replicas,
             ReplicaSource others,
@@ -76,7 +76,7 @@ public final class Scrubber implements AutoCloseable {
         this.settings = settings;
         this.progress = progress;
         this.clock = clock;
-        this.pace = new Pace(settings.bytesPerSecond(), System.nanoTime());
+        this.throttler = new Throttler(settings.bytesPerSecond(), System.nanoTime());
     }
 
     public void start() {
@@ -87,7 +87,7 @@ public final class Scrubber implements AutoCloseable {
 
     private void run() {
         try {
-            long waitMillis = Math.min(settings.interval().toMillis(), FIRST_LOOK_AFTER.toMillis());
+            long waitMillis = Math.min(settings.interval().toMillis(), INITIAL_DELAY.toMillis());
             while (!closed.await(waitMillis, TimeUnit.MILLISECONDS)) {
                 for (Scrubbable replica : replicas.get()) {
                     scrub(replica);
@@ -103,19 +103,19 @@ public final class Scrubber implements AutoCloseable {
 
     private void scrub(Scrubbable replica) throws InterruptedIOException {
         try {
-            look(replica);
+            verifySegments(replica);
             verifyLog(replica.groupId());
-        } catch (RuntimeException | Error bug) { // the other replicas, and the next round, must not miss their turns
+        } catch (RuntimeException | Error bug) { // the other replicas and the next pass must still run
             log.error("could not look for damage, tried again at the next round partition={}", replica.name(), bug);
         }
     }
 
-    private void look(Scrubbable replica) throws InterruptedIOException {
+    private void verifySegments(Scrubbable replica) throws InterruptedIOException {
         List<SegmentSummary> appended = new ArrayList<>();
         RecordsDigest.Builder records = new RecordsDigest.Builder();
-        CleanedPart cleaned = replica.cleaned();
+        CleanedRange cleaned = replica.cleaned();
         for (SegmentDescription segment : replica.closedSegments()) {
-            Path file = replica.folder().resolve(SegmentCheck.nameOf(segment.baseOffset()));
+            Path file = replica.directory().resolve(SegmentVerifier.nameOf(segment.baseOffset()));
             try {
                 SegmentSummary summary = checked(file, segment, cleaned.compactionOf(segment.baseOffset()), records);
                 if (!replica.hasFilesOf(cleaned)) {
@@ -131,7 +131,7 @@ public final class Scrubber implements AutoCloseable {
                 boolean isBack = damaged instanceof NoSuchFileException && Files.exists(file);
                 if (!isBack
                         && replica.hasFilesOf(cleaned)
-                        && replica.closedSegments().contains(segment)) { // else it was trimmed or replaced
+                        && replica.closedSegments().contains(segment)) { // otherwise it was trimmed or replaced
                     replica.failed(damaged);
                     return;
                 }
@@ -139,7 +139,7 @@ public final class Scrubber implements AutoCloseable {
         }
         Optional<RecordsDigest> compacted =
                 replica.hasFilesOf(cleaned) ? records.build(cleaned.number(), cleaned.upTo()) : Optional.empty();
-        compacted.ifPresent(replica::learn);
+        compacted.ifPresent(replica::recordDigest);
         try {
             compare(replica, appended, compacted);
         } catch (CorruptLog outvoted) {
@@ -150,15 +150,15 @@ public final class Scrubber implements AutoCloseable {
     private void verifyLog(GroupId group) {
         try {
             logs.verify(group);
-        } catch (IOException damaged) { // its member was stopped for that
+        } catch (IOException damaged) { // its member has been stopped for this reason
             log.error("the Raft log of a group is damaged or cannot be read group={}: {}", group, damaged.toString());
         }
     }
 
     private SegmentSummary checked(
             Path file, SegmentDescription segment, long compaction, RecordsDigest.Builder records) throws IOException {
-        SegmentCheck.Checked checked =
-                SegmentCheck.check(file, segment.baseOffset(), segment.bytes(), this::await, batch -> {
+        SegmentVerifier.Checked checked =
+                SegmentVerifier.check(file, segment.baseOffset(), segment.bytes(), this::await, batch -> {
                     if (compaction > 0) { // decompressed bytes count against the rate, which bounds the CPU time too
                         await(Math.max(0, records.add(batch) - batch.sizeInBytes()));
                     }
@@ -172,14 +172,14 @@ public final class Scrubber implements AutoCloseable {
     }
 
     private static void requireUnchanged(Scrubbable replica, Path file, SegmentSummary now) throws CorruptLog {
-        Optional<SegmentSummary> before = replica.learn(file, now);
+        Optional<SegmentSummary> before = replica.recordDigest(file, now);
         if (before.isPresent() && !before.get().equals(now)) {
             throw new CorruptLog("segment " + file + " is corrupt: its bytes have changed, " + before.get()
                     + " was read before and " + now + " now");
         }
     }
 
-    /** Asks the other replicas what they have. */
+    /** Compares the checksums with those of the other replicas. */
     private void compare(Scrubbable replica, List<SegmentSummary> appended, Optional<RecordsDigest> compacted)
             throws CorruptLog {
         if (appended.isEmpty() && compacted.isEmpty()) {
@@ -219,10 +219,10 @@ public final class Scrubber implements AutoCloseable {
         }
     }
 
-    /** Waits until so many bytes may be read. */
+    /** Waits until the rate limit allows this many bytes. */
     private void await(int bytes) throws InterruptedIOException {
         try {
-            if (closed.await(pace.reserve(bytes, System.nanoTime()), TimeUnit.NANOSECONDS)) {
+            if (closed.await(throttler.reserve(bytes, System.nanoTime()), TimeUnit.NANOSECONDS)) {
                 throw new InterruptedIOException("scrubbing ends");
             }
         } catch (InterruptedException interrupted) {

@@ -1,12 +1,19 @@
 package io.flotilla.raftlog.raft.ratis;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.flotilla.raftlog.io.DurableFiles;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.ReplicatedState;
+import io.flotilla.raftlog.raft.ratis.follower.InstallSnapshotFetcher;
+import io.flotilla.raftlog.raft.ratis.mapping.RatisErrors;
+import io.flotilla.raftlog.raft.ratis.replication.PendingProposals;
+import io.flotilla.raftlog.raft.ratis.storage.CheckpointSnapshotInfo;
+import io.flotilla.raftlog.raft.ratis.storage.GroupDirectories;
+import io.flotilla.raftlog.raft.ratis.storage.HardStateFiles;
+import io.flotilla.raftlog.raft.ratis.storage.InitialConfiguration;
 import io.flotilla.raftlog.raft.ratis.wal.MemberLog;
-import io.flotilla.raftlog.segment.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -23,9 +30,9 @@ import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
-import org.apache.ratis.server.impl.HostedMachine;
-import org.apache.ratis.server.impl.Insides;
-import org.apache.ratis.server.impl.Place;
+import org.apache.ratis.server.impl.HostedStateMachine;
+import org.apache.ratis.server.impl.RatisInternals;
+import org.apache.ratis.server.impl.UncachedTermIndex;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.DelegatingMetadataFile;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -38,95 +45,95 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What Ratis drives for one group: hands committed entries to our {@link ReplicatedState} and tells the member what
- * happens.
+ * Ratis's state machine for one group. It passes committed entries to the {@link ReplicatedState} and reports Ratis's
+ * events to the member.
  *
- * <p>Threading: entries are applied on one thread, checkpoints come from another; the lock keeps the state's calls apart
- * as its contract promises. The observer's methods are called under locks of Ratis and only hand work off.
+ * <p>Threading: entries are applied on one thread at a time and checkpoints are taken on another; a lock serializes the
+ * calls to the state, as its contract promises. The observer is called under Ratis's locks and only hands work off.
  */
-final class GroupStateMachine extends BaseStateMachine implements HostedMachine {
+final class GroupStateMachine extends BaseStateMachine implements HostedStateMachine {
     private static final Logger LOG = LoggerFactory.getLogger(GroupStateMachine.class);
 
-    /** Learns what happens to the group; must not block, nor call Ratis or the state. */
+    /** Receives the group's events. It must not block or call Ratis or the state. */
     interface Observer extends MemberLog.Owner {
-        /** The member's division exists; called before any other method. */
+        /** Ratis has created the member's division. Called before any other method. */
         void opening(RaftServer.Division division);
 
         void applied(LogPosition position, int bytes);
 
         void leadershipMayHaveChanged();
 
-        /** The member leads no more. */
-        void deposed();
+        /** The member is no longer the leader. */
+        void steppedDown();
 
-        /** Work of the member has ended by an error that Ratis does not expect. */
+        /** A thread or task of the member has died of an exception that Ratis does not handle. */
         void threadEnded(Thread thread, Throwable failure);
 
-        /** The log is about to lose the entries from this index on, which were not committed. */
+        /** The log is about to be truncated from this index on. The entries were not committed. */
         void truncating(long firstRemoved);
 
-        /** The newest committed peers were written down. */
-        void peersWritten();
+        /** The latest committed configuration was written to its file. */
+        void configurationWritten();
 
-        /** The member cannot go on and is to be stopped. May be called several times; the first cause counts. */
+        /** The member has failed and must stop. May be called several times; the first cause counts. */
         void broken(Throwable cause);
 
-        /** The member's log or vote could not be made durable, so it is broken. May be called several times. */
+        /** The member's log or vote could not be made durable, so it must stop. May be called several times. */
         @Override
         void logFailed(IOException failure);
 
-        /** The state is closed; nothing follows. */
+        /** The state is closed. No other call follows. */
         void closed(@Nullable IOException failure);
     }
 
     private final GroupId group;
     private final ReplicatedState state;
     private final Observer observer;
-    private final List<Peer> founders;
+    private final List<Peer> initialPeers;
     private final Object stateLock = new Object();
 
     @GuardedBy("stateLock")
     private boolean stateClosed;
 
-    /** Whether the state failed; it is called no more, but to be closed. */
+    /** Whether the state has failed, after which it is only closed. */
     @GuardedBy("stateLock")
     private boolean stateBroken;
 
-    private volatile @Nullable Checkpointed checkpoint;
+    private volatile @Nullable CheckpointSnapshotInfo checkpoint;
     private volatile @Nullable RaftStorage storage;
     private volatile @Nullable HardStateFiles hardState;
 
-    /** Null for a state that has nothing but its log. */
-    private final @Nullable CatchUpNotices catchUpNotices;
+    /** Null for a state that cannot fetch a snapshot. */
+    private final @Nullable InstallSnapshotFetcher snapshotFetcher;
 
-    private final OpenProposals proposals;
+    private final PendingProposals proposals;
     private final HostLog hostLog;
     private volatile boolean paused;
 
     /**
-     * @param state    opened already
-     * @param opened   the position at which it opened
-     * @param founders the peers of a group that is being made, empty for one that has files
+     * @param state already open
+     * @param opened the position at which it opened
+     * @param initialPeers the initial peers of a new group; empty for an existing one
      */
     GroupStateMachine(
             GroupId group,
             ReplicatedState state,
             LogPosition opened,
-            List<Peer> founders,
-            OpenProposals proposals,
+            List<Peer> initialPeers,
+            PendingProposals proposals,
             HostLog hostLog,
             Observer observer) {
         this.hostLog = hostLog;
         this.proposals = proposals;
         this.group = group;
-        this.founders = List.copyOf(founders);
+        this.initialPeers = List.copyOf(initialPeers);
         this.state = state;
         this.observer = observer;
-        this.catchUpNotices = state.catchUp()
-                .map(catchUp -> new CatchUpNotices(group, catchUp))
+        this.snapshotFetcher = state.catchUp()
+                .map(catchUp -> new InstallSnapshotFetcher(group, catchUp))
                 .orElse(null);
         if (!opened.isNone()) {
-            checkpoint = Checkpointed.at(opened);
+            checkpoint = CheckpointSnapshotInfo.at(opened);
             setLastAppliedTermIndex(TermIndex.valueOf(opened.term(), opened.index()));
         }
     }
@@ -135,14 +142,14 @@ final class GroupStateMachine extends BaseStateMachine implements HostedMachine 
     public void initialize(RaftServer server, RaftGroupId id, RaftStorage raftStorage) throws IOException {
         super.initialize(server, id, raftStorage);
         storage = raftStorage;
-        if (!founders.isEmpty()) {
-            FoundingPeers.keep(group, raftStorage, founders);
+        if (!initialPeers.isEmpty()) {
+            InitialConfiguration.write(group, raftStorage, initialPeers);
         }
         RaftServer.Division opening = server.getDivision(id);
-        Insides.shareThreads(opening);
+        RatisInternals.shareThreads(opening);
         takeOverHardState(raftStorage, opening);
         observer.opening(opening);
-        // Ratis starts one member at a time, and makes its log next: GroupLog stands for the one in memory.
+        // Ratis starts one member at a time and creates its log next. "In memory" selects GroupLog.
         RaftServerConfigKeys.Log.setUseMemory(server.getProperties(), hostLog.isFor(group));
     }
 
@@ -152,12 +159,12 @@ final class GroupStateMachine extends BaseStateMachine implements HostedMachine 
                 directory,
                 raftStorage.getMetadataFile().getMetadata(),
                 () -> member.getRaftConf().getCurrentPeers().size() == 1,
-                DurableFiles::syncFolder,
+                DurableFiles::syncDirectory,
                 failure -> notifyLogFailed(failure, null));
         hardState = files;
-        Insides.replaceMetadataFile(
+        RatisInternals.replaceMetadataFile(
                 raftStorage,
-                new DelegatingMetadataFile(GroupFolders.metaFile(directory).toFile(), files));
+                new DelegatingMetadataFile(GroupDirectories.metaFile(directory).toFile(), files));
     }
 
     /** Opens the member's part of the shared log. */
@@ -170,7 +177,7 @@ final class GroupStateMachine extends BaseStateMachine implements HostedMachine 
         return checkpoint;
     }
 
-    /** The newest durable position; also what the member restarts from. */
+    /** Takes a checkpoint and returns the latest durable position, from which the member would restart. */
     LogPosition checkpoint() throws IOException {
         synchronized (stateLock) {
             if (stateClosed || stateBroken) {
@@ -178,37 +185,37 @@ final class GroupStateMachine extends BaseStateMachine implements HostedMachine 
             }
             try {
                 LogPosition position = state.checkpoint();
-                Checkpointed before = checkpoint;
+                CheckpointSnapshotInfo before = checkpoint;
                 if (!position.isNone() && (before == null || position.index() > before.getIndex())) {
-                    checkpoint = Checkpointed.at(position);
+                    checkpoint = CheckpointSnapshotInfo.at(position);
                 }
                 return position;
             } catch (Throwable failure) {
-                breakDown(failure);
+                markBroken(failure);
                 throw failure;
             }
         }
     }
 
     @GuardedBy("stateLock")
-    private void breakDown(Throwable failure) {
+    private void markBroken(Throwable failure) {
         stateBroken = true;
         observer.broken(failure);
     }
 
-    /** Applies an entry, or nothing once the state is broken: the member then runs through what is committed, and stops. */
+    /** Applies an entry. After the state has failed, entries are skipped until the member stops. */
     @Override
     public void apply(LogEntryProto entry) {
         LogPosition position = new LogPosition(entry.getTerm(), entry.getIndex());
         ByteBuffer data = entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer();
         int bytes = data.remaining();
         CompletableFuture<Object> proposer = proposals.take(position);
-        Object answer = applyToState(position, data);
-        if (answer != null) {
+        Object result = applyToState(position, data);
+        if (result != null) {
             observer.applied(position, bytes);
         }
-        if (proposer != null && answer != null) {
-            proposer.complete(answer);
+        if (proposer != null && result != null) {
+            proposer.complete(result);
         } else if (proposer != null) {
             proposer.completeExceptionally(RatisErrors.notApplied(group));
         }
@@ -220,11 +227,11 @@ final class GroupStateMachine extends BaseStateMachine implements HostedMachine 
                 return null;
             }
             try {
-                Object answer = state.apply(position, data);
-                setLastAppliedTermIndex(new Place(position.term(), position.index()));
-                return answer;
+                Object result = state.apply(position, data);
+                setLastAppliedTermIndex(new UncachedTermIndex(position.term(), position.index()));
+                return result;
             } catch (Throwable failure) {
-                breakDown(new IOException("entry " + position + " of group " + group + " was not applied", failure));
+                markBroken(new IOException("entry " + position + " of group " + group + " was not applied", failure));
                 return null;
             }
         }
@@ -232,11 +239,11 @@ final class GroupStateMachine extends BaseStateMachine implements HostedMachine 
 
     @Override
     public boolean yieldsFirstTerm() {
-        return !founders.isEmpty() && !founders.get(0).id().value().equals(getId().toString());
+        return !initialPeers.isEmpty() && !initialPeers.get(0).id().value().equals(getId().toString());
     }
 
     @Override
-    public void turnFailed(Throwable failure) {
+    public void taskFailed(Throwable failure) {
         observer.threadEnded(Thread.currentThread(), failure);
     }
 
@@ -250,7 +257,7 @@ final class GroupStateMachine extends BaseStateMachine implements HostedMachine 
             try {
                 state.applied(position);
             } catch (RuntimeException failure) {
-                breakDown(failure);
+                markBroken(failure);
                 return;
             }
             updateLastAppliedTermIndex(term, index);
@@ -268,15 +275,15 @@ final class GroupStateMachine extends BaseStateMachine implements HostedMachine 
                             .setIndex(index)
                             .setConfigurationEntry(peers)
                             .build());
-            observer.peersWritten();
+            observer.configurationWritten();
         } catch (IOException failure) {
             synchronized (stateLock) {
-                breakDown(failure);
+                markBroken(failure);
             }
         }
     }
 
-    /** Ratis's own documentation calls the argument the last index kept; it is the first one removed. */
+    /** Ratis documents the argument as the last index kept, but it is the first index removed. */
     @Override
     public CompletableFuture<Void> truncate(long firstRemoved) {
         observer.truncating(firstRemoved);
@@ -285,7 +292,7 @@ final class GroupStateMachine extends BaseStateMachine implements HostedMachine 
 
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
-        CatchUpNotices notices = catchUpNotices;
+        InstallSnapshotFetcher notices = snapshotFetcher;
         if (notices != null) {
             notices.leaderChanged();
         }
@@ -299,7 +306,7 @@ final class GroupStateMachine extends BaseStateMachine implements HostedMachine 
 
     @Override
     public void notifyNotLeader(Collection<TransactionContext> pending) {
-        observer.deposed();
+        observer.steppedDown();
         observer.leadershipMayHaveChanged();
     }
 
@@ -318,7 +325,7 @@ final class GroupStateMachine extends BaseStateMachine implements HostedMachine 
     public CompletableFuture<@Nullable TermIndex> notifyInstallSnapshotFromLeader(
             RoleInfoProto role, TermIndex firstAvailable) {
         long applied = getLastAppliedTermIndex().getIndex();
-        CatchUpNotices notices = catchUpNotices;
+        InstallSnapshotFetcher notices = snapshotFetcher;
         if (notices == null) {
             LOG.error(
                     "cannot catch up from the leader's log group={} applied={} leaderLogStart={}",
@@ -327,10 +334,10 @@ final class GroupStateMachine extends BaseStateMachine implements HostedMachine 
                     firstAvailable);
             return CompletableFuture.completedFuture(null);
         }
-        return notices.noticed(firstAvailable.getIndex(), applied);
+        return notices.onInstallSnapshot(firstAvailable.getIndex(), applied);
     }
 
-    /** Ratis announces that it will install what {@link #notifyInstallSnapshotFromLeader} answered. */
+    /** Called before Ratis installs the snapshot that {@link #notifyInstallSnapshotFromLeader} returned. */
     @Override
     public void pause() {
         paused = true;
@@ -342,12 +349,12 @@ final class GroupStateMachine extends BaseStateMachine implements HostedMachine 
     }
 
     /**
-     * Changes over to the fetched state, on the thread that applies. Never throws: with a broken state the
-     * member runs on to its end behind the position.
+     * Installs the fetched snapshot, on the apply thread. Never throws: if the state has failed, the member continues
+     * after the snapshot's position until it stops.
      */
     @Override
     public void reinitialize() {
-        CatchUpNotices notices = Objects.requireNonNull(catchUpNotices);
+        InstallSnapshotFetcher notices = Objects.requireNonNull(snapshotFetcher);
         LogPosition position = notices.ready().orElseThrow();
         synchronized (stateLock) {
             if (!stateBroken) {
@@ -355,10 +362,10 @@ final class GroupStateMachine extends BaseStateMachine implements HostedMachine 
                     position = state.catchUp().orElseThrow().install();
                     LOG.info("installed a fetched state group={} position={}", group, position);
                 } catch (Throwable failure) {
-                    breakDown(new IOException("the fetched state of group " + group + " was not installed", failure));
+                    markBroken(new IOException("the fetched state of group " + group + " was not installed", failure));
                 }
             }
-            checkpoint = Checkpointed.at(position);
+            checkpoint = CheckpointSnapshotInfo.at(position);
             setLastAppliedTermIndex(TermIndex.valueOf(position.term(), position.index()));
         }
         notices.installed();
@@ -366,7 +373,7 @@ final class GroupStateMachine extends BaseStateMachine implements HostedMachine 
         observer.applied(position, 0);
     }
 
-    /** Ratis closes the state machine whenever the division ends, whoever ended it. */
+    /** Called by Ratis whenever the division closes, for any reason. */
     @Override
     public void close() throws IOException {
         HardStateFiles files = hardState;
@@ -389,7 +396,7 @@ final class GroupStateMachine extends BaseStateMachine implements HostedMachine 
         observer.closed(failed);
     }
 
-    /** Lets go of the files of a group that did not start; Ratis forgets to. */
+    /** Closes the files of a group that failed to start, which Ratis leaves open. */
     void abandon() throws IOException {
         RaftStorage opened = storage;
         try {

@@ -7,6 +7,8 @@ import io.flotilla.raftlog.raft.RaftObserver;
 import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.raft.ratis.files.LogFile;
 import io.flotilla.raftlog.raft.ratis.files.OwnFiles;
+import io.flotilla.raftlog.raft.ratis.mapping.RatisProfile;
+import io.flotilla.raftlog.raft.ratis.storage.GroupDirectories;
 import io.flotilla.raftlog.raft.ratis.wal.MemberLog;
 import io.flotilla.raftlog.raft.ratis.wal.SharedLog;
 import java.io.Closeable;
@@ -23,20 +25,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This class keeps a host's shared log and its members' folders in step. The shared log and its two threads are there from the
- * first member on that uses it.
+ * Manages a host's shared write-ahead log and keeps it consistent with the members' directories. The log and its two
+ * threads start with the first member that uses them.
  *
- * <p>Threading: safe for all threads; calls for one group are the caller's to order.
+ * <p>Threading: thread-safe; the caller serializes the calls for one group.
  */
 final class HostLog implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(HostLog.class);
 
-    /** The shared log takes one such part of a small disk at most. */
+    /** The shared log uses at most 1/16 of the disk. */
     private static final int DISK_PARTS = 16;
 
     private final RaftSettings settings;
-    private final GroupFolders folders;
-    private final Path folder;
+    private final GroupDirectories directories;
+    private final Path walDirectory;
     private final RaftObserver observer;
     private final ThreadPoolExecutor writer;
     private final ThreadPoolExecutor recycler;
@@ -44,10 +46,10 @@ final class HostLog implements Closeable {
     @GuardedBy("this")
     private Optional<SharedLog> shared = Optional.empty();
 
-    HostLog(RaftSettings settings, PeerId self, GroupFolders folders, RaftObserver observer) {
+    HostLog(RaftSettings settings, PeerId self, GroupDirectories directories, RaftObserver observer) {
         this.settings = settings;
-        this.folders = folders;
-        this.folder = folders.directory().resolve("shared");
+        this.directories = directories;
+        this.walDirectory = directories.directory().resolve("shared");
         this.observer = observer;
         this.writer = thread(self + "-raft-log");
         this.recycler = thread(self + "-raft-recycler");
@@ -57,14 +59,15 @@ final class HostLog implements Closeable {
         return new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), HostThreads.named(name));
     }
 
-    /** Completes the members' files after a crash, whether or not they are to share a log from now on. */
+    /** Replays the shared log into the members' own files after a crash, even if sharing is now disabled. */
     void recover() throws IOException {
         try {
             SharedLog.recover(
-                    folder, folders.groups().stream().map(this::filesOf).toList());
+                    walDirectory,
+                    directories.groups().stream().map(this::filesOf).toList());
         } catch (IOException failure) {
             throw new IOException(
-                    "the shared Raft log in " + folder
+                    "the shared Raft log in " + walDirectory
                             + " cannot be replayed; keep it, look after its disk and start again: "
                             + failure.getMessage(),
                     failure);
@@ -74,31 +77,31 @@ final class HostLog implements Closeable {
     private OwnFiles filesOf(GroupId group) {
         return new OwnFiles(
                 group,
-                GroupFolders.current(folders.of(group)),
+                GroupDirectories.current(directories.of(group)),
                 settings.log().segmentBytes(),
                 RatisProfile.appendBytesMax(settings));
     }
 
-    /** Tells whether a member that opens now is to use the shared log. */
+    /** Returns whether a member that opens now uses the shared log. */
     boolean isFor(GroupId group) {
         return settings.log().sharing().includes(group);
     }
 
-    /** Does what {@link SharedLog#open} does. */
+    /** Opens a member's log; see {@link SharedLog#open}. */
     MemberLog open(GroupId group, long stateIndex, Consumer<LogEntryProto> reader, MemberLog.Owner owner)
             throws IOException {
-        return begun().open(group, filesOf(group), stateIndex, reader, owner);
+        return getOrCreate().open(group, filesOf(group), stateIndex, reader, owner);
     }
 
-    private synchronized SharedLog begun() {
+    private synchronized SharedLog getOrCreate() {
         if (shared.isEmpty()) {
             writer.prestartCoreThread();
             recycler.prestartCoreThread();
             long bytes = Math.min(
                     settings.log().sharing().bytes(),
-                    folders.directory().toFile().getTotalSpace() / DISK_PARTS);
+                    directories.directory().toFile().getTotalSpace() / DISK_PARTS);
             shared = Optional.of(new SharedLog(
-                    folder,
+                    walDirectory,
                     bytes,
                     RatisProfile.appendBytesMax(settings),
                     new SharedLog.Threads(writer, recycler),
@@ -114,7 +117,7 @@ final class HostLog implements Closeable {
     /** Describes a member's log by the files that hold it, the oldest first. */
     List<LogFile> partsOf(GroupId group) throws IOException {
         Optional<MemberLog> log = shared().flatMap(all -> all.of(group));
-        return log.isPresent() ? log.get().parts() : LogFile.in(GroupFolders.current(folders.of(group)));
+        return log.isPresent() ? log.get().parts() : LogFile.in(GroupDirectories.current(directories.of(group)));
     }
 
     /** Returns the index at which a member's log begins, 0 if it is empty. */
@@ -125,7 +128,7 @@ final class HostLog implements Closeable {
                 : partsOf(group).stream().mapToLong(LogFile::first).min().orElse(0);
     }
 
-    /** Puts the whole log of a member that has stopped into its folder. */
+    /** Moves the whole log of a stopped member into its own files. */
     void settle(GroupId group) throws IOException {
         Optional<SharedLog> log = shared();
         if (log.isPresent()) {
@@ -133,7 +136,7 @@ final class HostLog implements Closeable {
         }
     }
 
-    /** Lets go of a member whose folder is put aside next, with its entries in it if the disk allows. */
+    /** Detaches a member whose directory is about to be moved aside, and moves its entries there if possible. */
     void setAside(GroupId group) {
         try {
             settle(group);
@@ -143,7 +146,7 @@ final class HostLog implements Closeable {
         }
     }
 
-    /** Lets go of a member whose folder is deleted next. */
+    /** Detaches a member whose directory is about to be deleted. */
     void abandon(GroupId group) {
         shared().ifPresent(log -> log.abandon(group));
     }
@@ -154,7 +157,8 @@ final class HostLog implements Closeable {
         HostThreads.stop(recycler, "recycler");
         Optional<SharedLog> log = shared();
         if (log.isPresent() && !(writer.isTerminated() && recycler.isTerminated())) {
-            throw new IOException("the disk of " + folder + " does not answer; the next start replays what is there");
+            throw new IOException(
+                    "the disk of " + walDirectory + " does not answer; the next start replays what is there");
         }
         if (log.isPresent()) {
             log.get().close();

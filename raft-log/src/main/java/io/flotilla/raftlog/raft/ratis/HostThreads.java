@@ -1,6 +1,6 @@
 package io.flotilla.raftlog.raft.ratis;
 
-import io.flotilla.raftlog.background.FrugalPool;
+import io.flotilla.raftlog.background.WorkerPool;
 import io.flotilla.raftlog.raft.PeerId;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -14,38 +14,38 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * All groups of a host share these threads: those on which members take their turns, a timer, a few workers for what
- * takes long, and one that tells states about leadership and failure. Of each kind of task a group has at most one queued,
- * and each request at most its timeout, which bounds the queues.
+ * The threads that all groups of a host share: the pool that runs the members' serial tasks, a timer, a few workers for
+ * slow tasks, and one thread that notifies state machines of leadership changes and failures. The queues are bounded
+ * because a group queues at most one task of each kind, and a request at most its timeout.
  */
 final class HostThreads implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HostThreads.class);
     private static final long IDLE_SECONDS = 10;
     private static final long CLOSE_SECONDS = 10;
 
-    /** So many members may wait for the disk or for a lock before the others wait with them. */
-    private static final int TURN_THREADS_MAX = 64;
+    /** This many members can block on the disk or a lock before the others are delayed. */
+    private static final int MEMBER_THREADS_MAX = 64;
 
-    private final FrugalPool turns;
+    private final WorkerPool memberPool;
     private final ScheduledThreadPoolExecutor timer;
     private final ThreadPoolExecutor work;
-    private final ThreadPoolExecutor notices;
+    private final ThreadPoolExecutor notifications;
 
     HostThreads(PeerId self, int workThreads) {
-        turns = new FrugalPool(
-                Math.min(TURN_THREADS_MAX, Runtime.getRuntime().availableProcessors()),
-                TURN_THREADS_MAX,
+        memberPool = new WorkerPool(
+                Math.min(MEMBER_THREADS_MAX, Runtime.getRuntime().availableProcessors()),
+                MEMBER_THREADS_MAX,
                 named(self + "-raft-turns"));
         timer = new ScheduledThreadPoolExecutor(1, named(self + "-raft-timer"));
         // Each request sets a timeout and nearly all cancel it.
         timer.setRemoveOnCancelPolicy(true);
         timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         work = pool(workThreads, named(self + "-raft-work"));
-        notices = pool(1, named(self + "-raft-notices"));
+        notifications = pool(1, named(self + "-raft-notices"));
     }
 
-    Executor turns() {
-        return turns;
+    Executor memberPool() {
+        return memberPool;
     }
 
     ScheduledThreadPoolExecutor timer() {
@@ -56,17 +56,17 @@ final class HostThreads implements AutoCloseable {
         return work;
     }
 
-    ExecutorService notices() {
-        return notices;
+    ExecutorService notifications() {
+        return notifications;
     }
 
-    /** Lets what is queued finish. */
+    /** Waits for the queued tasks to finish. */
     @Override
     public void close() {
         timer.shutdownNow();
         stop(work, "work");
-        turns.close();
-        stop(notices, "notices");
+        memberPool.close();
+        stop(notifications, "notices");
     }
 
     private static ThreadPoolExecutor pool(int threads, ThreadFactory factory) {

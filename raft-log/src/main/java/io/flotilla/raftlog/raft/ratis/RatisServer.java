@@ -5,10 +5,13 @@ import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerId;
 import io.flotilla.raftlog.raft.RaftObserver;
 import io.flotilla.raftlog.raft.RaftSettings;
-import io.flotilla.raftlog.raft.ratis.transport.GroupMemory;
-import io.flotilla.raftlog.raft.ratis.transport.LeaderProofs;
+import io.flotilla.raftlog.raft.ratis.mapping.RatisPeers;
+import io.flotilla.raftlog.raft.ratis.mapping.RatisProfile;
+import io.flotilla.raftlog.raft.ratis.net.Wire;
+import io.flotilla.raftlog.raft.ratis.read.ReadIndexTracker;
+import io.flotilla.raftlog.raft.ratis.transport.GrpcTransport;
+import io.flotilla.raftlog.raft.ratis.transport.PerGroupState;
 import io.flotilla.raftlog.raft.ratis.transport.TransportType;
-import io.flotilla.raftlog.raft.ratis.transport.Wire;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -31,42 +34,43 @@ import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.util.ExitUtils;
 
-/** The Ratis server of this process, with what is odd about it kept in here. */
+/** Wraps this process's Ratis server, with the workarounds for starting and stopping it and its groups. */
 final class RatisServer {
     static {
-        // Ratis ends the process when its port is taken, and on any uncaught exception of any thread once it is loaded.
+        // Ratis exits the JVM if its port is in use and, once loaded, on an uncaught exception in any thread.
         Thread.UncaughtExceptionHandler before = Thread.getDefaultUncaughtExceptionHandler();
         ExitUtils.disableSystemExit();
         ExitUtils.setTerminateOnUncaughtException(false);
         Thread.setDefaultUncaughtExceptionHandler(before);
     }
 
-    /** Names no folder: see {@link #open}. */
+    /** A directory that does not exist; see {@link #open}. */
     private static final Path NOWHERE = Path.of("none");
 
     private final RaftServer server;
-    private final LeaderProofs proofs;
+    private final ReadIndexTracker readIndexTracker;
     private final RaftProperties properties;
     private final Map<RaftGroupId, StateMachine> starting;
 
-    /** Of members for which nobody has waited to the end. */
-    private final Map<GroupId, Stop> stops = new ConcurrentHashMap<>();
+    /** The stops that a caller has not yet seen complete. */
+    private final Map<GroupId, AsyncStop> stops = new ConcurrentHashMap<>();
 
     private RatisServer(
             RaftServer server,
             RaftProperties properties,
             Map<RaftGroupId, StateMachine> starting,
-            LeaderProofs proofs) {
+            ReadIndexTracker tracker) {
         this.server = server;
-        this.proofs = proofs;
+        this.readIndexTracker = tracker;
         this.properties = properties;
         this.starting = starting;
     }
 
-    /** With the transport that the settings name. */
+    /** Creates a server with the configured transport. */
     static RatisServer open(RaftSettings settings, PeerId self, HostThreads threads, RaftObserver observer)
             throws IOException {
-        HostProperties properties = new HostProperties(RatisProfile.of(settings), threads.turns(), threads.timer());
+        HostProperties properties =
+                new HostProperties(RatisProfile.of(settings), threads.memberPool(), threads.timer());
         return switch (settings.transport().kind()) {
             case GRPC -> {
                 GrpcTransport.configure(properties, settings);
@@ -79,10 +83,11 @@ final class RatisServer {
         };
     }
 
-    /** With our own transport over another wire than TCP. */
+    /** Creates a server with Flotilla's transport over another wire than TCP. */
     static RatisServer open(RaftSettings settings, PeerId self, HostThreads threads, Wire.Factory wires)
             throws IOException {
-        HostProperties properties = new HostProperties(RatisProfile.of(settings), threads.turns(), threads.timer());
+        HostProperties properties =
+                new HostProperties(RatisProfile.of(settings), threads.memberPool(), threads.timer());
         TransportType.configure(properties);
         return open(settings, self, properties, TransportType.parameters(ratisId(self), settings, wires));
     }
@@ -94,10 +99,10 @@ final class RatisServer {
     private static RatisServer open(
             RaftSettings settings, PeerId self, HostProperties properties, Parameters parameters) throws IOException {
         Map<RaftGroupId, StateMachine> starting = properties.starting();
-        LeaderProofs proofs = new LeaderProofs();
-        proofs.putInto(parameters);
-        // Ratis starts all groups it finds in its folder at once, and none of them if one fails. It looks when it is
-        // built; so it is built over a folder that does not exist, and the host adds the groups one by one.
+        ReadIndexTracker tracker = new ReadIndexTracker();
+        tracker.putInto(parameters);
+        // Ratis starts all groups in its directory together, and none if one fails. It lists them when it is built,
+        // so it is built with a directory that does not exist, and the host adds the groups one by one.
         RaftServerConfigKeys.setStorageDir(
                 properties, List.of(settings.directory().resolve(NOWHERE).toFile()));
         RaftServer server = RaftServer.newBuilder()
@@ -106,32 +111,32 @@ final class RatisServer {
                 .setParameters(parameters)
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setStateMachineRegistry(group -> stateMachineOf(starting, group))
-                .setThreadGroup(new RatisThreads(self.value()))
+                .setThreadGroup(new RatisThreadGroup(self.value()))
                 .build();
         RaftServerConfigKeys.setStorageDir(
                 properties, List.of(settings.directory().toFile()));
-        return new RatisServer(server, properties, starting, proofs);
+        return new RatisServer(server, properties, starting, tracker);
     }
 
     private static StateMachine stateMachineOf(Map<RaftGroupId, StateMachine> starting, RaftGroupId group) {
         StateMachine stateMachine = starting.get(group);
         if (stateMachine == null) {
-            // Ratis's port takes requests to add groups from anybody.
+            // Ratis's admin API lets any caller add a group.
             throw new IllegalStateException("group " + group.getUuid() + " was not asked for by this process");
         }
         return stateMachine;
     }
 
-    /** Which leaders of this server are still followed. */
-    LeaderProofs proofs() {
-        return proofs;
+    /** Returns the tracker with which this server's leaders confirm their leadership. */
+    ReadIndexTracker readIndexTracker() {
+        return readIndexTracker;
     }
 
     RaftPeerId peerId() {
         return server.getId();
     }
 
-    /** The port listened on. Only after {@link #start}. */
+    /** Returns the listening port. Valid only after {@link #start}. */
     int port() {
         return server.getServerRpc().getInetSocketAddress().getPort();
     }
@@ -144,8 +149,8 @@ final class RatisServer {
         }
     }
 
-    /** How long members that have not seen a leader wait from now on; Ratis asks at each of their waits. */
-    void waitForFirstLeader(Duration min, Duration max) {
+    /** Sets the election timeout of members that have not seen a leader. Ratis reads it for each new timeout. */
+    void setFirstElectionTimeout(Duration min, Duration max) {
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, RatisProfile.time(min));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, RatisProfile.time(max));
     }
@@ -174,28 +179,28 @@ final class RatisServer {
     }
 
     /**
-     * Stops a group's member, which applies what is committed first. Its Raft files stay.
+     * Stops a group's member after it has applied the committed entries, and keeps its Raft files.
      *
-     * @throws IOException if that takes longer, or has failed; the call may be repeated, and waits for the same stop then
+     * @throws IOException if the stop fails or times out; a repeated call waits for the same stop
      */
     void remove(GroupId id, InProcessRequests requests, Duration timeout) throws IOException {
         RaftGroupId group = RatisPeers.group(id);
-        Stop stop = stops.computeIfAbsent(
+        AsyncStop asyncStop = stops.computeIfAbsent(
                 id,
-                begun -> Stop.begin(
+                begun -> AsyncStop.begin(
                         "group " + id,
                         group.toString(),
                         () -> remove(GroupManagementRequest.newRemove(
                                 requests.client(), server.getId(), requests.nextCallId(), group, false, false))));
         try {
-            stop.await(timeout);
+            asyncStop.await(timeout);
         } finally {
-            if (stop.isOver()) {
-                stops.remove(id, stop);
+            if (asyncStop.isDone()) {
+                stops.remove(id, asyncStop);
             }
         }
-        proofs.forget(id.value());
-        if (server.getServerRpc() instanceof GroupMemory transport) {
+        readIndexTracker.forget(id.value());
+        if (server.getServerRpc() instanceof PerGroupState transport) {
             transport.forget(id.value());
         }
     }
@@ -205,14 +210,14 @@ final class RatisServer {
             server.groupManagementAsync(request).join();
         } catch (CompletionException failure) {
             if (!(failure.getCause()
-                    instanceof GroupMismatchException)) { // else a stop that failed has left nothing to stop
+                    instanceof GroupMismatchException)) { // otherwise an earlier, failed stop removed it
                 throw failure;
             }
         }
     }
 
     void close(Duration timeout) throws IOException {
-        Stop.begin("the Raft server", server.getId().toString(), () -> {
+        AsyncStop.begin("the Raft server", server.getId().toString(), () -> {
                     try {
                         server.close();
                     } catch (IOException failure) {

@@ -1,7 +1,7 @@
 package org.apache.ratis.server.impl;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.flotilla.raftlog.background.FairTurns.Seat;
+import io.flotilla.raftlog.background.SerialTaskExecutor.SerialTask;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
@@ -13,22 +13,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An applier hands one member's committed entries to its state machine, in turns on the shared threads. It takes no snapshots:
- * the member takes its checkpoints itself.
+ * Applies one member's committed entries to its state machine, as a serial task on the shared pool. It replaces Ratis's
+ * {@code StateMachineUpdater} thread. It takes no snapshots, because the member takes its own checkpoints.
  *
- * <p>Threading: safe for all threads; whoever applies holds its lock.
+ * <p>Threading: thread-safe; entries are applied under this object's lock.
  */
 final class Applier {
     private static final Logger LOG = LoggerFactory.getLogger(Applier.class);
 
-    /** A member that is far behind lets the others have their turns after so many entries. */
-    private static final int ENTRIES_PER_TURN_MAX = 16;
+    /** A member that is far behind yields to the other members after this many entries. */
+    private static final int ENTRIES_PER_RUN_MAX = 16;
 
     private final StateMachine machine;
     private final RaftServerImpl member;
     private final RaftLog log;
     private final LongConsumer readers;
-    private final Seat seat;
+    private final SerialTask serialTask;
     private final AtomicBoolean stateFetched = new AtomicBoolean();
 
     @GuardedBy("this")
@@ -37,7 +37,7 @@ final class Applier {
     @GuardedBy("this")
     private boolean ended;
 
-    /** @param readers learn of each index that is applied */
+    /** @param readers receives the applied index, for which reads may be waiting */
     Applier(
             StateMachine machine,
             RaftServerImpl member,
@@ -50,39 +50,39 @@ final class Applier {
         this.log = state.getLog();
         this.applied = applied;
         this.readers = readers;
-        this.seat = ((HostProperties) properties).seat(member, this::turn);
+        this.serialTask = ((HostProperties) properties).seat(member, this::runOnce);
     }
 
     synchronized void start() {
         readers.accept(applied);
-        seat.ask();
+        serialTask.schedule();
     }
 
-    /** More is committed. */
+    /** Called when the commit index has advanced. */
     void notifyUpdater() {
-        seat.ask();
+        serialTask.schedule();
     }
 
-    /** The state machine is to change over to a state that it has fetched. */
+    /** Called when the state machine must install a fetched snapshot. */
     void reloadStateMachine() {
         stateFetched.set(true);
-        seat.ask();
+        serialTask.schedule();
     }
 
     long getStateMachineLastAppliedIndex() {
         return machine.getLastAppliedTermIndex().getIndex();
     }
 
-    /** A member that is removed stops as any other does. */
+    /** Does nothing, because a removed member stops like any other. */
     void setRemoving() {}
 
-    private void turn() {
-        if (!applyCommitted(ENTRIES_PER_TURN_MAX)) {
-            member.close(); // outside the lock, which somebody who closes it already may need
+    private void runOnce() {
+        if (!applyCommitted(ENTRIES_PER_RUN_MAX)) {
+            member.close(); // outside the lock, which a concurrent close may need
         }
     }
 
-    /** Returns false if the member cannot go on. */
+    /** Returns false if the member must stop. */
     private synchronized boolean applyCommitted(long entriesMax) {
         if (ended) {
             return true;
@@ -95,7 +95,7 @@ final class Applier {
             }
             readers.accept(applied);
             if (count == entriesMax) {
-                seat.ask();
+                serialTask.schedule();
             }
             return true;
         } catch (IOException | RuntimeException | Error failure) {
@@ -111,17 +111,17 @@ final class Applier {
             machine.reinitialize();
             applied = machine.getLatestSnapshot().getIndex();
         }
-        // A committed entry is missing only if a fetched state has just taken its place, which brings another turn.
+        // A committed entry is missing only if a snapshot has just replaced it, which schedules another run.
         LogEntryProto entry = applied < committed ? log.get(applied + 1) : null;
         if (entry == null) {
             return false;
         }
-        if (entry.hasStateMachineLogEntry() && machine instanceof HostedMachine hosted) {
+        if (entry.hasStateMachineLogEntry() && machine instanceof HostedStateMachine hosted) {
             hosted.apply(entry);
-            member.getTransactionManager().remove(new Place(entry.getTerm(), entry.getIndex()));
-        } else if (entry.hasConfigurationEntry() && machine instanceof HostedMachine) {
-            // Ratis's own steps without its write of the configuration file, which the machine does when it is
-            // notified.
+            member.getTransactionManager().remove(new UncachedTermIndex(entry.getTerm(), entry.getIndex()));
+        } else if (entry.hasConfigurationEntry() && machine instanceof HostedStateMachine) {
+            // Ratis's own steps, except for its write of the configuration file.
+            // The state machine writes that file when it is notified.
             machine.event()
                     .notifyConfigurationChanged(entry.getTerm(), entry.getIndex(), entry.getConfigurationEntry());
             member.getRole().getLeaderState().ifPresent(leader -> leader.checkReady(entry));

@@ -1,7 +1,7 @@
 package org.apache.ratis.server.impl;
 
-import io.flotilla.raftlog.background.FairTurns;
-import io.flotilla.raftlog.background.FairTurns.Seat;
+import io.flotilla.raftlog.background.SerialTaskExecutor;
+import io.flotilla.raftlog.background.SerialTaskExecutor.SerialTask;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -14,38 +14,43 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.statemachine.StateMachine;
 
-/** These properties also carry what the members of a server share: they are all that Ratis hands to each of its parts. */
+/**
+ * Ratis's properties, extended with the resources that a server's members share. The properties are the only object
+ * that Ratis passes to all of its parts.
+ */
 public final class HostProperties extends RaftProperties {
     private final Executor threads;
-    private final FairTurns turns;
+    private final SerialTaskExecutor executor;
     private final ScheduledExecutorService timer;
-    private final ElectionGate elections;
+    private final ElectionLimiter elections;
     private final Map<RaftGroupId, StateMachine> starting = new ConcurrentHashMap<>();
 
     /**
-     * @param threads run the members' work, which may block
-     * @param timer   only hands work to those
+     * @param threads runs the members' tasks, which may block
+     * @param timer only schedules work on those threads
      */
     public HostProperties(RaftProperties settings, Executor threads, ScheduledExecutorService timer) {
         super(settings);
         this.threads = threads;
-        this.turns = new FairTurns(threads);
+        this.executor = new SerialTaskExecutor(threads);
         this.timer = timer;
-        this.elections = new ElectionGate(
+        this.elections = new ElectionLimiter(
                 RaftServerConfigKeys.Rpc.timeoutMin(settings).toLong(TimeUnit.NANOSECONDS),
                 System::nanoTime,
-                this::later);
+                this::schedule);
     }
 
     public static HostProperties of(RaftServer server) {
         return (HostProperties) server.getProperties();
     }
 
-    public FairTurns turns() {
-        return turns;
+    public SerialTaskExecutor turns() {
+        return executor;
     }
 
-    /** Returns the state machines of the members that are being started; whoever starts one puts it in. */
+    /**
+     * Returns the state machines of the members that are starting. The caller that starts a member registers it here.
+     */
     public Map<RaftGroupId, StateMachine> starting() {
         return starting;
     }
@@ -54,12 +59,12 @@ public final class HostProperties extends RaftProperties {
         return threads;
     }
 
-    ElectionGate elections() {
+    ElectionLimiter elections() {
         return elections;
     }
 
-    /** Runs a task that does not block after so many milliseconds, unless the host is closed by then. */
-    void later(Runnable task, long millis) {
+    /** Runs a non-blocking task after a delay, unless the host is closed by then. */
+    void schedule(Runnable task, long millis) {
         try {
             var unused = timer.schedule(task, millis, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException closed) {
@@ -67,16 +72,19 @@ public final class HostProperties extends RaftProperties {
         }
     }
 
-    /** Gives a part of a member a seat. What its turn throws stops the member, which would else go on without that part. */
-    Seat seat(RaftServerImpl member, Runnable turn) {
-        return turns.seat(() -> {
+    /**
+     * Registers a serial task of a member. An exception from the task stops the member, which would otherwise continue
+     * without it.
+     */
+    SerialTask seat(RaftServerImpl member, Runnable turn) {
+        return executor.register(() -> {
             try {
                 turn.run();
             } catch (RuntimeException | Error failure) {
-                if (!(member.getStateMachine() instanceof HostedMachine machine)) {
+                if (!(member.getStateMachine() instanceof HostedStateMachine machine)) {
                     throw failure;
                 }
-                machine.turnFailed(failure);
+                machine.taskFailed(failure);
             }
         });
     }

@@ -1,45 +1,45 @@
 package org.apache.ratis.server.impl;
 
-import io.flotilla.raftlog.background.FairTurns.Seat;
+import io.flotilla.raftlog.background.SerialTaskExecutor.SerialTask;
 import java.lang.reflect.Field;
 import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
 import org.apache.ratis.util.Timestamp;
 
 /**
- * This class has a leader deal with its events, in turns on the shared threads: entries that a majority has, new voters that
- * have caught up, reasons to step down. When nothing has happened for an election timeout, the leader checks that it is still
- * followed.
+ * Processes a leader's events as a serial task on the shared pool: advancing the commit index, promoting learners that
+ * have caught up, and stepping down. After an election timeout without events, it checks that a quorum still responds
+ * (Raft dissertation, §6.2). It replaces Ratis's {@code LeaderStateImpl.EventProcessor} thread.
  *
- * <p>Threading: safe for all threads; events run under the member's lock.
+ * <p>Threading: thread-safe; events run under the member's lock.
  */
 final class LeaderEvents {
-    private static final Field EVENT_QUEUE = Insides.field(LeaderStateImpl.class, "eventQueue");
-    private static final Field QUEUE = Insides.field(EVENT_QUEUE.getType(), "queue");
-    private static final Field CHECK_STAGING = Insides.field(LeaderStateImpl.class, "checkStagingEvent");
+    private static final Field EVENT_QUEUE = RatisInternals.field(LeaderStateImpl.class, "eventQueue");
+    private static final Field QUEUE = RatisInternals.field(EVENT_QUEUE.getType(), "queue");
+    private static final Field CHECK_STAGING = RatisInternals.field(LeaderStateImpl.class, "checkStagingEvent");
 
-    /** Ratis queues one event of each of its kinds at most. */
+    /** Ratis queues at most one event of each kind. */
     private static final int KINDS = 3;
 
     private final LeaderStateImpl leader;
     private final RaftServerImpl member;
     private final HostProperties host;
-    private final Seat seat;
-    private final Seat watch;
+    private final SerialTask serialTask;
+    private final SerialTask watch;
     private final Queue<LeaderStateImpl.StateUpdateEvent> events = new Events();
     private volatile Timestamp lastEvent = Timestamp.currentTime();
 
-    /** Ratis calls this under the member's lock, and starts the leadership before it lets go of that. */
+    /** Ratis calls this under the member's lock, and starts the leadership before it releases the lock. */
     LeaderEvents(LeaderStateImpl leader, String name, RaftServerImpl member) {
         this.leader = leader;
         this.member = member;
         this.host = HostProperties.of(member.getRaftServer());
-        this.seat = host.seat(member, this::turn);
-        this.watch = host.seat(member, this::look);
-        Insides.write(QUEUE, Insides.read(EVENT_QUEUE, leader), events);
+        this.serialTask = host.seat(member, this::processEvents);
+        this.watch = host.seat(member, this::checkIdle);
+        RatisInternals.write(QUEUE, RatisInternals.read(EVENT_QUEUE, leader), events);
     }
 
-    /** This queue takes the place of the one on which a thread would wait. */
+    /** Replaces Ratis's blocking queue, and schedules the task instead of waking a thread. */
     private final class Events extends ArrayBlockingQueue<LeaderStateImpl.StateUpdateEvent> {
         Events() {
             super(KINDS);
@@ -48,15 +48,15 @@ final class LeaderEvents {
         @Override
         public void put(LeaderStateImpl.StateUpdateEvent event) {
             add(event);
-            seat.ask();
+            serialTask.schedule();
         }
     }
 
     void start() {
-        host.later(watch::ask, member.getMaxTimeoutMs());
+        host.schedule(watch::schedule, member.getMaxTimeoutMs());
     }
 
-    private void turn() {
+    private void processEvents() {
         synchronized (member) {
             for (int i = 0; i < KINDS && !events.isEmpty() && leader.isRunning(); i++) {
                 events.remove().execute();
@@ -65,20 +65,20 @@ final class LeaderEvents {
         lastEvent = Timestamp.currentTime();
     }
 
-    private void look() {
+    private void checkIdle() {
         long leftMillis = member.getMaxTimeoutMs() - lastEvent.elapsedTimeMs();
         if (leftMillis <= 0) {
             checkFollowers();
         }
         if (leader.isRunning()) {
-            host.later(watch::ask, leftMillis > 0 ? leftMillis : member.getMaxTimeoutMs());
+            host.schedule(watch::schedule, leftMillis > 0 ? leftMillis : member.getMaxTimeoutMs());
         }
     }
 
     private void checkFollowers() {
         synchronized (member) {
             if (leader.isRunning() && leader.inStagingState()) {
-                ((LeaderStateImpl.StateUpdateEvent) Insides.read(CHECK_STAGING, leader)).execute();
+                ((LeaderStateImpl.StateUpdateEvent) RatisInternals.read(CHECK_STAGING, leader)).execute();
             } else if (leader.isRunning()) {
                 leader.checkLeadership();
             }

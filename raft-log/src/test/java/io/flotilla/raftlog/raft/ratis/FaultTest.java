@@ -13,6 +13,7 @@ import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.Leadership;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.RaftSettings;
+import io.flotilla.raftlog.raft.ratis.mapping.RatisPeers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ import org.apache.ratis.retry.RetryPolicies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three members, and something goes wrong. */
+/** Injects faults into a group of three members. */
 class FaultTest {
     private static final GroupId GROUP = new GroupId(new UUID(3, 1));
 
@@ -49,7 +50,7 @@ class FaultTest {
                     .until(() -> hosts.state(follower, GROUP).entries().size() == 1);
 
             // The next file of the log can then not be made.
-            Path log = hosts.logFolder(follower, GROUP);
+            Path log = hosts.logDirectory(follower, GROUP);
             Files.move(log, log.resolveSibling("gone"));
             for (int i = 0; i < 100; i++) {
                 hosts.propose(leader, GROUP, "x".repeat(4096));
@@ -180,7 +181,7 @@ class FaultTest {
                     .setRaftGroup(RatisPeers.group(GROUP, hosts.peers()))
                     .build()) {
                 var orders = stranger.getGroupManagementApi(
-                        RatisPeers.theirs(hosts.peers().get(0)).getId());
+                        RatisPeers.toRatis(hosts.peers().get(0)).getId());
 
                 assertThatThrownBy(() -> orders.remove(RatisPeers.group(GROUP), true, false))
                         .isInstanceOf(IOException.class)
@@ -192,7 +193,7 @@ class FaultTest {
 
     @Test
     void shouldKeepNoMetricsOfRatis() {
-        assertThat(MetricRegistries.global()).isInstanceOf(SilentMetrics.class);
+        assertThat(MetricRegistries.global()).isInstanceOf(NoOpMetricRegistries.class);
     }
 
     private static ErrorCode errorOf(CompletableFuture<Object> answer) {

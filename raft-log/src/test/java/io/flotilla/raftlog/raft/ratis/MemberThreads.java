@@ -2,10 +2,11 @@ package io.flotilla.raftlog.raft.ratis;
 
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.RaftHost;
+import io.flotilla.raftlog.raft.ratis.mapping.RatisPeers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Tests find the thread group of a member here, in which its elections run. */
+/** Finds a member's thread group, in which its elections run. */
 public final class MemberThreads {
     private MemberThreads() {}
 

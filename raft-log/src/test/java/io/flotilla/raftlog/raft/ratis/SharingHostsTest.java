@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.LogSharing;
 import io.flotilla.raftlog.raft.RaftSettings;
+import io.flotilla.raftlog.raft.ratis.mapping.RatisPeers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members of real hosts share threads and a log here. */
+/** Members of real hosts that share threads and a write-ahead log. */
 class SharingHostsTest {
     private static final GroupId GROUP = new GroupId(new UUID(25, 0x5ea7));
 
@@ -47,7 +48,8 @@ class SharingHostsTest {
                     hosts.propose(1, GROUP, "x".repeat(bytes));
                     proposed.add("bytes:" + bytes);
                 }
-                assertThat(Files.exists(hosts.raftFolder(1).resolve("shared"))).isEqualTo(sharing);
+                assertThat(Files.exists(hosts.raftDirectory(1).resolve("shared")))
+                        .isEqualTo(sharing);
                 hosts.stop(1);
                 Files.deleteIfExists(hosts.stateFile(1, GROUP)); // so that the next life has to read the whole log
             }
@@ -67,10 +69,13 @@ class SharingHostsTest {
         }
     }
 
+    /** A member that has voted waits only the first timeout for a heartbeat, so that timeout must outlast a slow fsync. */
     @Test
-    void shouldElectTheFirstFounderEvenIfItComesLast() throws IOException {
-        try (Hosts hosts = Hosts.start(3, directory, settings -> adjusted(settings)
-                .withElectionTimeout(Duration.ofMinutes(1), Duration.ofMinutes(2)))) {
+    void shouldElectThePreferredLeaderEvenIfItIsCreatedLast() throws IOException {
+        var elections = new RaftSettings.Elections(
+                Duration.ofMinutes(1), Duration.ofMinutes(2), Duration.ofSeconds(5), Duration.ofMillis(5_100));
+        try (Hosts hosts =
+                Hosts.start(3, directory, settings -> adjusted(settings).withElections(elections))) {
             List<GroupId> groups = IntStream.rangeClosed(1, 8)
                     .mapToObj(number -> new GroupId(new UUID(25, number)))
                     .toList();
@@ -86,13 +91,13 @@ class SharingHostsTest {
     }
 
     @Test
-    void shouldStopAMemberWhoseTurnFailsAndNoOther() throws IOException {
+    void shouldStopAMemberWhoseTaskFailsAndNoOther() throws IOException {
         GroupId other = new GroupId(new UUID(25, 1));
         try (Hosts hosts = Hosts.start(1, directory, this::adjusted)) {
             hosts.create(GROUP);
             hosts.create(other);
 
-            ((RatisMember) hosts.group(1, GROUP)).stateMachine().turnFailed(new IllegalStateException("no such state"));
+            ((RatisMember) hosts.group(1, GROUP)).stateMachine().taskFailed(new IllegalStateException("no such state"));
 
             await().atMost(Hosts.PATIENCE).until(() -> hosts.state(1, GROUP).failure() != null);
             hosts.propose(hosts.awaitLeader(other), other, "a");

@@ -1,10 +1,10 @@
 package io.flotilla.chaos.backend.disk;
 
+import io.flotilla.chaos.fault.FaultContext;
 import io.flotilla.chaos.fault.FaultException;
 import io.flotilla.chaos.fault.FaultId;
 import io.flotilla.chaos.fault.FaultRegistry;
-import io.flotilla.chaos.fault.Site;
-import io.flotilla.cluster.Ledger;
+import io.flotilla.cluster.UndoLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The brokers' disks, each with a file system of its own in a file of the run's folder. */
+/** The brokers' disks, each with a file system of its own in a file of the run's directory. */
 public final class Disks implements AutoCloseable {
     private static final int MEBIBYTES = 4096;
 
@@ -24,20 +24,20 @@ public final class Disks implements AutoCloseable {
     }
 
     /** Adds the faults of these disks. */
-    public void register(FaultRegistry registry, Site site) {
-        registry.put(FaultId.FULL_DISK, (spec, seed) -> new FullDisk(site, this, spec, seed));
-        registry.put(FaultId.POWER_LOSS, (spec, seed) -> new PowerLoss(site, this, spec, seed));
+    public void register(FaultRegistry registry, FaultContext faultContext) {
+        registry.put(FaultId.FULL_DISK, (spec, seed) -> new FullDisk(faultContext, this, spec, seed));
+        registry.put(FaultId.POWER_LOSS, (spec, seed) -> new PowerLoss(faultContext, this, spec, seed));
         if (kind == LoopDisk.Kind.EXT4) {
-            registry.put(FaultId.READ_ONLY_DISK, (spec, seed) -> new ReadOnlyDisk(site, this, spec, seed));
+            registry.put(FaultId.READ_ONLY_DISK, (spec, seed) -> new ReadOnlyDisk(faultContext, this, spec, seed));
         } else {
             registry.exclude(FaultId.READ_ONLY_DISK, kind + " cannot be made read-only while files are open; use ext4");
         }
     }
 
     /** Makes a broker's disk and mounts it where its data is to be. */
-    public void make(int node, Path directory, Path mountPoint, Ledger ledger) throws IOException {
+    public void make(int node, Path directory, Path mountPoint, UndoLog undoLog) throws IOException {
         Path image = directory.resolve("disk-" + node + ".image");
-        disks.put(node, LoopDisk.make(kind, image, mountPoint, MEBIBYTES, ledger));
+        disks.put(node, LoopDisk.make(kind, image, mountPoint, MEBIBYTES, undoLog));
     }
 
     public LoopDisk of(int node) {

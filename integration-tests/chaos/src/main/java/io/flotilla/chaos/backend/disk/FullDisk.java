@@ -1,11 +1,11 @@
 package io.flotilla.chaos.backend.disk;
 
-import io.flotilla.chaos.fault.Comeback;
+import io.flotilla.chaos.fault.DiskFullRecovery;
+import io.flotilla.chaos.fault.FaultContext;
 import io.flotilla.chaos.fault.FaultException;
 import io.flotilla.chaos.fault.FaultSpec;
-import io.flotilla.chaos.fault.LingeringFault;
 import io.flotilla.chaos.fault.Parameters;
-import io.flotilla.chaos.fault.Site;
+import io.flotilla.chaos.fault.SlowRecoveryFault;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -17,24 +17,24 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * N13: the targets' disks have no more than {@code leave.kib}, 0 to 65,536, KiB left. A broker whose replica of the metadata
- * found no room ends by itself, perhaps only when there is room again; then it is started anew, as an operator would. Of all
- * others it is expected that they go on by themselves.
+ * N13: fills the targets' disks until at most {@code leave.kib} KiB are free, 0 to 65,536. A broker whose metadata
+ * replica ran out of space exits, possibly only after space is free again, and is restarted as an operator would. All
+ * other brokers must recover by themselves.
  */
-final class FullDisk implements LingeringFault {
+final class FullDisk implements SlowRecoveryFault {
     private static final int PROBE_BYTES = 1 << 20;
     private static final String PROBE = "probe";
     private static final int FILLS_MAX = 10;
 
-    private final Site site;
+    private final FaultContext faultContext;
     private final Disks disks;
     private final FaultSpec spec;
     private final long seed;
     private final long leaveBytes;
     private List<Integer> victims = List.of();
 
-    FullDisk(Site site, Disks disks, FaultSpec spec, long seed) {
-        this.site = site;
+    FullDisk(FaultContext faultContext, Disks disks, FaultSpec spec, long seed) {
+        this.faultContext = faultContext;
         this.disks = disks;
         this.spec = spec;
         this.seed = seed;
@@ -44,14 +44,9 @@ final class FullDisk implements LingeringFault {
     }
 
     @Override
-    public FaultSpec spec() {
-        return spec;
-    }
-
-    @Override
     public List<Integer> arm() {
-        victims = site.roles().resolve(spec.target(), seed);
-        victims.forEach(site::excuse);
+        victims = faultContext.roles().resolve(spec.target(), seed);
+        victims.forEach(faultContext::allowExit);
         // At the same time, since filling one disk to its last block takes more than a second.
         CompletableFuture<?>[] fills = disks.of(victims).stream()
                 .map(disk ->
@@ -61,14 +56,14 @@ final class FullDisk implements LingeringFault {
             CompletableFuture.allOf(fills).join();
         } catch (CompletionException failure) {
             throw new FaultException(
-                    "cannot fill the disks of " + Site.names(victims) + ": " + failure.getMessage(), failure);
+                    "cannot fill the disks of " + FaultContext.names(victims) + ": " + failure.getMessage(), failure);
         }
         return victims;
     }
 
     private void fill(LoopDisk disk) {
         try {
-            disk.leave(leaveBytes);
+            disk.fillUpTo(leaveBytes);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
@@ -83,7 +78,9 @@ final class FullDisk implements LingeringFault {
         return String.join("; ", proofs);
     }
 
-    /** How the disk refuses a file that is larger than what was left. What the broker gives back meanwhile is taken again. */
+    /**
+     * Returns the error for a file larger than the free space. Space that the broker frees meanwhile is filled again.
+     */
     private String refusal(LoopDisk disk) {
         try {
             for (int attempt = 0; attempt < FILLS_MAX; attempt++) {
@@ -91,7 +88,7 @@ final class FullDisk implements LingeringFault {
                 if (refusal.isPresent()) {
                     return disk.mountPoint() + " has " + disk.freeBytes() + " bytes left: " + refusal.get();
                 }
-                disk.leave(leaveBytes);
+                disk.fillUpTo(leaveBytes);
             }
         } catch (IOException failure) {
             throw new FaultException("cannot look at " + disk.mountPoint(), failure);
@@ -115,16 +112,16 @@ final class FullDisk implements LingeringFault {
     public void disarm() {
         for (LoopDisk disk : disks.of(victims)) {
             try {
-                disk.empty();
+                disk.releaseSpace();
             } catch (IOException failure) {
                 throw new FaultException("cannot empty " + disk.mountPoint(), failure);
             }
         }
-        site.launch(victims);
+        faultContext.launch(victims);
     }
 
     @Override
-    public void settle() {
-        Comeback.await(site, victims);
+    public void awaitRecovery() {
+        DiskFullRecovery.await(faultContext, victims);
     }
 }

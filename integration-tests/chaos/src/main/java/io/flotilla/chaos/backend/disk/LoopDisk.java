@@ -1,7 +1,7 @@
 package io.flotilla.chaos.backend.disk;
 
-import io.flotilla.cluster.Ledger;
 import io.flotilla.cluster.SystemCommand;
+import io.flotilla.cluster.UndoLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -16,7 +16,7 @@ import java.util.Optional;
  * A broker's own disk with a real file system, in a file that is mounted as a loop device. After a {@link PowerSwitch}
  * has cut its power, {@link #restore} brings back what had reached it. Needs root.
  *
- * <p>Whoever makes a disk closes it once nothing uses it. A JVM that ends without closing detaches its disks by a
+ * <p>The caller closes a disk once nothing uses it. A JVM that ends without closing detaches its disks by a
  * shutdown hook; the kernel frees the loop device with the last use.
  */
 public final class LoopDisk implements AutoCloseable {
@@ -58,21 +58,21 @@ public final class LoopDisk implements AutoCloseable {
     }
 
     /**
-     * Tries to cut the power of such a disk, and returns what keeps this machine from it.
+     * Tries a power cut on such a disk, and returns the reason if this machine cannot do it.
      *
      * @param directory an empty one for the attempt
      */
-    public static Optional<String> obstacle(Kind kind, Path directory) {
+    public static Optional<String> unsupportedReason(Kind kind, Path directory) {
         if (!"root".equals(System.getProperty("user.name"))) {
             return Optional.of("it mounts disks, which needs root");
         }
         Path mountPoint = directory.resolve("probe");
-        try (LoopDisk disk = make(kind, directory.resolve("probe.image"), mountPoint, PROBE_MEBIBYTES, Ledger.NONE);
+        try (LoopDisk disk = make(kind, directory.resolve("probe.image"), mountPoint, PROBE_MEBIBYTES, UndoLog.NONE);
                 PowerSwitch power = PowerSwitch.arm(List.of(mountPoint))) {
-            disk.releaseCanary();
+            disk.writeCanary();
             power.cut();
             disk.restore();
-            return disk.canaryLives() ? Optional.of("cutting the power has no effect") : Optional.empty();
+            return disk.canarySurvived() ? Optional.of("cutting the power has no effect") : Optional.empty();
         } catch (IOException missing) {
             return Optional.of(String.valueOf(missing.getMessage()));
         }
@@ -81,14 +81,14 @@ public final class LoopDisk implements AutoCloseable {
     /**
      * Makes an empty file system and mounts it.
      *
-     * @param image      the file, which takes only the room that is used
-     * @param mountPoint a folder, made if it is missing
-     * @param ledger     is told of both before they are made
+     * @param image the file, which takes only the space that is used
+     * @param mountPoint a directory, made if it is missing
+     * @param undoLog     is told of both before they are made
      * @throws IOException if that is not possible here, and why
      */
-    static LoopDisk make(Kind kind, Path image, Path mountPoint, int mebibytes, Ledger ledger) throws IOException {
-        ledger.enter("image", image.toString(), List.of("rm", "-f", image.toString()));
-        ledger.enter("mount", mountPoint.toString(), List.of("umount", "-l", mountPoint.toString()));
+    static LoopDisk make(Kind kind, Path image, Path mountPoint, int mebibytes, UndoLog undoLog) throws IOException {
+        undoLog.record("image", image.toString(), List.of("rm", "-f", image.toString()));
+        undoLog.record("mount", mountPoint.toString(), List.of("umount", "-l", mountPoint.toString()));
         Files.createDirectories(mountPoint);
         try (FileChannel file = FileChannel.open(image, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             file.write(ByteBuffer.allocate(1), ((long) mebibytes << 20) - 1);
@@ -97,7 +97,7 @@ public final class LoopDisk implements AutoCloseable {
         try {
             SystemCommand.run(kind.maker, "-q", kind.force, image.toString());
             disk.mount();
-            Files.deleteIfExists(mountPoint.resolve("lost+found")); // a broker's data folder is empty at first
+            Files.deleteIfExists(mountPoint.resolve("lost+found")); // a broker's data directory is empty at first
             SystemCommand.run("sync", "-f", mountPoint.toString());
             Runtime.getRuntime().addShutdownHook(disk.detacher);
             return disk;
@@ -135,14 +135,14 @@ public final class LoopDisk implements AutoCloseable {
      * Writes a file without making it durable, which a loss of power takes if nobody else syncs the disk before. It is a new
      * one each time: ext4 writes a file at once that was cut and written again.
      */
-    public void releaseCanary() throws IOException {
+    public void writeCanary() throws IOException {
         Files.deleteIfExists(canary());
         canaries++;
         Files.writeString(canary(), canary().toString());
     }
 
     /** Whether that file is there with all that was written; somebody else's sync may have saved its bare name. */
-    public boolean canaryLives() {
+    public boolean canarySurvived() {
         try {
             return Files.readString(canary()).equals(canary().toString());
         } catch (IOException gone) {
@@ -154,13 +154,13 @@ public final class LoopDisk implements AutoCloseable {
         return mountPoint.resolve(CANARY + canaries);
     }
 
-    /** Takes all room but so many bytes, and a little that the file system keeps for itself. */
-    public void leave(long bytes) throws IOException {
+    /** Fills the disk except for the given number of bytes, and a little that the file system reserves. */
+    public void fillUpTo(long bytes) throws IOException {
         Path ballast = mountPoint.resolve(BALLAST);
         long size = Files.exists(ballast) ? Files.size(ballast) : 0;
         for (long piece = freeBytes() - bytes; piece >= PAGE_BYTES; piece = Math.min(piece, freeBytes() - bytes)) {
             try {
-                // Only what is new: xfs wants room for the whole range, that which the file has included.
+                // Only what is new: xfs wants space for the whole range, that which the file has included.
                 SystemCommand.run(
                         "fallocate", "-o", Long.toString(size), "-l", Long.toString(piece), ballast.toString());
                 size += piece;
@@ -170,8 +170,8 @@ public final class LoopDisk implements AutoCloseable {
         }
     }
 
-    /** Gives that room back. */
-    public void empty() throws IOException {
+    /** Frees that space. */
+    public void releaseSpace() throws IOException {
         Files.deleteIfExists(mountPoint.resolve(BALLAST));
     }
 
@@ -200,7 +200,7 @@ public final class LoopDisk implements AutoCloseable {
         }
     }
 
-    /** Mounts the disk again behind a loss of power. */
+    /** Remounts the disk after a power loss. */
     public void restore() throws IOException {
         unmount();
         mount();

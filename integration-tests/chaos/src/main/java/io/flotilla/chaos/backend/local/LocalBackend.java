@@ -2,15 +2,14 @@ package io.flotilla.chaos.backend.local;
 
 import io.flotilla.chaos.backend.Backend;
 import io.flotilla.chaos.fault.Fault;
+import io.flotilla.chaos.fault.FaultContext;
 import io.flotilla.chaos.fault.FaultException;
 import io.flotilla.chaos.fault.FaultId;
 import io.flotilla.chaos.fault.FaultRegistry;
 import io.flotilla.chaos.fault.FaultSpec;
-import io.flotilla.chaos.fault.Roles;
-import io.flotilla.chaos.fault.Site;
-import io.flotilla.chaos.fault.StandardFaults;
+import io.flotilla.chaos.fault.RoleResolver;
 import io.flotilla.chaos.fault.journal.Journal;
-import io.flotilla.chaos.plant.Failpoints;
+import io.flotilla.chaos.inject.Failpoints;
 import io.flotilla.cluster.ClusterSettings;
 import io.flotilla.cluster.ProcessCluster;
 import java.io.IOException;
@@ -28,78 +27,79 @@ import java.util.Set;
  * brokers and clients reach brokers through proxies; this harness asks them directly.
  */
 public final class LocalBackend implements Backend {
-    /** At this level brokers log votes and leaders, which the judge wants to know. */
+    /** At INFO, brokers log the votes and leaders that the checker needs. */
     private static final String ELECTIONS_LEVEL = "flotilla.elections.level";
 
-    /** As long as the harness's members say of themselves, for those that cannot. */
+    /** The session timeout of the harness's group members, for the protocol in which the broker sets it. */
     private static final Map<String, String> DEFAULTS = Map.of("group.consumer.session.timeout.ms", "6000");
 
     private final ProcessCluster cluster;
-    private final Ground ground;
+    private final Environment environment;
     private final ShimSetup shim;
     private final Journal journal;
     private final List<Long> journaled;
-    private final Roles roles;
+    private final RoleResolver roleResolver;
     private final FaultRegistry registry;
-    private final Site site;
+    private final FaultContext faultContext;
     private boolean closed;
 
     private LocalBackend(
             ProcessCluster cluster,
-            Ground ground,
+            Environment environment,
             ShimSetup shim,
             Journal journal,
             List<Long> journaled,
             LocalSettings settings) {
         this.cluster = cluster;
-        this.ground = ground;
+        this.environment = environment;
         this.shim = shim;
         this.journal = journal;
         this.journaled = journaled;
-        this.roles = new Roles(cluster);
+        this.roleResolver = new RoleResolver(cluster);
         this.registry = new FaultRegistry();
-        this.site = new Site(cluster, roles, journal, settings.directory(), settings.readyTimeout());
-        StandardFaults.register(registry, site);
-        shim.register(registry, site);
-        ground.register(registry, site);
+        this.faultContext =
+                new FaultContext(cluster, roleResolver, journal, settings.directory(), settings.readyTimeout());
+        StandardFaults.register(registry, faultContext);
+        shim.register(registry, faultContext);
+        environment.register(registry, faultContext);
     }
 
     /**
-     * Starts the brokers on empty or existing data folders and waits until all are ready.
+     * Starts the brokers on empty or existing data directories and waits until all are ready.
      *
-     * @throws IOException    if the folder of the run cannot be written
+     * @throws IOException    if the directory of the run cannot be written
      * @throws FaultException if a broker does not become ready, with the last lines of its log
      */
     public static LocalBackend open(LocalSettings settings) throws IOException {
         return open(settings, settings.brokers());
     }
 
-    /** The first brokers start, so many of them; the others have folders and addresses, and the caller starts them. */
+    /** The first brokers start, so many of them; the others have directories and addresses, and the caller starts them. */
     public static LocalBackend open(LocalSettings settings, int startedAtFirst) throws IOException {
-        return open(settings, startedAtFirst, journal -> new LoopbackGround(settings.enabled()));
+        return open(settings, startedAtFirst, journal -> new LoopbackEnvironment(settings.enabled()));
     }
 
     /** The same with brokers that live elsewhere on this machine. */
-    public static LocalBackend open(LocalSettings settings, Ground.Maker maker) throws IOException {
+    public static LocalBackend open(LocalSettings settings, Environment.Factory maker) throws IOException {
         return open(settings, settings.brokers(), maker);
     }
 
-    private static LocalBackend open(LocalSettings settings, int startedAtFirst, Ground.Maker maker)
+    private static LocalBackend open(LocalSettings settings, int startedAtFirst, Environment.Factory maker)
             throws IOException {
         System.setProperty(ELECTIONS_LEVEL, "INFO");
         Journal journal = Journal.open(settings.directory());
         try {
-            return open(settings, startedAtFirst, maker.make(journal), journal);
+            return open(settings, startedAtFirst, maker.create(journal), journal);
         } catch (IOException | RuntimeException failure) {
             journal.close();
             throw failure;
         }
     }
 
-    private static LocalBackend open(LocalSettings settings, int startedAtFirst, Ground ground, Journal journal)
-            throws IOException {
+    private static LocalBackend open(
+            LocalSettings settings, int startedAtFirst, Environment environment, Journal journal) throws IOException {
         try {
-            var placement = new LocalPlacement(ground.placement(), journal, settings.directory());
+            var placement = new LocalPlacement(environment.placement(), journal, settings.directory());
             Map<String, String> overrides = new HashMap<>(DEFAULTS);
             overrides.putAll(settings.overrides());
             ProcessCluster cluster = ProcessCluster.prepare(
@@ -119,13 +119,13 @@ public final class LocalBackend implements Backend {
                 if (!flags.isEmpty()) {
                     cluster.brokerIds().forEach(id -> placement.set(id, "JAVA_TOOL_OPTIONS", String.join(" ", flags)));
                 }
-                ground.prepared(cluster);
+                environment.prepared(cluster);
                 ShimSetup shim = ShimSetup.make(settings, cluster.brokerIds(), placement);
                 List<Integer> first = cluster.brokerIds().subList(0, startedAtFirst);
                 first.forEach(cluster::launch);
                 first.forEach(cluster::awaitReady);
-                var backend = new LocalBackend(cluster, ground, shim, journal, journaled, settings);
-                failpoints.ifPresent(made -> made.register(backend.registry, backend.site));
+                var backend = new LocalBackend(cluster, environment, shim, journal, journaled, settings);
+                failpoints.ifPresent(made -> made.register(backend.registry, backend.faultContext));
                 EnumSet.allOf(FaultId.class).stream()
                         .filter(id -> !settings.enabled().contains(id))
                         .forEach(id -> backend.registry.exclude(id, "it was not enabled when the cluster was started"));
@@ -138,19 +138,19 @@ public final class LocalBackend implements Backend {
                 throw failure;
             }
         } catch (IOException | RuntimeException failure) {
-            ground.close();
+            environment.close();
             throw failure;
         }
     }
 
-    /** None if brokers run under other rules already, as a JVM has one agent. */
+    /** Returns none if the brokers already have Byteman rules, since a JVM has only one agent. */
     private static Optional<Failpoints> failpoints(LocalSettings settings) {
         boolean possible = settings.enabled().contains(FaultId.FAILPOINT)
                 && settings.jvmFlags().stream().noneMatch(flag -> flag.startsWith("-javaagent:"));
         return possible ? Optional.of(new Failpoints(settings.directory())) : Optional.empty();
     }
 
-    /** Kills the brokers. That one of them had ended before is no news: {@link #unexpectedExits} tells it. */
+    /** Kills the brokers. An earlier exit is no error here, since {@link #unexpectedExits} reports it. */
     private static void closeQuietly(ProcessCluster cluster) {
         try {
             cluster.close();
@@ -159,14 +159,14 @@ public final class LocalBackend implements Backend {
         }
     }
 
-    /** The faults of this cluster: whoever has more kinds puts them in. */
+    /** Returns the registry, to which a caller may add faults. */
     public FaultRegistry registry() {
         return registry;
     }
 
-    /** What faults of this cluster need; for whoever puts more kinds in. */
-    public Site site() {
-        return site;
+    /** Returns the context that additional faults need. */
+    public FaultContext site() {
+        return faultContext;
     }
 
     /** The processes themselves. */
@@ -176,7 +176,7 @@ public final class LocalBackend implements Backend {
 
     @Override
     public String name() {
-        return ground.name();
+        return environment.name();
     }
 
     @Override
@@ -186,17 +186,17 @@ public final class LocalBackend implements Backend {
 
     @Override
     public Fault fault(FaultSpec spec, long seed) {
-        return registry.make(spec, seed);
+        return registry.create(spec, seed);
     }
 
     @Override
     public String bootstrap() {
-        return ground.bootstrap(cluster);
+        return environment.bootstrap(cluster);
     }
 
     @Override
     public String bootstrapServers() {
-        return ground.bootstrapServers(cluster);
+        return environment.bootstrapServers(cluster);
     }
 
     @Override
@@ -265,10 +265,10 @@ public final class LocalBackend implements Backend {
             return;
         }
         closed = true;
-        roles.close();
+        roleResolver.close();
         shim.close();
         closeQuietly(cluster);
-        ground.close();
+        environment.close();
         journaled.forEach(journal::done);
         journal.close();
     }

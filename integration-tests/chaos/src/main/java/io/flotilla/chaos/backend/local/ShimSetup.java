@@ -1,8 +1,8 @@
 package io.flotilla.chaos.backend.local;
 
+import io.flotilla.chaos.fault.FaultContext;
 import io.flotilla.chaos.fault.FaultId;
 import io.flotilla.chaos.fault.FaultRegistry;
-import io.flotilla.chaos.fault.Site;
 import io.flotilla.chaos.fault.shim.Shim;
 import io.flotilla.chaos.fault.shim.ShimFaults;
 import java.io.IOException;
@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The shim of a cluster, if a fault needs it and this machine can make it. */
+/** The shim of a cluster, if an enabled fault needs it and this machine can compile it. */
 final class ShimSetup implements AutoCloseable {
     private static final Set<FaultId> FAULTS = Collections.unmodifiableSet(EnumSet.of(
             FaultId.SLOW_DISK,
@@ -30,7 +30,7 @@ final class ShimSetup implements AutoCloseable {
         this.reason = reason;
     }
 
-    /** Makes it below the folder of the run, and has brokers start with it. */
+    /** Makes it below the directory of the run, and has brokers start with it. */
     static ShimSetup make(LocalSettings settings, List<Integer> brokers, LocalPlacement placement) {
         if (Collections.disjoint(settings.enabled(), FAULTS)) {
             return new ShimSetup(Optional.empty(), "it was not enabled when the cluster was started");
@@ -45,9 +45,9 @@ final class ShimSetup implements AutoCloseable {
         }
     }
 
-    void register(FaultRegistry registry, Site site) {
+    void register(FaultRegistry registry, FaultContext faultContext) {
         shim.ifPresentOrElse(
-                made -> ShimFaults.register(registry, site, made),
+                made -> ShimFaults.register(registry, faultContext, made),
                 () -> FAULTS.forEach(id -> registry.exclude(id, reason)));
     }
 

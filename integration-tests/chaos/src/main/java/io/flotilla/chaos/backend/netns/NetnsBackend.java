@@ -21,15 +21,16 @@ public final class NetnsBackend {
 
     private NetnsBackend() {}
 
-    /** What keeps this machine from having such clusters, as far as one can see without trying. */
-    public static Optional<String> obstacle() {
+    /** Returns why this machine cannot run such clusters, as far as that is known without trying. */
+    public static Optional<String> unsupportedReason() {
         if (!"root".equals(System.getProperty("user.name"))) {
             return Optional.of("namespaces and mounts need root");
         }
-        List<Path> folders =
+        List<Path> directories =
                 Arrays.stream(System.getenv("PATH").split(":")).map(Path::of).toList();
         return COMMANDS.stream()
-                .filter(command -> folders.stream().noneMatch(folder -> Files.isExecutable(folder.resolve(command))))
+                .filter(command ->
+                        directories.stream().noneMatch(directory -> Files.isExecutable(directory.resolve(command))))
                 .findFirst()
                 .map(missing ->
                         "the command " + missing + " is missing; install iproute2, iptables, util-linux and perl");
@@ -42,13 +43,13 @@ public final class NetnsBackend {
      * @throws IOException if that is not possible here, and why; it takes root
      */
     public static LocalBackend open(NetnsSettings settings) throws IOException {
-        Optional<String> obstacle = obstacle();
+        Optional<String> obstacle = unsupportedReason();
         if (obstacle.isPresent()) {
             throw new IOException("brokers cannot have network namespaces here: " + obstacle.get());
         }
         LocalSettings processes = settings.processes();
         Map<String, String> overrides = new TreeMap<>(DEFAULTS);
         overrides.putAll(processes.overrides());
-        return LocalBackend.open(processes.with(overrides), journal -> NetnsGround.make(settings, journal));
+        return LocalBackend.open(processes.with(overrides), journal -> NetnsEnvironment.make(settings, journal));
     }
 }

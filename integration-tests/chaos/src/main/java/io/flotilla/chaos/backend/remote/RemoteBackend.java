@@ -10,7 +10,6 @@ import io.flotilla.chaos.fault.journal.Journal;
 import io.flotilla.chaos.net.NetworkFaults;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -18,9 +17,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * An operator's cluster, which is neither started nor ended here. Brokers are killed, ended, paused and cut off from each
- * other by the operator's commands; everything else has to be allowed explicitly, too. What is armed stands in the journal
- * with the command that takes it back.
+ * An operator's cluster, which the harness neither starts nor stops. The operator's commands kill, terminate, pause and
+ * partition its brokers; every other fault must be allowed explicitly. Each armed fault is recorded in the journal with
+ * the command that undoes it.
  */
 public final class RemoteBackend implements Backend {
     /** The kinds that may be asked for without being allowed explicitly: they cost no data. */
@@ -52,7 +51,7 @@ public final class RemoteBackend implements Backend {
      *
      * @param directory of the run, for the journal
      * @param allowed   kinds of faults besides the {@linkplain #SAFE safe} ones
-     * @throws IOException    if the folder cannot be written
+     * @throws IOException    if the directory cannot be written
      * @throws FaultException if the cluster cannot be reached, or is another
      */
     public static RemoteBackend open(RemoteSettings settings, Path directory, Set<FaultId> allowed) throws IOException {
@@ -117,7 +116,7 @@ public final class RemoteBackend implements Backend {
 
     @Override
     public Fault fault(FaultSpec spec, long seed) {
-        return registry.make(spec, seed);
+        return registry.create(spec, seed);
     }
 
     @Override
@@ -168,7 +167,7 @@ public final class RemoteBackend implements Backend {
         return Optional.empty();
     }
 
-    /** Of brokers that do not answer though no fault has silenced them. */
+    /** Reports the brokers that do not respond although no fault explains it. */
     @Override
     public List<String> unexpectedExits() {
         return cluster.respondingNodes().stream()
@@ -177,7 +176,7 @@ public final class RemoteBackend implements Backend {
                 .toList();
     }
 
-    /** Does nothing: an operator's brokers are not restarted for the sake of a last look. */
+    /** Does nothing, since an operator's brokers are not restarted for the final reads. */
     @Override
     public void restartAll() {
         // See above.
@@ -193,25 +192,5 @@ public final class RemoteBackend implements Backend {
     public void close() {
         cluster.close();
         journal.close();
-    }
-
-    /**
-     * Kinds of faults by their names, separated by commas.
-     *
-     * @throws FaultException if there is no such kind
-     */
-    public static Set<FaultId> kinds(String names) {
-        Set<FaultId> kinds = EnumSet.noneOf(FaultId.class);
-        for (String name : names.split(",")) {
-            if (!name.isBlank()) {
-                kinds.add(Arrays.stream(FaultId.values())
-                        .filter(id -> id.name().equalsIgnoreCase(name.strip())
-                                || id.code().equalsIgnoreCase(name.strip()))
-                        .findFirst()
-                        .orElseThrow(() -> new FaultException("'" + name.strip() + "' is no kind of fault; there are "
-                                + Arrays.toString(FaultId.values()))));
-            }
-        }
-        return kinds;
     }
 }

@@ -1,16 +1,16 @@
 package io.flotilla.chaos.backend.remote;
 
 import io.flotilla.chaos.fault.Fault;
+import io.flotilla.chaos.fault.FaultContext;
 import io.flotilla.chaos.fault.FaultException;
 import io.flotilla.chaos.fault.FaultSpec;
 import io.flotilla.chaos.fault.Parameters;
-import io.flotilla.chaos.fault.Site;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A fault that one command makes and another takes back, on each targeted broker. */
+/** A fault that one command injects and another undoes, on each targeted broker. */
 final class RemoteFault implements Fault {
     private static final int ANSWER_MILLIS = 2_000;
     private static final Duration SILENCE_TIMEOUT = Duration.ofSeconds(10);
@@ -20,9 +20,9 @@ final class RemoteFault implements Fault {
      * Which commands.
      *
      * @param arm     makes the fault
-     * @param verify  fails if it had no effect; empty if brokers that answer nobody are the proof
-     * @param disarm  takes it back
-     * @param silence whether the brokers do not answer meanwhile
+     * @param verify fails if it had no effect; empty if brokers that respond nobody are the proof
+     * @param disarm undoes it
+     * @param silence whether the brokers do not respond meanwhile
      */
     record Commands(String arm, Optional<String> verify, String disarm, boolean silence) {}
 
@@ -30,7 +30,7 @@ final class RemoteFault implements Fault {
     private final FaultSpec spec;
     private final long seed;
     private final Commands commands;
-    private final List<RemoteBroker> struck = new ArrayList<>();
+    private final List<RemoteBroker> targets = new ArrayList<>();
     private final List<Long> journaled = new ArrayList<>();
 
     RemoteFault(RemoteCluster cluster, FaultSpec spec, long seed, Commands commands) {
@@ -39,11 +39,6 @@ final class RemoteFault implements Fault {
         this.seed = seed;
         this.commands = commands;
         Parameters.of(spec).requireAllKnown();
-    }
-
-    @Override
-    public FaultSpec spec() {
-        return spec;
     }
 
     @Override
@@ -56,7 +51,7 @@ final class RemoteFault implements Fault {
                             "remote",
                             List.of(commands.disarm(), "of broker " + node),
                             broker.words(commands.disarm(), Optional.empty())));
-            struck.add(broker);
+            targets.add(broker);
             if (commands.silence()) {
                 cluster.silence(node);
             }
@@ -68,12 +63,12 @@ final class RemoteFault implements Fault {
     @Override
     public String verify() {
         List<String> proofs = new ArrayList<>();
-        for (RemoteBroker broker : struck) {
+        for (RemoteBroker broker : targets) {
             if (commands.verify().isPresent()) {
                 proofs.add("broker " + broker.node() + ": "
                         + broker.run(commands.verify().get(), Optional.empty()));
             } else {
-                Site.await(
+                FaultContext.await(
                         SILENCE_TIMEOUT,
                         "broker " + broker.node() + " at " + broker.address() + " to be silent",
                         () -> !broker.answers(ANSWER_MILLIS),
@@ -86,11 +81,11 @@ final class RemoteFault implements Fault {
 
     @Override
     public void disarm() {
-        for (RemoteBroker broker : struck) {
+        for (RemoteBroker broker : targets) {
             broker.run(commands.disarm(), Optional.empty());
         }
-        for (RemoteBroker broker : struck) {
-            Site.await(
+        for (RemoteBroker broker : targets) {
+            FaultContext.await(
                     ANSWER_TIMEOUT,
                     "broker " + broker.node() + " to answer at " + broker.address(),
                     () -> broker.answers(ANSWER_MILLIS),
@@ -99,7 +94,7 @@ final class RemoteFault implements Fault {
         }
         journaled.forEach(cluster.journal()::done);
         journaled.clear();
-        struck.clear();
+        targets.clear();
     }
 
     /** @throws FaultException if a broker has no such command, and which */

@@ -1,19 +1,19 @@
 package io.flotilla.chaos.check.mutation;
 
-import static io.flotilla.chaos.check.CheckId.C1;
-import static io.flotilla.chaos.check.CheckId.C10;
-import static io.flotilla.chaos.check.CheckId.C11;
-import static io.flotilla.chaos.check.CheckId.C15;
-import static io.flotilla.chaos.check.CheckId.C16;
-import static io.flotilla.chaos.check.CheckId.C19;
-import static io.flotilla.chaos.check.CheckId.C2;
-import static io.flotilla.chaos.check.CheckId.C3;
-import static io.flotilla.chaos.check.CheckId.C4;
-import static io.flotilla.chaos.check.CheckId.C5;
-import static io.flotilla.chaos.check.CheckId.C6;
-import static io.flotilla.chaos.check.CheckId.C7;
-import static io.flotilla.chaos.check.CheckId.C8;
-import static io.flotilla.chaos.check.CheckId.C9;
+import static io.flotilla.chaos.check.core.CheckId.C1;
+import static io.flotilla.chaos.check.core.CheckId.C10;
+import static io.flotilla.chaos.check.core.CheckId.C11;
+import static io.flotilla.chaos.check.core.CheckId.C15;
+import static io.flotilla.chaos.check.core.CheckId.C16;
+import static io.flotilla.chaos.check.core.CheckId.C19;
+import static io.flotilla.chaos.check.core.CheckId.C2;
+import static io.flotilla.chaos.check.core.CheckId.C3;
+import static io.flotilla.chaos.check.core.CheckId.C4;
+import static io.flotilla.chaos.check.core.CheckId.C5;
+import static io.flotilla.chaos.check.core.CheckId.C6;
+import static io.flotilla.chaos.check.core.CheckId.C7;
+import static io.flotilla.chaos.check.core.CheckId.C8;
+import static io.flotilla.chaos.check.core.CheckId.C9;
 import static io.flotilla.chaos.check.mutation.SyntheticHistory.EXPIRING;
 import static io.flotilla.chaos.check.mutation.SyntheticHistory.PLAIN;
 import static io.flotilla.chaos.check.mutation.SyntheticHistory.TIMED;
@@ -28,16 +28,16 @@ import io.flotilla.chaos.history.Event.PositionSet;
 import io.flotilla.chaos.history.Event.SendCompleted;
 import io.flotilla.chaos.history.Event.SendInvoked;
 import io.flotilla.chaos.history.Outcome;
-import io.flotilla.chaos.history.Place;
+import io.flotilla.chaos.history.PartitionName;
 import io.flotilla.chaos.history.Records;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.TreeMap;
 
-/** What can be wrong with the log of a partition and with reads of it. */
+/** Mutations that corrupt the log of a partition, or reads of it. */
 final class LogMutations {
     private static final int STRANGER = 900_000;
-    private static final Place FIRST = new Place(PLAIN, 0);
+    private static final PartitionName FIRST = new PartitionName(PLAIN, 0);
 
     private LogMutations() {}
 
@@ -71,60 +71,68 @@ final class LogMutations {
                 Mutation.of("an append time goes back", LogMutations::timeGoesBack, C19));
     }
 
-    private static void dropFinalRecord(Draft draft) {
-        Draft.Acked send = draft.ackedAndPolled(PLAIN);
-        draft.finalRecords(send.place(), FinalRead.FROM_LEADER, records -> Draft.without(records, send.offset()));
+    private static void dropFinalRecord(MutableHistory history) {
+        MutableHistory.Acked send = history.ackedAndPolled(PLAIN);
+        history.finalRecords(
+                send.partition(), FinalRead.FROM_LEADER, records -> MutableHistory.without(records, send.offset()));
     }
 
-    private static void lostSend(Draft draft) {
-        long end = draft.phase("final");
-        long offset = draft.first(FinalBounds.class, 0, any -> any.place().equals(FIRST))
+    private static void lostSend(MutableHistory history) {
+        long end = history.phase("final");
+        long offset = history.first(FinalBounds.class, 0, any -> any.partition().equals(FIRST))
                 .logEnd();
-        draft.add(
+        history.add(
                 new SendInvoked(end - 2, 1L << 30, 70, FIRST, STRANGER, 0, 1),
                 new SendCompleted(end - 1, 1L << 30, 70, Outcome.OK, offset, ""));
     }
 
-    private static void changeFinalValue(Draft draft) {
-        Draft.Acked send = draft.ackedAndPolled(PLAIN);
-        draft.finalRecords(
-                send.place(), FinalRead.FROM_LEADER, records -> Draft.with(records, send.offset(), STRANGER, 5));
+    private static void changeFinalValue(MutableHistory history) {
+        MutableHistory.Acked send = history.ackedAndPolled(PLAIN);
+        history.finalRecords(
+                send.partition(),
+                FinalRead.FROM_LEADER,
+                records -> MutableHistory.with(records, send.offset(), STRANGER, 5));
     }
 
-    private static void foreignInPoll(Draft draft) {
-        Polled poll = draft.first(Polled.class, 0.3, any -> any.place().topic().equals(PLAIN));
-        draft.replace(
-                poll, Draft.with(poll, Draft.with(poll.records(), poll.records().offset(0), Records.FOREIGN, 0)));
+    private static void foreignInPoll(MutableHistory history) {
+        Polled poll =
+                history.first(Polled.class, 0.3, any -> any.partition().topic().equals(PLAIN));
+        history.replace(
+                poll,
+                MutableHistory.with(
+                        poll, MutableHistory.with(poll.records(), poll.records().offset(0), Records.FOREIGN, 0)));
     }
 
-    private static void foreignInReplica(Draft draft) {
-        Draft.Acked send = draft.ackedAndPolled(PLAIN);
-        draft.finalRecords(send.place(), 2, records -> Draft.with(records, send.offset(), Records.FOREIGN, 0));
+    private static void foreignInReplica(MutableHistory history) {
+        MutableHistory.Acked send = history.ackedAndPolled(PLAIN);
+        history.finalRecords(
+                send.partition(), 2, records -> MutableHistory.with(records, send.offset(), Records.FOREIGN, 0));
     }
 
-    private static void failedSendVisible(Draft draft) {
-        SendCompleted sent = draft.ackedAndPolled(PLAIN).completed();
-        draft.replace(sent, new SendCompleted(sent.nanos(), sent.op(), sent.process(), Outcome.FAIL, -1, "THROTTLED"));
+    private static void failedSendVisible(MutableHistory history) {
+        SendCompleted sent = history.ackedAndPolled(PLAIN).completed();
+        history.replace(
+                sent, new SendCompleted(sent.nanos(), sent.op(), sent.process(), Outcome.FAIL, -1, "THROTTLED"));
     }
 
-    private static void duplicate(Draft draft) {
-        Draft.Acked send = draft.ackedAndPolled(PLAIN);
+    private static void duplicate(MutableHistory history) {
+        MutableHistory.Acked send = history.ackedAndPolled(PLAIN);
         for (FinalBounds bounds :
-                draft.all(FinalBounds.class, any -> any.place().equals(send.place()))) {
-            draft.replace(
+                history.all(FinalBounds.class, any -> any.partition().equals(send.partition()))) {
+            history.replace(
                     bounds,
                     new FinalBounds(
                             bounds.nanos(),
-                            bounds.place(),
+                            bounds.partition(),
                             bounds.node(),
                             bounds.logStart(),
                             bounds.logEnd() + 1,
                             bounds.digest()));
-            draft.finalRecords(send.place(), bounds.node(), records -> {
+            history.finalRecords(send.partition(), bounds.node(), records -> {
                 int last = records.size() - 1;
                 return records.offset(last) + 1 < bounds.logEnd()
                         ? records
-                        : Draft.copy(records)
+                        : MutableHistory.copy(records)
                                 .add(
                                         bounds.logEnd(),
                                         send.invoked().producer(),
@@ -134,18 +142,21 @@ final class LogMutations {
         }
     }
 
-    /** Of neighbours of two producers, both in flight, the earlier one acknowledged later: only the offsets are wrong. */
-    private static void swapAcks(Draft draft) {
-        for (Draft.Acked one : draft.acked()) {
-            for (Draft.Acked other : draft.acked()) {
-                boolean neighbours = one.place().equals(other.place()) && one.offset() + 1 == other.offset();
+    /**
+     * Swaps the offsets of two producers' adjacent records that were in flight together and acknowledged in reverse
+     * order.
+     */
+    private static void swapAcks(MutableHistory history) {
+        for (MutableHistory.Acked one : history.acked()) {
+            for (MutableHistory.Acked other : history.acked()) {
+                boolean neighbours = one.partition().equals(other.partition()) && one.offset() + 1 == other.offset();
                 if (neighbours
-                        && !one.place().topic().equals(TRIMMED)
+                        && !one.partition().topic().equals(TRIMMED)
                         && one.invoked().producer() != other.invoked().producer()
                         && other.completed().nanos() < one.completed().nanos()
                         && other.invoked().nanos() < one.completed().nanos()) {
-                    draft.replace(one.completed(), Draft.at(one.completed(), other.offset()));
-                    draft.replace(other.completed(), Draft.at(other.completed(), one.offset()));
+                    history.replace(one.completed(), MutableHistory.at(one.completed(), other.offset()));
+                    history.replace(other.completed(), MutableHistory.at(other.completed(), one.offset()));
                     return;
                 }
             }
@@ -153,28 +164,28 @@ final class LogMutations {
         throw new NoSuchElementException("no neighbours that were acknowledged in the other order");
     }
 
-    private static void gapInReplica(Draft draft) {
-        Draft.Acked send = draft.ackedAndPolled(PLAIN);
-        draft.finalRecords(send.place(), 1, records -> Draft.without(records, send.offset()));
+    private static void gapInReplica(MutableHistory history) {
+        MutableHistory.Acked send = history.ackedAndPolled(PLAIN);
+        history.finalRecords(send.partition(), 1, records -> MutableHistory.without(records, send.offset()));
     }
 
     /** Lets a send begin only when its successor in the log was acknowledged. */
-    private static void laterSendLower(Draft draft) {
-        for (Draft.Acked low : draft.acked()) {
-            for (Draft.Acked high : draft.acked()) {
-                if (low.place().equals(high.place())
+    private static void laterSendLower(MutableHistory history) {
+        for (MutableHistory.Acked low : history.acked()) {
+            for (MutableHistory.Acked high : history.acked()) {
+                if (low.partition().equals(high.partition())
                         && low.offset() < high.offset()
                         && high.completed().nanos() + 1 < low.completed().nanos()
                         && low.invoked().nanos() < high.completed().nanos()
-                        && isLastInvoked(draft, low, low.completed().nanos())) {
+                        && isLastInvoked(history, low, low.completed().nanos())) {
                     SendInvoked sent = low.invoked();
-                    draft.replace(
+                    history.replace(
                             sent,
                             new SendInvoked(
                                     high.completed().nanos() + 1,
                                     sent.op(),
                                     sent.process(),
-                                    sent.place(),
+                                    sent.partition(),
                                     sent.producer(),
                                     sent.sequence(),
                                     sent.bytes()));
@@ -185,8 +196,8 @@ final class LogMutations {
         throw new NoSuchElementException("no send that was overtaken");
     }
 
-    private static boolean isLastInvoked(Draft draft, Draft.Acked send, long until) {
-        return draft.all(
+    private static boolean isLastInvoked(MutableHistory history, MutableHistory.Acked send, long until) {
+        return history.all(
                         SendInvoked.class,
                         other -> other.producer() == send.invoked().producer()
                                 && other.sequence() > send.invoked().sequence()
@@ -195,159 +206,166 @@ final class LogMutations {
     }
 
     /** Swaps two values of one producer everywhere, both in flight at once and acknowledged one right after the other. */
-    private static void reorderProducer(Draft draft) {
-        for (int i = 0; i + 1 < draft.acked().size(); i++) {
-            Draft.Acked one = draft.acked().get(i);
-            Draft.Acked next = draft.acked().get(i + 1);
-            if (one.place().equals(next.place())
+    private static void reorderProducer(MutableHistory history) {
+        for (int i = 0; i + 1 < history.acked().size(); i++) {
+            MutableHistory.Acked one = history.acked().get(i);
+            MutableHistory.Acked next = history.acked().get(i + 1);
+            if (one.partition().equals(next.partition())
                     && one.invoked().producer() == next.invoked().producer()
                     && one.offset() + 1 == next.offset()
-                    && nothingBetween(draft, one, next)) {
-                draft.replace(one.completed(), Draft.at(one.completed(), next.offset()));
-                draft.replace(next.completed(), Draft.at(next.completed(), one.offset()));
-                draft.finalRecords(one.place(), -1, records -> swapped(records, one, next));
-                draft.polledRecords(one.place(), records -> swapped(records, one, next));
+                    && nothingBetween(history, one, next)) {
+                history.replace(one.completed(), MutableHistory.at(one.completed(), next.offset()));
+                history.replace(next.completed(), MutableHistory.at(next.completed(), one.offset()));
+                history.finalRecords(one.partition(), -1, records -> swapped(records, one, next));
+                history.polledRecords(one.partition(), records -> swapped(records, one, next));
                 return;
             }
         }
         throw new NoSuchElementException("no two sends that were acknowledged one right after the other");
     }
 
-    private static boolean nothingBetween(Draft draft, Draft.Acked one, Draft.Acked next) {
-        return draft.events().stream()
+    private static boolean nothingBetween(MutableHistory history, MutableHistory.Acked one, MutableHistory.Acked next) {
+        return history.events().stream()
                 .filter(event -> event.nanos() > one.completed().nanos()
                         && event.nanos() < next.completed().nanos())
                 .noneMatch(event -> (event instanceof SendInvoked sent
-                                && sent.place().equals(one.place()))
-                        || (event instanceof BoundRead read && read.place().equals(one.place())));
+                                && sent.partition().equals(one.partition()))
+                        || (event instanceof BoundRead read && read.partition().equals(one.partition())));
     }
 
-    private static Records swapped(Records records, Draft.Acked one, Draft.Acked next) {
-        Records half = Draft.with(
+    private static Records swapped(Records records, MutableHistory.Acked one, MutableHistory.Acked next) {
+        Records half = MutableHistory.with(
                 records, one.offset(), next.invoked().producer(), next.invoked().sequence());
-        return Draft.with(
+        return MutableHistory.with(
                 half, next.offset(), one.invoked().producer(), one.invoked().sequence());
     }
 
-    private static void skipInPoll(Draft draft) {
-        Polled poll = draft.first(
+    private static void skipInPoll(MutableHistory history) {
+        Polled poll = history.first(
                 Polled.class,
                 0.3,
-                any -> any.place().topic().equals(PLAIN) && any.records().size() > 3);
-        draft.replace(
+                any -> any.partition().topic().equals(PLAIN) && any.records().size() > 3);
+        history.replace(
                 poll,
-                Draft.with(poll, Draft.without(poll.records(), poll.records().offset(1))));
+                MutableHistory.with(
+                        poll,
+                        MutableHistory.without(poll.records(), poll.records().offset(1))));
     }
 
-    private static void pollAgain(Draft draft) {
-        Polled poll = draft.first(Polled.class, 0.3, any -> any.place().topic().equals(PLAIN));
-        draft.add(Draft.with(poll, poll.records()));
+    private static void pollAgain(MutableHistory history) {
+        Polled poll =
+                history.first(Polled.class, 0.3, any -> any.partition().topic().equals(PLAIN));
+        history.add(MutableHistory.with(poll, poll.records()));
     }
 
-    private static void staleEnd(Draft draft) {
-        BoundRead read = draft.first(
+    private static void staleEnd(MutableHistory history) {
+        BoundRead read = history.first(
                 BoundRead.class,
                 0.3,
-                any -> any.end() && any.offset() > 10 && any.place().topic().equals(PLAIN));
-        draft.replace(read, new BoundRead(read.nanos(), read.startNanos(), read.process(), read.place(), true, 3));
+                any -> any.end() && any.offset() > 10 && any.partition().topic().equals(PLAIN));
+        history.replace(
+                read, new BoundRead(read.nanos(), read.startNanos(), read.process(), read.partition(), true, 3));
     }
 
-    private static void endBeyondLog(Draft draft) {
-        long end = draft.phase("final");
-        draft.add(new BoundRead(end - 1, end - 2, 50, FIRST, true, Integer.MAX_VALUE));
+    private static void endBeyondLog(MutableHistory history) {
+        long end = history.phase("final");
+        history.add(new BoundRead(end - 1, end - 2, 50, FIRST, true, Integer.MAX_VALUE));
     }
 
-    private static void metricBeyondLog(Draft draft) {
-        long end = draft.phase("final");
-        draft.add(new Event.MetricRead(end - 1, end - 2, 1, "flotilla_high_watermark", FIRST, Integer.MAX_VALUE));
+    private static void metricBeyondLog(MutableHistory history) {
+        long end = history.phase("final");
+        history.add(new Event.MetricRead(end - 1, end - 2, 1, "flotilla_high_watermark", FIRST, Integer.MAX_VALUE));
     }
 
-    private static void rollback(Draft draft) {
-        long end = draft.phase("final");
-        long offset = draft.first(FinalBounds.class, 0, any -> any.place().equals(FIRST))
+    private static void rollback(MutableHistory history) {
+        long end = history.phase("final");
+        long offset = history.first(FinalBounds.class, 0, any -> any.partition().equals(FIRST))
                 .logEnd();
-        draft.add(
+        history.add(
                 new SendInvoked(end - 3, 1L << 30, 70, FIRST, STRANGER, 0, 1),
                 new Polled(end - 1, end - 2, 9_000, FIRST, new Records().add(offset, STRANGER, 0, 0)));
     }
 
-    private static void startGoesBack(Draft draft) {
-        BoundRead read = draft.first(
+    private static void startGoesBack(MutableHistory history) {
+        BoundRead read = history.first(
                 BoundRead.class,
                 0.5,
-                any -> !any.end() && any.offset() > 0 && any.place().topic().equals(TRIMMED));
-        draft.replace(read, new BoundRead(read.nanos(), read.startNanos(), read.process(), read.place(), false, 0));
+                any -> !any.end() && any.offset() > 0 && any.partition().topic().equals(TRIMMED));
+        history.replace(
+                read, new BoundRead(read.nanos(), read.startNanos(), read.process(), read.partition(), false, 0));
     }
 
-    private static void removedRecordRead(Draft draft) {
-        Polled poll = draft.first(Polled.class, 0, any -> any.place().topic().equals(TRIMMED));
-        long end = draft.phase("final");
-        draft.add(
-                new PositionSet(end - 3, 9_000, poll.place(), poll.records().offset(0)),
-                new Polled(end - 1, end - 2, 9_000, poll.place(), poll.records()));
+    private static void removedRecordRead(MutableHistory history) {
+        Polled poll =
+                history.first(Polled.class, 0, any -> any.partition().topic().equals(TRIMMED));
+        long end = history.phase("final");
+        history.add(
+                new PositionSet(end - 3, 9_000, poll.partition(), poll.records().offset(0)),
+                new Polled(end - 1, end - 2, 9_000, poll.partition(), poll.records()));
     }
 
-    private static void removedTooEarly(Draft draft) {
-        Draft.Acked send = draft.ackedAndPolled(EXPIRING);
+    private static void removedTooEarly(MutableHistory history) {
+        MutableHistory.Acked send = history.ackedAndPolled(EXPIRING);
         long nanos = send.completed().nanos() + 1_000_000;
-        draft.add(new BoundRead(nanos, nanos - 1, 50, send.place(), false, send.offset() + 1));
-        draft.events()
-                .removeIf(event ->
-                        event instanceof BoundRead read && read.place().equals(send.place()) && read.nanos() > nanos);
-        finalStart(draft, send.place(), send.offset() + 1);
+        history.add(new BoundRead(nanos, nanos - 1, 50, send.partition(), false, send.offset() + 1));
+        history.events()
+                .removeIf(event -> event instanceof BoundRead read
+                        && read.partition().equals(send.partition())
+                        && read.nanos() > nanos);
+        finalStart(history, send.partition(), send.offset() + 1);
     }
 
-    private static void finalStart(Draft draft, Place place, long start) {
+    private static void finalStart(MutableHistory history, PartitionName partition, long start) {
         for (FinalBounds bounds :
-                draft.all(FinalBounds.class, any -> any.place().equals(place))) {
-            draft.replace(
+                history.all(FinalBounds.class, any -> any.partition().equals(partition))) {
+            history.replace(
                     bounds,
-                    new FinalBounds(bounds.nanos(), place, bounds.node(), start, bounds.logEnd(), bounds.digest()));
+                    new FinalBounds(bounds.nanos(), partition, bounds.node(), start, bounds.logEnd(), bounds.digest()));
         }
     }
 
-    private static void removedByJump(Draft draft) {
-        removedTooEarly(draft);
-        long nanos = draft.ackedAndPolled(EXPIRING).completed().nanos();
+    private static void removedByJump(MutableHistory history) {
+        removedTooEarly(history);
+        long nanos = history.ackedAndPolled(EXPIRING).completed().nanos();
         for (String phase : List.of("armed", "verified")) {
-            draft.add(new Event.FaultStep(nanos, 99, "N20", phase, List.of(2), new TreeMap<>(), "+1 h"));
+            history.add(new Event.FaultStep(nanos, 99, "N20", phase, List.of(2), new TreeMap<>(), "+1 h"));
         }
-        draft.add(new Event.FaultStep(nanos + 10_000_000, 99, "N20", "disarmed", List.of(2), new TreeMap<>(), ""));
+        history.add(new Event.FaultStep(nanos + 10_000_000, 99, "N20", "disarmed", List.of(2), new TreeMap<>(), ""));
     }
 
-    private static void otherDigest(Draft draft) {
-        FinalBounds bounds = draft.first(FinalBounds.class, 0, any -> any.node() == 2);
-        draft.replace(
+    private static void otherDigest(MutableHistory history) {
+        FinalBounds bounds = history.first(FinalBounds.class, 0, any -> any.node() == 2);
+        history.replace(
                 bounds,
-                new FinalBounds(bounds.nanos(), bounds.place(), 2, bounds.logStart(), bounds.logEnd(), "another"));
+                new FinalBounds(bounds.nanos(), bounds.partition(), 2, bounds.logStart(), bounds.logEnd(), "another"));
     }
 
-    private static void unreadableReplica(Draft draft) {
-        FinalBounds bounds = draft.first(FinalBounds.class, 0, any -> any.node() == 2);
-        draft.replace(
-                bounds, new FinalBounds(bounds.nanos(), bounds.place(), 2, bounds.logStart(), bounds.logEnd(), ""));
-        draft.finalRecords(bounds.place(), 2, records -> new Records());
+    private static void unreadableReplica(MutableHistory history) {
+        FinalBounds bounds = history.first(FinalBounds.class, 0, any -> any.node() == 2);
+        history.replace(
+                bounds, new FinalBounds(bounds.nanos(), bounds.partition(), 2, bounds.logStart(), bounds.logEnd(), ""));
+        history.finalRecords(bounds.partition(), 2, records -> new Records());
     }
 
-    private static void otherRecordInReplica(Draft draft) {
-        Draft.Acked send = draft.ackedAndPolled(PLAIN);
-        Draft.Acked other = draft.acked().stream()
-                .filter(any -> any.place().equals(send.place()) && any.offset() != send.offset())
+    private static void otherRecordInReplica(MutableHistory history) {
+        MutableHistory.Acked send = history.ackedAndPolled(PLAIN);
+        MutableHistory.Acked other = history.acked().stream()
+                .filter(any -> any.partition().equals(send.partition()) && any.offset() != send.offset())
                 .findFirst()
                 .orElseThrow();
-        draft.finalRecords(
-                send.place(),
+        history.finalRecords(
+                send.partition(),
                 3,
-                records -> Draft.with(
+                records -> MutableHistory.with(
                         records,
                         send.offset(),
                         other.invoked().producer(),
                         other.invoked().sequence()));
     }
 
-    private static void timeGoesBack(Draft draft) {
+    private static void timeGoesBack(MutableHistory history) {
         FinalRead read =
-                draft.first(FinalRead.class, 0, any -> any.place().topic().equals(TIMED) && any.node() == 2);
+                history.first(FinalRead.class, 0, any -> any.partition().topic().equals(TIMED) && any.node() == 2);
         var changed = new Records();
         for (int i = 0; i < read.records().size(); i++) {
             long timestamp = read.records().timestamp(i) + (i == 0 ? 10_000_000 : 0);
@@ -357,6 +375,6 @@ final class LogMutations {
                     read.records().sequence(i),
                     timestamp);
         }
-        draft.replace(read, new FinalRead(read.nanos(), read.place(), read.node(), changed));
+        history.replace(read, new FinalRead(read.nanos(), read.partition(), read.node(), changed));
     }
 }

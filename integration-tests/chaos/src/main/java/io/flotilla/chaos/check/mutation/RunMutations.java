@@ -1,14 +1,14 @@
 package io.flotilla.chaos.check.mutation;
 
-import static io.flotilla.chaos.check.CheckId.C10;
-import static io.flotilla.chaos.check.CheckId.C12;
-import static io.flotilla.chaos.check.CheckId.C17;
-import static io.flotilla.chaos.check.CheckId.C18;
-import static io.flotilla.chaos.check.CheckId.C20;
-import static io.flotilla.chaos.check.CheckId.C21;
-import static io.flotilla.chaos.check.CheckId.C22;
-import static io.flotilla.chaos.check.CheckId.C23;
-import static io.flotilla.chaos.check.CheckId.C9;
+import static io.flotilla.chaos.check.core.CheckId.C10;
+import static io.flotilla.chaos.check.core.CheckId.C12;
+import static io.flotilla.chaos.check.core.CheckId.C17;
+import static io.flotilla.chaos.check.core.CheckId.C18;
+import static io.flotilla.chaos.check.core.CheckId.C20;
+import static io.flotilla.chaos.check.core.CheckId.C21;
+import static io.flotilla.chaos.check.core.CheckId.C22;
+import static io.flotilla.chaos.check.core.CheckId.C23;
+import static io.flotilla.chaos.check.core.CheckId.C9;
 import static io.flotilla.chaos.check.mutation.SyntheticHistory.SHARED;
 
 import io.flotilla.chaos.history.Event;
@@ -29,7 +29,7 @@ import io.flotilla.chaos.history.Event.SendCompleted;
 import io.flotilla.chaos.history.Event.SendInvoked;
 import io.flotilla.chaos.history.Event.VoteSeen;
 import io.flotilla.chaos.history.Outcome;
-import io.flotilla.chaos.history.Place;
+import io.flotilla.chaos.history.PartitionName;
 import io.flotilla.chaos.history.Records;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -38,10 +38,10 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
 
-/** What can be wrong with groups, metadata, brokers and the run itself. */
+/** Mutations of consumer groups, metadata, brokers and the run itself. */
 final class RunMutations {
-    private static final Place FIRST = new Place(SHARED, 0);
-    private static final Place QUIET = new Place("quiet", 0);
+    private static final PartitionName FIRST = new PartitionName(SHARED, 0);
+    private static final PartitionName QUIET = new PartitionName("quiet", 0);
     private static final long OP = 1L << 30;
     private static final int NEWCOMER = 9_000;
     private static final long SECOND = 1_000_000_000L;
@@ -73,28 +73,28 @@ final class RunMutations {
                 Mutation.of("two votes in a term", RunMutations::twoVotes, C23));
     }
 
-    private static CommitInvoked lastCommit(Draft draft) {
+    private static CommitInvoked lastCommit(MutableHistory history) {
         List<CommitInvoked> commits =
-                draft.all(CommitInvoked.class, any -> any.place().equals(FIRST));
+                history.all(CommitInvoked.class, any -> any.partition().equals(FIRST));
         return commits.get(commits.size() - 1);
     }
 
-    private static void commit(Draft draft, long nanos, int consumer, int generation, long offset) {
-        draft.add(
+    private static void commit(MutableHistory history, long nanos, int consumer, int generation, long offset) {
+        history.add(
                 new CommitInvoked(nanos - 1, OP, "group", consumer, generation, FIRST, offset),
                 new CommitCompleted(nanos, OP, "group", consumer, Outcome.OK, ""));
     }
 
-    private static void zombieCommit(Draft draft) {
-        CommitInvoked last = lastCommit(draft);
-        handOver(draft, last.offset());
-        commit(draft, draft.phase("final") - 1, last.consumer(), last.generation(), last.offset());
+    private static void zombieCommit(MutableHistory history) {
+        CommitInvoked last = lastCommit(history);
+        reassign(history, last.offset());
+        commit(history, history.phase("final") - 1, last.consumer(), last.generation(), last.offset());
     }
 
-    private static void commitGoesBack(Draft draft) {
-        CommitInvoked last = lastCommit(draft);
-        commit(draft, last.nanos() - 2, last.consumer(), last.generation(), last.offset());
-        draft.replace(
+    private static void commitGoesBack(MutableHistory history) {
+        CommitInvoked last = lastCommit(history);
+        commit(history, last.nanos() - 2, last.consumer(), last.generation(), last.offset());
+        history.replace(
                 last,
                 new CommitInvoked(
                         last.nanos(),
@@ -104,24 +104,24 @@ final class RunMutations {
                         last.generation(),
                         FIRST,
                         last.offset() - 1));
-        String before = completionOf(draft, last).outcome().name();
+        String before = completionOf(history, last).outcome().name();
         if (!before.equals("OK")) {
-            CommitCompleted completed = completionOf(draft, last);
-            draft.replace(
+            CommitCompleted completed = completionOf(history, last);
+            history.replace(
                     completed,
                     new CommitCompleted(
                             completed.nanos(), completed.op(), "group", completed.consumer(), Outcome.OK, ""));
         }
     }
 
-    private static CommitCompleted completionOf(Draft draft, CommitInvoked commit) {
-        return draft.first(CommitCompleted.class, 0, any -> any.op() == commit.op());
+    private static CommitCompleted completionOf(MutableHistory history, CommitInvoked commit) {
+        return history.first(CommitCompleted.class, 0, any -> any.op() == commit.op());
     }
 
     /** Drops a poll whose records nobody else of the group has read; the last commit is behind it. */
-    private static void hole(Draft draft) {
-        List<Polled> polls = draft.all(
-                Polled.class, any -> any.consumer() >= 5_000 && any.place().equals(FIRST));
+    private static void hole(MutableHistory history) {
+        List<Polled> polls = history.all(
+                Polled.class, any -> any.consumer() >= 5_000 && any.partition().equals(FIRST));
         Map<Long, Integer> times = new HashMap<>();
         for (Polled poll : polls) {
             offsetsOf(poll).forEach(offset -> times.merge(offset, 1, Integer::sum));
@@ -133,15 +133,15 @@ final class RunMutations {
                     .anyMatch(later -> later.consumer() == poll.consumer()
                             && later.nanos() > poll.nanos()
                             && later.records().offset(0) == next);
-            boolean isWithin = draft.all(
+            boolean isWithin = history.all(
                             PositionSet.class,
                             set -> set.consumer() == poll.consumer()
-                                    && set.place().equals(FIRST)
+                                    && set.partition().equals(FIRST)
                                     && set.offset() >= poll.records().offset(0)
                                     && set.offset() <= next)
                     .isEmpty();
             if (isRead && isWithin && offsetsOf(poll).stream().allMatch(offset -> times.getOrDefault(offset, 0) == 1)) {
-                draft.remove(poll);
+                history.remove(poll);
                 return;
             }
         }
@@ -156,124 +156,125 @@ final class RunMutations {
         return offsets;
     }
 
-    private static Assigned lastAssigned(Draft draft) {
-        List<Assigned> all = draft.all(Assigned.class, any -> any.places().contains(FIRST));
+    private static Assigned lastAssigned(MutableHistory history) {
+        List<Assigned> all = history.all(Assigned.class, any -> any.partitions().contains(FIRST));
         return all.get(all.size() - 1);
     }
 
-    /** A newcomer takes the first partition over at the end, in a generation of its own, which is returned. */
-    private static int handOver(Draft draft, long position) {
-        Assigned last = lastAssigned(draft);
-        long end = draft.phase("final");
-        draft.add(
+    /** Assigns the first partition to a new member at the end, and returns the new generation. */
+    private static int reassign(MutableHistory history, long position) {
+        Assigned last = lastAssigned(history);
+        long end = history.phase("final");
+        history.add(
                 new Event.Revoked(end - 9, "group", last.consumer(), last.generation(), List.of(FIRST), false),
                 new Assigned(end - 8, "group", NEWCOMER, last.generation() + 1, List.of(FIRST)),
                 new PositionSet(end - 7, NEWCOMER, FIRST, position));
         return last.generation() + 1;
     }
 
-    private static void skipOnRebalance(Draft draft) {
-        long beyondCommit = lastCommit(draft).offset() + 1;
-        int generation = handOver(draft, beyondCommit);
-        commit(draft, draft.phase("final") - 1, NEWCOMER, generation, beyondCommit);
+    private static void skipOnRebalance(MutableHistory history) {
+        long beyondCommit = lastCommit(history).offset() + 1;
+        int generation = reassign(history, beyondCommit);
+        commit(history, history.phase("final") - 1, NEWCOMER, generation, beyondCommit);
     }
 
-    private static void twoOwners(Draft draft) {
-        Assigned last = lastAssigned(draft);
-        draft.add(new Assigned(draft.phase("final") - 1, "group", NEWCOMER, last.generation(), List.of(FIRST)));
+    private static void twoOwners(MutableHistory history) {
+        Assigned last = lastAssigned(history);
+        history.add(new Assigned(history.phase("final") - 1, "group", NEWCOMER, last.generation(), List.of(FIRST)));
     }
 
-    private static void redelivery(Draft draft) {
-        handOver(draft, 0);
+    private static void redelivery(MutableHistory history) {
+        reassign(history, 0);
     }
 
-    private static void staleCommit(Draft draft) {
-        CommittedRead read = draft.first(CommittedRead.class, 0.5, any -> any.offset() > 10);
-        draft.replace(
-                read, new CommittedRead(read.nanos(), read.startNanos(), read.process(), "group", read.place(), -1));
+    private static void staleCommit(MutableHistory history) {
+        CommittedRead read = history.first(CommittedRead.class, 0.5, any -> any.offset() > 10);
+        history.replace(
+                read,
+                new CommittedRead(read.nanos(), read.startNanos(), read.process(), "group", read.partition(), -1));
     }
 
-    private static void staleDescribe(Draft draft) {
-        long end = draft.phase("final");
-        admin(draft, end - 9, OP, "create", "t", "v1", "");
-        admin(draft, end - 6, OP + 1, "alter", "t", "v2", "");
-        admin(draft, end - 3, OP + 2, "describe", "t", "", "v1");
+    private static void staleDescribe(MutableHistory history) {
+        long end = history.phase("final");
+        admin(history, end - 9, OP, "create", "t", "v1", "");
+        admin(history, end - 6, OP + 1, "alter", "t", "v2", "");
+        admin(history, end - 3, OP + 2, "describe", "t", "", "v1");
     }
 
-    private static void createTwice(Draft draft) {
-        long end = draft.phase("final");
-        admin(draft, end - 9, OP, "create", "t", "v1", "");
-        admin(draft, end - 6, OP + 1, "create", "t", "v2", "");
+    private static void createTwice(MutableHistory history) {
+        long end = history.phase("final");
+        admin(history, end - 9, OP, "create", "t", "v1", "");
+        admin(history, end - 6, OP + 1, "create", "t", "v2", "");
     }
 
     private static void admin(
-            Draft draft, long nanos, long op, String call, String topic, String value, String answer) {
-        draft.add(
+            MutableHistory history, long nanos, long op, String call, String topic, String value, String answer) {
+        history.add(
                 new AdminInvoked(nanos, op, 70, call, topic, value),
                 new AdminCompleted(nanos + 1, op, 70, Outcome.OK, answer, ""));
     }
 
     /** A partition of its own, so that nothing else is disturbed. */
-    private static void quiet(Draft draft, long invoked, long answered, boolean ok) {
-        long end = draft.phase("ended");
-        draft.add(
+    private static void quiet(MutableHistory history, long invoked, long answered, boolean ok) {
+        long end = history.phase("ended");
+        history.add(
                 new SendInvoked(invoked, OP, 70, QUIET, 900_000, 0, 1),
                 new SendCompleted(answered, OP, 70, ok ? Outcome.OK : Outcome.INFO, ok ? 0 : -1, ok ? "" : "TIMEOUT"),
                 new FinalBounds(end - 2, QUIET, FinalRead.FROM_LEADER, 0, ok ? 1 : 0, ""));
         if (ok) {
-            draft.add(new FinalRead(end - 1, QUIET, FinalRead.FROM_LEADER, new Records().add(0, 900_000, 0, 0)));
+            history.add(new FinalRead(end - 1, QUIET, FinalRead.FROM_LEADER, new Records().add(0, 900_000, 0, 0)));
         }
     }
 
-    private static void silence(Draft draft) {
-        long healed = draft.phase("healed");
-        quiet(draft, healed + 10 * SECOND, healed + 18 * SECOND, true);
+    private static void silence(MutableHistory history) {
+        long healed = history.phase("healed");
+        quiet(history, healed + 10 * SECOND, healed + 18 * SECOND, true);
     }
 
-    private static void neverWritable(Draft draft) {
-        long healed = draft.phase("healed");
-        quiet(draft, healed + SECOND, healed + 4 * SECOND, false);
+    private static void neverWritable(MutableHistory history) {
+        long healed = history.phase("healed");
+        quiet(history, healed + SECOND, healed + 4 * SECOND, false);
     }
 
-    private static void stuckClient(Draft draft) {
-        long end = draft.phase("final");
-        draft.add(
+    private static void stuckClient(MutableHistory history) {
+        long end = history.phase("final");
+        history.add(
                 new AdminInvoked(end - 70 * SECOND, OP, 70, "describe", "t", ""),
                 new AdminCompleted(end - 2 * SECOND, OP, 70, Outcome.OK, "", ""));
     }
 
     /** The broker that is never killed is read each second, so that no calm time between episodes goes without a reading. */
-    private static void leak(Draft draft) {
+    private static void leak(MutableHistory history) {
         int node = SyntheticHistory.NODES;
-        ResourcesRead usual = draft.first(ResourcesRead.class, 0, any -> any.node() == node);
-        draft.events().removeIf(event -> event instanceof ResourcesRead read && read.node() == node);
+        ResourcesRead usual = history.first(ResourcesRead.class, 0, any -> any.node() == node);
+        history.events().removeIf(event -> event instanceof ResourcesRead read && read.node() == node);
         for (int second = 1; second < SyntheticHistory.SECONDS; second++) {
             long descriptors = usual.descriptors() + 2L * second;
-            draft.add(new ResourcesRead(
+            history.add(new ResourcesRead(
                     second * SECOND, node, descriptors, usual.threads(), usual.heapBytes(), usual.diskBytes()));
         }
     }
 
-    private static void exit(Draft draft) {
-        draft.add(new Event.NodeExited(draft.phase("final") - 1, 1, 1, false));
+    private static void exit(MutableHistory history) {
+        history.add(new Event.NodeExited(history.phase("final") - 1, 1, 1, false));
     }
 
-    private static void complaint(Draft draft) {
-        draft.add(new Event.LogComplaint(draft.phase("final") - 1, 1, "java.lang.OutOfMemoryError"));
+    private static void complaint(MutableHistory history) {
+        history.add(new Event.LogComplaint(history.phase("final") - 1, 1, "java.lang.OutOfMemoryError"));
     }
 
-    private static void unverified(Draft draft) {
-        retell(draft, "verified", "unverified", "the process still runs");
+    private static void unverified(MutableHistory history) {
+        replaceFirstStep(history, "verified", "unverified", "the process still runs");
     }
 
-    private static void leftBehind(Draft draft) {
-        retell(draft, "disarmed", "disarmed", "a replica has not moved back");
+    private static void leftBehind(MutableHistory history) {
+        replaceFirstStep(history, "disarmed", "disarmed", "a replica has not moved back");
     }
 
-    /** Has the first step of a phase be another, with another remark. */
-    private static void retell(Draft draft, String phase, String phaseThen, String detail) {
-        FaultStep step = draft.first(FaultStep.class, 0, any -> any.phase().equals(phase));
-        draft.replace(
+    /** Replaces the first fault step of a phase with one that has another phase and detail. */
+    private static void replaceFirstStep(MutableHistory history, String phase, String phaseThen, String detail) {
+        FaultStep step = history.first(FaultStep.class, 0, any -> any.phase().equals(phase));
+        history.replace(
                 step,
                 new FaultStep(
                         step.nanos(),
@@ -285,30 +286,31 @@ final class RunMutations {
                         detail));
     }
 
-    private static void noLeaderChange(Draft draft) {
-        draft.events().removeIf(event -> event instanceof LeaderSeen seen && seen.term() > 1);
+    private static void noLeaderChange(MutableHistory history) {
+        history.events().removeIf(event -> event instanceof LeaderSeen seen && seen.term() > 1);
     }
 
     /** Two sends are refused beside each that succeeds. No acknowledgement is taken away, as that could make a silence. */
-    private static void nothingSucceeded(Draft draft) {
+    private static void nothingSucceeded(MutableHistory history) {
         long op = OP;
-        for (Draft.Acked send : draft.acked()) {
+        for (MutableHistory.Acked send : history.acked()) {
             long nanos = send.invoked().nanos();
             for (int i = 0; i < 2; i++, op++) {
-                draft.add(
-                        new SendInvoked(nanos, op, 70, send.place(), NEWCOMER, op - OP, 1),
+                history.add(
+                        new SendInvoked(nanos, op, 70, send.partition(), NEWCOMER, op - OP, 1),
                         new SendCompleted(nanos, op, 70, Outcome.FAIL, -1, "THROTTLED"));
             }
         }
     }
 
-    private static void twoLeaders(Draft draft) {
-        LeaderSeen seen = draft.first(LeaderSeen.class, 0.3, any -> true);
-        draft.add(new LeaderSeen(seen.nanos() + 1, seen.place(), seen.term(), seen.node() % 3 + 1));
+    private static void twoLeaders(MutableHistory history) {
+        LeaderSeen seen = history.first(LeaderSeen.class, 0.3, any -> true);
+        history.add(new LeaderSeen(seen.nanos() + 1, seen.partition(), seen.term(), seen.node() % 3 + 1));
     }
 
-    private static void twoVotes(Draft draft) {
-        VoteSeen seen = draft.first(VoteSeen.class, 0.3, any -> true);
-        draft.add(new VoteSeen(seen.nanos() + 1, seen.place(), seen.term(), seen.node(), seen.candidate() % 3 + 1));
+    private static void twoVotes(MutableHistory history) {
+        VoteSeen seen = history.first(VoteSeen.class, 0.3, any -> true);
+        history.add(
+                new VoteSeen(seen.nanos() + 1, seen.partition(), seen.term(), seen.node(), seen.candidate() % 3 + 1));
     }
 }

@@ -2,7 +2,7 @@ package io.flotilla.chaos.check.mutation;
 
 import io.flotilla.chaos.history.Event;
 import io.flotilla.chaos.history.Outcome;
-import io.flotilla.chaos.history.Place;
+import io.flotilla.chaos.history.PartitionName;
 import io.flotilla.chaos.history.Records;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,15 +12,15 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Makes a valid history: some partitions with producers, consumers, a group, removal of old records, administrative
- * calls, leaders that change and brokers that are killed, and final reads of every replica; all of it from one seed. Time
- * goes in even steps, one a piece of work, over {@link #SECONDS} seconds.
+ * Generates a valid history from a seed: partitions with producers, consumers, a group, trims, administrative calls,
+ * leader changes, killed brokers, and final reads of every replica. Its steps are spread evenly over {@link #SECONDS}
+ * seconds.
  */
 public final class SyntheticHistory {
     /** The length of every history. */
     static final int SECONDS = 240;
 
-    /** The topics: what has no retention, what is trimmed, what expires, what has append times, and the group's. */
+    /** The topics: without retention, trimmed, expiring, with append times, and read by the group. */
     static final String PLAIN = "plain";
 
     static final String TRIMMED = "trimmed";
@@ -47,7 +47,7 @@ public final class SyntheticHistory {
     private final SyntheticAdmin admin;
     private final SyntheticClock clock;
     private int episode;
-    private int struck;
+    private int killedNode;
     private boolean healed;
 
     private SyntheticHistory(long seed, long steps, int partitions, Consumer<Event> out) {
@@ -57,12 +57,14 @@ public final class SyntheticHistory {
         this.clock = new SyntheticClock(SECONDS * 1_000_000_000L / (steps + 1));
         for (String topic : List.of(PLAIN, TRIMMED, EXPIRING, TIMED, SHARED)) {
             for (int i = 0; i < (topic.equals(PLAIN) || topic.equals(SHARED) ? partitions : 1); i++) {
-                logs.add(new SyntheticLog(new Place(topic, i)));
+                logs.add(new SyntheticLog(new PartitionName(topic, i)));
             }
         }
         this.group = new SyntheticGroup(
                 "group",
-                logs.stream().filter(log -> log.place().topic().equals(SHARED)).toList(),
+                logs.stream()
+                        .filter(log -> log.partition().topic().equals(SHARED))
+                        .toList(),
                 random,
                 clock,
                 out);
@@ -112,8 +114,9 @@ public final class SyntheticHistory {
     }
 
     private void topic(String name, Map<String, String> settings) {
-        long partitions =
-                logs.stream().filter(log -> log.place().topic().equals(name)).count();
+        long partitions = logs.stream()
+                .filter(log -> log.partition().topic().equals(name))
+                .count();
         out.accept(new Event.TopicUsed(clock.next(), name, (int) partitions, NODES, new TreeMap<>(settings)));
     }
 
@@ -121,7 +124,7 @@ public final class SyntheticHistory {
         int dice = random.nextInt(1_000);
         if (dice < 750) {
             SyntheticLog log = logs.get(random.nextInt(logs.size()));
-            producers.get(random.nextInt(producers.size())).work(log, episode > 0 && struck > 0);
+            producers.get(random.nextInt(producers.size())).work(log, episode > 0 && killedNode > 0);
         } else if (dice < 880) {
             consumers.get(random.nextInt(consumers.size())).work(random);
         } else if (dice < 950) {
@@ -136,28 +139,28 @@ public final class SyntheticHistory {
             metrics();
         } else if (random.nextInt(20) == 0) {
             group.rebalance();
-        } else if (struck == 0 && random.nextInt(5) == 0) {
+        } else if (killedNode == 0 && random.nextInt(5) == 0) {
             elect(logs.get(random.nextInt(logs.size())), 1 + random.nextInt(NODES));
         }
     }
 
     private void faults(double share) {
         double at = share / FAULTS_END * EPISODES; // each episode's fault lasts a sixth of the episode
-        if (share < FAULTS_END && struck == 0 && at > episode + 0.4 && episode < EPISODES) {
+        if (share < FAULTS_END && killedNode == 0 && at > episode + 0.4 && episode < EPISODES) {
             episode++;
-            struck = 1 + random.nextInt(NODES - 1); // the last node is never struck
+            killedNode = 1 + random.nextInt(NODES - 1); // the last node is never killed
             step("armed", "killed");
-            out.accept(new Event.NodeExited(clock.next(), struck, 137, true));
+            out.accept(new Event.NodeExited(clock.next(), killedNode, 137, true));
             step("verified", "exit 137");
             for (SyntheticLog log : logs) {
-                if (log.leader() == struck) {
+                if (log.leader() == killedNode) {
                     elect(log, NODES);
                 }
             }
-        } else if (struck > 0 && at > episode - 1 + 0.57) {
-            out.accept(new Event.NodeStarted(clock.next(), struck));
+        } else if (killedNode > 0 && at > episode - 1 + 0.57) {
+            out.accept(new Event.NodeStarted(clock.next(), killedNode));
             step("disarmed", "");
-            struck = 0;
+            killedNode = 0;
         } else if (share >= FAULTS_END && !healed) {
             healed = true;
             out.accept(new Event.PhaseBegan(clock.next(), "healed"));
@@ -166,38 +169,38 @@ public final class SyntheticHistory {
 
     private void step(String phase, String detail) {
         var parameters = new TreeMap<String, String>();
-        out.accept(new Event.FaultStep(clock.next(), episode, "N1", phase, List.of(struck), parameters, detail));
+        out.accept(new Event.FaultStep(clock.next(), episode, "N1", phase, List.of(killedNode), parameters, detail));
     }
 
     private void elect(SyntheticLog log, int node) {
         log.elect(node);
         for (int voter = 1; voter <= NODES; voter++) {
-            if (voter != struck) {
-                out.accept(new Event.VoteSeen(clock.next(), log.place(), log.term(), voter, node));
+            if (voter != killedNode) {
+                out.accept(new Event.VoteSeen(clock.next(), log.partition(), log.term(), voter, node));
             }
         }
         announceLeader(log);
     }
 
     private void announceLeader(SyntheticLog log) {
-        out.accept(new Event.LeaderSeen(clock.next(), log.place(), log.term(), log.leader()));
+        out.accept(new Event.LeaderSeen(clock.next(), log.partition(), log.term(), log.leader()));
     }
 
     private void bounds(SyntheticLog log) {
         long asked = clock.next();
         boolean end = random.nextBoolean();
         long offset = end ? log.end() : log.start();
-        out.accept(new Event.BoundRead(clock.next(), asked, 50, log.place(), end, offset));
+        out.accept(new Event.BoundRead(clock.next(), asked, 50, log.partition(), end, offset));
     }
 
     private void trim() {
         SyntheticLog log = logs.stream()
-                .filter(any -> any.place().topic().equals(TRIMMED))
+                .filter(any -> any.partition().topic().equals(TRIMMED))
                 .findFirst()
                 .orElseThrow();
         long offset = log.start() + random.nextLong(1 + (log.end() - log.start()) / 4);
         long op = clock.op();
-        out.accept(new Event.TrimInvoked(clock.next(), op, 51, log.place(), offset));
+        out.accept(new Event.TrimInvoked(clock.next(), op, 51, log.partition(), offset));
         log.trim(offset);
         boolean known = random.nextInt(4) > 0;
         out.accept(new Event.TrimCompleted(
@@ -208,9 +211,9 @@ public final class SyntheticHistory {
         SyntheticLog log = logs.get(random.nextInt(logs.size()));
         long asked = clock.next();
         out.accept(new Event.MetricRead(
-                clock.next(), asked, log.leader(), "flotilla_high_watermark", log.place(), log.end()));
+                clock.next(), asked, log.leader(), "flotilla_high_watermark", log.partition(), log.end()));
         for (int node = 1; node <= NODES; node++) {
-            if (node != struck) {
+            if (node != killedNode) {
                 out.accept(new Event.ResourcesRead(
                         clock.next(),
                         node,
@@ -238,10 +241,10 @@ public final class SyntheticHistory {
 
     private void finalRead(SyntheticLog log, int node) {
         String digest = node == Event.FinalRead.FROM_LEADER ? "" : "d" + log.end();
-        out.accept(new Event.FinalBounds(clock.next(), log.place(), node, log.start(), log.end(), digest));
+        out.accept(new Event.FinalBounds(clock.next(), log.partition(), node, log.start(), log.end(), digest));
         for (long from = log.start(); from < log.end(); from += FINAL_CHUNK) {
             Records records = log.read(from, FINAL_CHUNK);
-            out.accept(new Event.FinalRead(clock.next(), log.place(), node, records));
+            out.accept(new Event.FinalRead(clock.next(), log.partition(), node, records));
         }
     }
 

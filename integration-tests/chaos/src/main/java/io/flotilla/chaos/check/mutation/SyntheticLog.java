@@ -1,12 +1,12 @@
 package io.flotilla.chaos.check.mutation;
 
-import io.flotilla.chaos.history.Place;
+import io.flotilla.chaos.history.PartitionName;
 import io.flotilla.chaos.history.Records;
 import java.util.Arrays;
 
-/** One partition of a cluster that exists only in arithmetic. */
+/** An in-memory model of one partition. */
 final class SyntheticLog {
-    private final Place place;
+    private final PartitionName partition;
     private int[] producers = new int[64];
     private long[] sequences = new long[64];
     private long[] timestamps = new long[64];
@@ -15,12 +15,12 @@ final class SyntheticLog {
     private int term = 1;
     private int leader = 1;
 
-    SyntheticLog(Place place) {
-        this.place = place;
+    SyntheticLog(PartitionName partition) {
+        this.partition = partition;
     }
 
-    Place place() {
-        return place;
+    PartitionName partition() {
+        return partition;
     }
 
     long append(int producer, long sequence, long timestamp) {

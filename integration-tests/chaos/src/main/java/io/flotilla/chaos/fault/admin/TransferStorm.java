@@ -1,10 +1,10 @@
 package io.flotilla.chaos.fault.admin;
 
+import io.flotilla.chaos.fault.FaultContext;
 import io.flotilla.chaos.fault.FaultSpec;
-import io.flotilla.chaos.fault.LingeringFault;
 import io.flotilla.chaos.fault.Parameters;
-import io.flotilla.chaos.fault.Repetition;
-import io.flotilla.chaos.fault.Site;
+import io.flotilla.chaos.fault.RepeatingTask;
+import io.flotilla.chaos.fault.SlowRecoveryFault;
 import io.flotilla.client.ReplicaDescription;
 import io.flotilla.client.TopicPartition;
 import io.flotilla.protocol.error.LogException;
@@ -17,43 +17,36 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * N23: leaderships are handed over again and again. One broker after the other is drained for {@code every.ms}, 100 to
- * 30,000 and 1,000 by default, so that it gives its leaderships to whom the cluster likes; {@code changes}, 3 by default,
- * prove it. All brokers take part, whatever the target.
+ * N23: transfers leaderships repeatedly. It drains one broker after the other for {@code every.ms}, 100 to 30,000 and
+ * 1,000 by default, and the cluster chooses the new leaders. {@code changes} leader changes, 3 by default, verify the
+ * fault. All brokers take part, whatever the target.
  */
-public final class TransferStorm implements LingeringFault {
+public final class TransferStorm implements SlowRecoveryFault {
     private static final Duration PROOF_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration UNDRAIN_TIMEOUT = Duration.ofSeconds(60);
 
-    private final Site site;
-    private final FaultSpec spec;
+    private final FaultContext faultContext;
     private final long everyNanos;
     private final long changes;
     private final List<Integer> brokers;
     private final Map<TopicPartition, Integer> epochs = new HashMap<>();
     private int next;
-    private @Nullable Repetition storm;
+    private @Nullable RepeatingTask storm;
 
-    public TransferStorm(Site site, FaultSpec spec, long seed) {
-        this.site = site;
-        this.spec = spec;
+    public TransferStorm(FaultContext faultContext, FaultSpec spec, long seed) {
+        this.faultContext = faultContext;
         Parameters parameters = Parameters.of(spec);
         this.everyNanos = TimeUnit.MILLISECONDS.toNanos(parameters.number("every.ms", 1000, 100, 30_000));
         this.changes = parameters.number("changes", 3, 1, 10_000);
         parameters.requireAllKnown();
-        this.brokers = site.cluster().brokerIds();
+        this.brokers = faultContext.cluster().brokerIds();
         this.next = (int) Math.floorMod(seed, (long) brokers.size());
-    }
-
-    @Override
-    public FaultSpec spec() {
-        return spec;
     }
 
     @Override
     public List<Integer> arm() {
         epochs.putAll(epochsNow());
-        storm = Repetition.start(this::drainNext, Duration.ofMillis(1));
+        storm = RepeatingTask.start(this::drainNext, Duration.ofMillis(1));
         return brokers;
     }
 
@@ -61,17 +54,17 @@ public final class TransferStorm implements LingeringFault {
         int id = brokers.get(next);
         next = (next + 1) % brokers.size();
         try {
-            site.roles().client().admin().drainBroker(id);
+            faultContext.roles().client().admin().drainBroker(id);
             LockSupport.parkNanos(everyNanos);
         } finally {
-            site.roles().client().admin().undrainBroker(id);
+            faultContext.roles().client().admin().undrainBroker(id);
         }
     }
 
     private Map<TopicPartition, Integer> epochsNow() {
         Map<TopicPartition, Integer> now = new HashMap<>();
-        for (int id : site.cluster().respondingIds()) {
-            for (ReplicaDescription replica : site.roles().replicas(id)) {
+        for (int id : faultContext.cluster().respondingIds()) {
+            for (ReplicaDescription replica : faultContext.roles().replicas(id)) {
                 now.merge(replica.partition(), replica.leaderEpoch(), Math::max);
             }
         }
@@ -80,7 +73,7 @@ public final class TransferStorm implements LingeringFault {
 
     @Override
     public String verify() {
-        Site.await(
+        FaultContext.await(
                 PROOF_TIMEOUT,
                 changes + " changes of leaders",
                 () -> changesSoFar() >= changes,
@@ -103,14 +96,14 @@ public final class TransferStorm implements LingeringFault {
         }
     }
 
-    /** Another fault may have kept the cluster from taking it until now. */
+    /** Undrains all brokers, which another fault may have prevented until now. */
     @Override
-    public void settle() {
+    public void awaitRecovery() {
         if (storm == null) {
             return;
         }
         for (int id : brokers) {
-            Site.await(
+            FaultContext.await(
                     UNDRAIN_TIMEOUT,
                     "broker " + id + " to be given leaderships again",
                     () -> isUndrained(id),
@@ -120,7 +113,7 @@ public final class TransferStorm implements LingeringFault {
 
     private boolean isUndrained(int id) {
         try {
-            site.roles().client().admin().undrainBroker(id);
+            faultContext.roles().client().admin().undrainBroker(id);
             return true;
         } catch (LogException notServing) {
             return false;

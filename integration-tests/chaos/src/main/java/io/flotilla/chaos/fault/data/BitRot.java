@@ -1,10 +1,10 @@
 package io.flotilla.chaos.fault.data;
 
+import io.flotilla.chaos.fault.FaultContext;
 import io.flotilla.chaos.fault.FaultException;
 import io.flotilla.chaos.fault.FaultSpec;
-import io.flotilla.chaos.fault.LingeringFault;
 import io.flotilla.chaos.fault.Parameters;
-import io.flotilla.chaos.fault.Site;
+import io.flotilla.chaos.fault.SlowRecoveryFault;
 import io.flotilla.cluster.Awaiting;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,32 +18,33 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * N19: stored bytes change. {@code state=stopped}: the broker is killed, damaged and started; {@code state=running}: bytes
- * change under it. {@code count} 1 to 20 units are damaged, of the kind {@code unit} any, replica, metadata, index or
- * identity, by {@code mutations}, all that are possible by default. Not the same unit on two brokers, and not more than a
- * minority of brokers at one time, except with {@code beyond=true}. What is not healed {@code heal.ms}, 15,000 by default,
- * after the end was asked for is put right then, since a broker may look at its full segments only next week.
+ * N19: corrupts stored bytes. With {@code state=stopped} the broker is killed, damaged and restarted; with
+ * {@code state=running} its files change while it runs. {@code count} storage units, 1 to 20, are damaged. {@code unit}
+ * chooses their kind: any, replica, metadata, index or identity. {@code mutations} lists the corruptions, by default
+ * all that are possible. Unless {@code beyond=true}, only a minority of brokers is hit, and never the same unit on two
+ * of them. Damage that is not repaired within {@code heal.ms} after disarming, 15,000 by default, is reverted, since a
+ * broker may not scrub its closed segments for a week.
  */
-public final class BitRot implements LingeringFault {
+public final class BitRot implements SlowRecoveryFault {
     private static final long HEAL_MILLIS_MAX = 600_000;
     private static final Path NO_COPY = Path.of("/nonexistent");
-    private static final Set<Mutation> IN_PLACE = EnumSet.of(Mutation.FLIP, Mutation.ZERO);
+    private static final Set<Corruption> IN_PLACE = EnumSet.of(Corruption.FLIP, Corruption.ZERO);
 
-    private final Site site;
+    private final FaultContext faultContext;
     private final FaultSpec spec;
     private final long seed;
     private final boolean running;
     private final int count;
     private final String unit;
-    private final List<Mutation> mutations;
+    private final List<Corruption> mutations;
     private final boolean beyond;
     private final Duration heal;
     private final SortedMap<Integer, List<Damage>> damages = new TreeMap<>();
     private final List<String> proofs = new ArrayList<>();
     private boolean armed;
 
-    public BitRot(Site site, FaultSpec spec, long seed) {
-        this.site = site;
+    public BitRot(FaultContext faultContext, FaultSpec spec, long seed) {
+        this.faultContext = faultContext;
         this.spec = spec;
         this.seed = seed;
         Parameters parameters = Parameters.of(spec);
@@ -56,20 +57,20 @@ public final class BitRot implements LingeringFault {
         parameters.requireAllKnown();
     }
 
-    private static List<Mutation> mutations(String words, boolean running) {
-        Set<Mutation> chosen = EnumSet.noneOf(Mutation.class);
+    private static List<Corruption> mutations(String words, boolean running) {
+        Set<Corruption> chosen = EnumSet.noneOf(Corruption.class);
         try {
             for (String word : words.isEmpty() ? new String[0] : words.split(",", -1)) {
-                chosen.add(Mutation.valueOf(word.strip().toUpperCase(Locale.ROOT)));
+                chosen.add(Corruption.valueOf(word.strip().toUpperCase(Locale.ROOT)));
             }
         } catch (IllegalArgumentException unknown) {
             throw new FaultException(
-                    "parameter mutations is '" + words + "'; write some of " + EnumSet.allOf(Mutation.class)
+                    "parameter mutations is '" + words + "'; write some of " + EnumSet.allOf(Corruption.class)
                             + ", with commas",
                     unknown);
         }
         if (chosen.isEmpty()) {
-            chosen.addAll(EnumSet.allOf(Mutation.class));
+            chosen.addAll(EnumSet.allOf(Corruption.class));
         }
         if (running) {
             chosen.retainAll(IN_PLACE);
@@ -82,35 +83,30 @@ public final class BitRot implements LingeringFault {
     }
 
     @Override
-    public FaultSpec spec() {
-        return spec;
-    }
-
-    @Override
     public List<Integer> arm() {
-        List<Integer> victims = site.roles().resolve(spec.target(), seed);
-        site.requireMinority(victims, beyond);
+        List<Integer> victims = faultContext.roles().resolve(spec.target(), seed);
+        faultContext.requireMinority(victims, beyond);
         armed = true;
-        victims.forEach(site::excuse);
+        victims.forEach(faultContext::allowExit);
         try {
-            List<Unit> taken = new ArrayList<>();
+            List<StorageUnit> taken = new ArrayList<>();
             for (int id : victims) {
                 damages.put(id, List.of());
                 if (!running) {
-                    site.kill(List.of(id));
+                    faultContext.kill(List.of(id));
                 }
                 damage(id, taken);
             }
         } catch (IOException failure) {
-            throw new FaultException("cannot damage files of " + Site.names(victims), failure);
+            throw new FaultException("cannot damage files of " + FaultContext.names(victims), failure);
         }
-        site.start(victims);
+        faultContext.start(victims);
         return victims;
     }
 
-    private void damage(int id, List<Unit> taken) throws IOException {
-        Path data = site.cluster().dataDirectory(id);
-        List<Unit> units = BrokerUnits.of(data).stream()
+    private void damage(int id, List<StorageUnit> taken) throws IOException {
+        Path data = faultContext.cluster().dataDirectory(id);
+        List<StorageUnit> units = StorageUnits.of(data).stream()
                 .filter(found -> isWanted(found)
                         && (beyond
                                 || taken.stream()
@@ -131,7 +127,7 @@ public final class BitRot implements LingeringFault {
         }
     }
 
-    private boolean isWanted(Unit found) {
+    private boolean isWanted(StorageUnit found) {
         return switch (unit) {
             case "any" -> true;
             case "replica" -> found.partition().isPresent();
@@ -153,13 +149,13 @@ public final class BitRot implements LingeringFault {
             return;
         }
         armed = false;
-        damages.keySet().forEach(site::demand);
-        site.launch(damages.keySet());
+        damages.keySet().forEach(faultContext::forbidExit);
+        faultContext.launch(damages.keySet());
     }
 
     @Override
-    public void settle() {
-        site.awaitReady(damages.keySet());
+    public void awaitRecovery() {
+        faultContext.awaitReady(damages.keySet());
         for (int id : damages.keySet()) {
             if (!isHealed(id)) {
                 revert(id);
@@ -181,7 +177,7 @@ public final class BitRot implements LingeringFault {
     }
 
     private void revert(int id) {
-        site.kill(List.of(id));
+        faultContext.kill(List.of(id));
         try {
             for (Damage damage : damages.getOrDefault(id, List.of())) {
                 if (damage.matters()) {
@@ -191,7 +187,7 @@ public final class BitRot implements LingeringFault {
         } catch (IOException failure) {
             throw new FaultException("cannot put files of broker " + id + " right again", failure);
         } finally {
-            site.start(List.of(id));
+            faultContext.start(List.of(id));
         }
     }
 }

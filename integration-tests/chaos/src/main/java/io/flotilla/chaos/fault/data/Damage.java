@@ -19,16 +19,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One file that is not what it was: how it was, how the disk has made it, and whether it still is so. */
+/** The corruption of one file: its content before and after, and whether the damage is still there. */
 public final class Damage {
     private static final Pattern RAFT_LOG = Pattern.compile("log_(?:inprogress_(\\d+)|(\\d+)-(\\d+))");
-    /** Behind the last entry of a Raft log: the checksum of it may end with zeros that are no padding. */
+    /** Allowed after the last entry of a Raft log, since its checksum may end with zeros that are not padding. */
     private static final int CHECKSUM_BYTES = 4;
 
-    /** Of which an earlier state is what a crash leaves. */
+    /** Files whose earlier state is also what a crash can leave. */
     private static final Set<String> OUTDATED_IS_SOUND = Set.of("installed", "checkpoint", "metadata.snapshot");
 
-    /** Of which no byte stays when anything changes; a new one can have the damaged byte at the same place by chance. */
+    /** Files that are replaced as a whole. A new version can have the damaged byte at the same position by chance. */
     private static final Set<String> REPLACED_AS_A_WHOLE = Set.of(
             "raft-meta",
             "raft-meta.conf",
@@ -38,10 +38,10 @@ public final class Damage {
             "meta.properties",
             "meta.properties.copy");
 
-    private final Unit unit;
+    private final StorageUnit storageUnit;
     private final String kind;
     private final Path file;
-    private final Mutation mutation;
+    private final Corruption corruption;
     private final String description;
     private final byte[] before;
     private final byte @Nullable [] after;
@@ -50,23 +50,29 @@ public final class Damage {
      * @param description completes the sentence "the disk did a …"
      * @param after       the content then; null if the file is gone
      */
-    Damage(Unit unit, Path file, Mutation mutation, String description, byte[] before, byte @Nullable [] after)
+    Damage(
+            StorageUnit storageUnit,
+            Path file,
+            Corruption corruption,
+            String description,
+            byte[] before,
+            byte @Nullable [] after)
             throws IOException {
-        this.unit = unit;
-        this.kind = unit.kindOf(file);
+        this.storageUnit = storageUnit;
+        this.kind = storageUnit.kindOf(file);
         this.file = file;
-        this.mutation = mutation;
+        this.corruption = corruption;
         this.description = description;
         this.before = before;
         this.after = after;
     }
 
-    public Unit unit() {
-        return unit;
+    public StorageUnit unit() {
+        return storageUnit;
     }
 
-    public Mutation mutation() {
-        return mutation;
+    public Corruption mutation() {
+        return corruption;
     }
 
     public String kind() {
@@ -115,30 +121,34 @@ public final class Damage {
         }
     }
 
-    /** Whether it took away a file whose name is given only once: what takes its place has another. */
+    /** Returns whether it deleted a file whose name is never reused. */
     public boolean isLossOfNumberedFile() throws IOException {
         return after == null && (isOfIndex() || isOfSharedLog());
     }
 
-    /** Tells whether it was a file of a Raft log whose member writes to the shared log now, and so makes no file in its place. */
+    /**
+     * Returns whether it was a file of a Raft log whose member writes to the shared log now, and so makes no file in
+     * its place.
+     */
     private boolean isOfSharedLog() throws IOException {
-        return RAFT_LOG.matcher(Unit.nameOf(file)).matches()
-                && siblings().stream().anyMatch(sibling -> Unit.nameOf(sibling).matches("shared-\\p{XDigit}+"));
+        return RAFT_LOG.matcher(StorageUnit.nameOf(file)).matches()
+                && siblings().stream()
+                        .anyMatch(sibling -> StorageUnit.nameOf(sibling).matches("shared-\\p{XDigit}+"));
     }
 
     private boolean isOfIndex() {
         return kind.startsWith("index ");
     }
 
-    /** Whether the disk shows it, right after it was done. */
+    /** Returns whether the damage is visible on disk, right after it was applied. */
     public boolean isDone() throws IOException {
         return after == null ? !Files.exists(file) : remains();
     }
 
-    /** Whether the damage is still on the disk. It is not if the file's whole folder was given up. */
+    /** Whether the damage is still on the disk. It is not if the file's whole directory was given up. */
     public boolean remains() throws IOException {
         byte[] damaged = after;
-        if (!Files.isDirectory(folder())) {
+        if (!Files.isDirectory(directory())) {
             return false;
         }
         Path now = currentFile();
@@ -149,7 +159,7 @@ public final class Damage {
             return false;
         }
         byte[] content = Files.readAllBytes(now);
-        if (REPLACED_AS_A_WHOLE.contains(Unit.nameOf(file))) {
+        if (REPLACED_AS_A_WHOLE.contains(StorageUnit.nameOf(file))) {
             return Arrays.equals(content, damaged);
         }
         int from = from(damaged);
@@ -159,10 +169,13 @@ public final class Damage {
                         && Arrays.equals(content, from, to(damaged), damaged, from, to(damaged));
     }
 
-    /** Tells whether the damage is still on the disk and means something; a file that changes just now counts as damaged. */
+    /**
+     * Returns whether the damage is still on the disk and means something; a file that changes just now counts as
+     * damaged.
+     */
     public boolean matters() {
         try {
-            return remains() && !meansNothing();
+            return remains() && !isHarmless();
         } catch (IOException changing) {
             return true;
         }
@@ -174,7 +187,7 @@ public final class Damage {
         return mismatch < 0 ? damaged.length : mismatch;
     }
 
-    /** Behind the last damaged byte. */
+    /** Returns the position after the last damaged byte. */
     private int to(byte[] damaged) {
         if (damaged.length != before.length) {
             return damaged.length;
@@ -188,40 +201,40 @@ public final class Damage {
 
     /** An open file of a Raft log may have been closed, which renames it. */
     private Path currentFile() throws IOException {
-        Matcher name = RAFT_LOG.matcher(Unit.nameOf(file));
+        Matcher name = RAFT_LOG.matcher(StorageUnit.nameOf(file));
         if (Files.exists(file) || !name.matches() || name.group(1) == null) {
             return file;
         }
         String closed = "log_" + name.group(1) + "-";
         return siblings().stream()
-                .filter(sibling -> Unit.nameOf(sibling).startsWith(closed))
+                .filter(sibling -> StorageUnit.nameOf(sibling).startsWith(closed))
                 .findFirst()
                 .orElse(file);
     }
 
     private List<Path> siblings() throws IOException {
-        try (Stream<Path> siblings = Files.list(folder())) {
+        try (Stream<Path> siblings = Files.list(directory())) {
             return siblings.toList();
         }
     }
 
-    private Path folder() {
-        Path folder = file.getParent();
-        if (folder == null) {
+    private Path directory() {
+        Path directory = file.getParent();
+        if (directory == null) {
             throw new IllegalStateException(file + " lies in no folder");
         }
-        return folder;
+        return directory;
     }
 
     /** Whether it was a file of a Raft log whose entries the log has, or needs no more. */
     private boolean isPurged() throws IOException {
-        Matcher name = RAFT_LOG.matcher(Unit.nameOf(file));
+        Matcher name = RAFT_LOG.matcher(StorageUnit.nameOf(file));
         if (!name.matches()) {
             return false;
         }
         long first = firstIndex(name);
         long earliest = siblings().stream()
-                .map(sibling -> RAFT_LOG.matcher(Unit.nameOf(sibling)))
+                .map(sibling -> RAFT_LOG.matcher(StorageUnit.nameOf(sibling)))
                 .filter(Matcher::matches)
                 .mapToLong(Damage::firstIndex)
                 .min()
@@ -234,17 +247,20 @@ public final class Damage {
     }
 
     /**
-     * Whether damage that a sound broker has not told of means nothing: to zeros behind the last entry of a Raft log, to a
-     * comment, to a file that RocksDB writes for people. So does the lack of a file that could not be done without
-     * unnoticed: RocksDB does not open without a table or a manifest it needs; with the rows of a log the index has lost its newest mark,
-     * so that they are built again as after any crash; a member does not start without the mark of what was fetched, or with
-     * another's, when that has to excuse a Raft log that ends before the checkpoint. And a replica's earlier checkpoint, or
-     * an earlier snapshot of the metadata, is as good as the newest, as after a crash, while the Raft log goes on from there;
-     * else the member is refused. That of another replica is told by its name. A term or a vote the member has not reached only makes it more careful, see
-     * {@link #isMoreCareful}.
+     * Returns whether a correct broker may ignore the damage. That holds for padding after the last entry of a Raft
+     * log, for a comment, and for a file that RocksDB writes only for people.
+     *
+     * <p>It also holds for a missing file whose absence would be noticed if it mattered. RocksDB does not open without
+     * a table or a manifest that it needs. If the index loses a log, it also loses its newest mark, and is rebuilt as
+     * after any crash. A member whose Raft log ends before its checkpoint does not start without its own marker of the
+     * fetched state.
+     *
+     * <p>An earlier checkpoint of a replica, or an earlier snapshot of the metadata, is as good as the newest while the
+     * Raft log continues from it, as after a crash; otherwise the member refuses to start. Another replica's checkpoint
+     * is recognized by its name. A later term or vote only makes the member more careful; see {@link #isMoreCareful}.
      */
-    public boolean meansNothing() {
-        String name = Unit.nameOf(file);
+    public boolean isHarmless() {
+        String name = StorageUnit.nameOf(file);
         if (name.startsWith("OPTIONS-") || name.equals("IDENTITY")) {
             return true;
         }
@@ -255,7 +271,7 @@ public final class Damage {
                     || name.endsWith(".sst")
                     || (isOfIndex() && (name.endsWith(".log") || name.startsWith("MANIFEST-")));
         }
-        if (OUTDATED_IS_SOUND.contains(name) && mutation == Mutation.SWAP) {
+        if (OUTDATED_IS_SOUND.contains(name) && corruption == Corruption.SWAP) {
             return true;
         }
         if (name.equals("raft-meta") && isMoreCareful(propertiesOf(before), propertiesOf(damaged))) {
@@ -270,9 +286,9 @@ public final class Damage {
     }
 
     /**
-     * Whether a member with this term and vote makes fewer promises than it may: it votes for nobody in the terms between,
-     * or for nobody but one in a term in which it had not voted yet. So it is after it came back without a vote, when the
-     * file tells of the vote it had given before.
+     * Whether the damaged term and vote only restrict the member: it grants no vote in the skipped terms, or votes for
+     * just one candidate in a term in which it had not voted. This happens when a member has rejoined without a vote
+     * and the file has its earlier vote.
      */
     private static boolean isMoreCareful(Properties before, Properties damaged) {
         OptionalLong was = termOf(before);
@@ -312,7 +328,7 @@ public final class Damage {
         return properties;
     }
 
-    /** Takes the damage back where it still is, and leaves all else as it is. */
+    /** Reverts the damage where it remains, and leaves everything else unchanged. */
     public void revert() throws IOException {
         if (!remains()) {
             return;
@@ -331,6 +347,6 @@ public final class Damage {
 
     @Override
     public String toString() {
-        return mutation + " " + description + " of " + kind + ", " + unit + " " + Unit.nameOf(file);
+        return corruption + " " + description + " of " + kind + ", " + storageUnit + " " + StorageUnit.nameOf(file);
     }
 }

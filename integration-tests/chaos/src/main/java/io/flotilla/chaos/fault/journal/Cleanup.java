@@ -4,7 +4,6 @@ import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
-import io.flotilla.chaos.fault.FaultException;
 import io.flotilla.cluster.Awaiting;
 import io.flotilla.cluster.SystemCommand;
 import java.io.IOException;
@@ -20,8 +19,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Undoes what a killed harness has left behind, by its journal: first processes, which may use the rest, then all else,
- * the newest first. A process is touched only if it has both the id and the start that were written down.
+ * Undoes what a killed harness has left, according to its journal. Processes go first, since they may use the rest;
+ * then everything else, newest first. A process is touched only if both its id and its start time match the journal.
  */
 public final class Cleanup {
     private static final Gson JSON = new Gson();
@@ -35,18 +34,18 @@ public final class Cleanup {
     }
 
     /**
-     * Cleans up after the run of this folder. May be called again, and does nothing where nothing is left.
+     * Cleans up after the run of this directory. May be called again, and does nothing where nothing is left.
      *
      * @return what was undone, and what could not be, in words
      * @throws IOException    if the journal cannot be read or written
-     * @throws FaultException while the harness of the run lives
+     * @throws HarnessRunningException while the harness of the run lives
      */
     public static List<String> run(Path directory) throws IOException {
         Path file = directory.resolve(Journal.FILE);
         List<JournalEntry> left = entries(file);
         for (JournalEntry entry : left) {
             if (entry.kind().equals(Journal.HARNESS) && isOther(entry.process())) {
-                throw new FaultException("the harness of " + directory + " runs (pid "
+                throw new HarnessRunningException("the harness of " + directory + " runs (pid "
                         + entry.process().pid() + "); end it, or wait for its end");
             }
         }
@@ -72,8 +71,8 @@ public final class Cleanup {
     }
 
     /**
-     * What is not struck out, in the order in which it was written; nothing if there is no such file. A last line that was
-     * written in part announces nothing that was done.
+     * Returns the entries that are not marked as done, in order; none if the file is missing. A partly written last
+     * line is ignored, since its action has not begun.
      */
     static List<JournalEntry> entries(Path file) throws IOException {
         SortedMap<Long, JournalEntry> open = new TreeMap<>();
@@ -116,7 +115,7 @@ public final class Cleanup {
         } catch (IOException | RuntimeException failure) {
             // A command fails where there is nothing any more to undo, too.
             report.add(
-                    Traces.areGone(entry)
+                    Leftovers.areGone(entry)
                             ? "gone already: " + entry
                             : "not undone: " + entry + ": " + failure.getMessage());
         }

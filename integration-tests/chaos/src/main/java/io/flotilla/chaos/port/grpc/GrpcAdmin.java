@@ -1,8 +1,8 @@
 package io.flotilla.chaos.port.grpc;
 
-import io.flotilla.chaos.history.Place;
+import io.flotilla.chaos.history.PartitionName;
 import io.flotilla.chaos.port.AdminPort;
-import io.flotilla.chaos.port.Answer;
+import io.flotilla.chaos.port.CallResult;
 import io.flotilla.client.Admin;
 import io.flotilla.client.CommittedOffset;
 import io.flotilla.client.NewTopic;
@@ -27,7 +27,7 @@ final class GrpcAdmin implements AdminPort {
     }
 
     @Override
-    public Answer<Boolean> create(String topic, int partitions, int replicas, Map<String, String> settings) {
+    public CallResult<Boolean> create(String topic, int partitions, int replicas, Map<String, String> settings) {
         return call(() -> {
             admin.createTopic(new NewTopic(topic, partitions, replicas, settings));
             return true;
@@ -35,7 +35,7 @@ final class GrpcAdmin implements AdminPort {
     }
 
     @Override
-    public Answer<Boolean> delete(String topic) {
+    public CallResult<Boolean> delete(String topic) {
         return call(() -> {
             admin.deleteTopicNow(topic);
             return true;
@@ -43,7 +43,7 @@ final class GrpcAdmin implements AdminPort {
     }
 
     @Override
-    public Answer<Boolean> alter(String topic, Map<String, String> settings) {
+    public CallResult<Boolean> alter(String topic, Map<String, String> settings) {
         return call(() -> {
             admin.alterTopicConfig(topic, settings, List.of());
             return true;
@@ -51,58 +51,58 @@ final class GrpcAdmin implements AdminPort {
     }
 
     /**
-     * Brokers describe topics as far as they know them, which may be a while ago. A change that changes nothing is agreed on
-     * by the metadata group, and answers with what it found.
+     * A broker's description of a topic may be stale. An alter that changes nothing goes through the metadata group
+     * instead, and returns the current settings.
      */
     @Override
-    public Answer<Optional<Map<String, String>>> describe(String topic) {
+    public CallResult<Optional<Map<String, String>>> describe(String topic) {
         try {
-            return Answer.ok(Optional.of(
+            return CallResult.ok(Optional.of(
                     admin.alterTopicConfig(topic, Map.of(), List.of(NEVER_SET)).config()));
         } catch (LogException failure) {
             return GrpcErrors.is(failure, ErrorCode.UNKNOWN_TOPIC)
-                    ? Answer.ok(Optional.empty())
+                    ? CallResult.ok(Optional.empty())
                     : GrpcErrors.ofCall(failure);
         }
     }
 
     @Override
-    public Answer<Long> logStart(Place place) {
-        return offset(place, Position.beginning());
+    public CallResult<Long> logStart(PartitionName partitionName) {
+        return offset(partitionName, Position.beginning());
     }
 
     @Override
-    public Answer<Long> logEnd(Place place) {
-        return offset(place, Position.end());
+    public CallResult<Long> logEnd(PartitionName partitionName) {
+        return offset(partitionName, Position.end());
     }
 
-    private Answer<Long> offset(Place place, Position position) {
-        TopicPartition partition = GrpcPorts.partition(place);
+    private CallResult<Long> offset(PartitionName partitionName, Position position) {
+        TopicPartition partition = GrpcClientFactory.partition(partitionName);
         return call(() -> {
             Long offset = admin.listOffsets(Map.of(partition, position)).get(partition);
             if (offset == null) {
-                throw new IllegalStateException("no offset of " + place + " in the answer");
+                throw new IllegalStateException("no offset of " + partitionName + " in the answer");
             }
             return offset;
         });
     }
 
     @Override
-    public Answer<Long> trim(Place place, long offset) {
-        return call(() -> admin.trim(GrpcPorts.partition(place), offset));
+    public CallResult<Long> trim(PartitionName partitionName, long offset) {
+        return call(() -> admin.trim(GrpcClientFactory.partition(partitionName), offset));
     }
 
     @Override
-    public Answer<OptionalLong> committed(String group, Place place) {
+    public CallResult<OptionalLong> committed(String group, PartitionName partitionName) {
         return call(() -> {
-            CommittedOffset committed = admin.groups().committed(group).get(GrpcPorts.partition(place));
+            CommittedOffset committed = admin.groups().committed(group).get(GrpcClientFactory.partition(partitionName));
             return committed == null ? OptionalLong.empty() : OptionalLong.of(committed.offset());
         });
     }
 
-    private static <T> Answer<T> call(Supplier<T> call) {
+    private static <T> CallResult<T> call(Supplier<T> call) {
         try {
-            return Answer.ok(call.get());
+            return CallResult.ok(call.get());
         } catch (LogException failure) {
             return GrpcErrors.ofCall(failure);
         }

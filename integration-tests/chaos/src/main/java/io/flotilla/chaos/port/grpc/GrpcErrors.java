@@ -1,7 +1,7 @@
 package io.flotilla.chaos.port.grpc;
 
 import io.flotilla.chaos.history.Outcome;
-import io.flotilla.chaos.port.Answer;
+import io.flotilla.chaos.port.CallResult;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.Refused;
@@ -10,9 +10,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
 /**
- * What a failure of the SDK says about the call. Of sends it says so itself ({@code outcome=not_appended}); of other calls
- * only refusals count that stand before anything is proposed, and only if no earlier attempt of the same call went
- * unanswered.
+ * Maps the SDK's exceptions to outcomes. For a send, the SDK reports a definite failure itself
+ * ({@code outcome=not_appended}). Other calls fail definitely only with an error that is raised before anything is
+ * proposed, and only if no earlier attempt went without a response.
  */
 final class GrpcErrors {
     private static final String OUTCOME = "outcome";
@@ -21,16 +21,16 @@ final class GrpcErrors {
 
     private GrpcErrors() {}
 
-    static <T> Answer<T> ofSend(Throwable failure) {
+    static <T> CallResult<T> ofSend(Throwable failure) {
         boolean certain = failureIn(failure)
                 .filter(known -> NOT_APPENDED.equals(known.details().get(OUTCOME)))
                 .isPresent();
-        return certain ? Answer.fail(text(failure)) : Answer.info(text(failure));
+        return certain ? CallResult.fail(text(failure)) : CallResult.info(text(failure));
     }
 
-    static <T> Answer<T> ofCall(Throwable failure) {
+    static <T> CallResult<T> ofCall(Throwable failure) {
         Outcome outcome = failureIn(failure).map(GrpcErrors::outcomeOfCall).orElse(Outcome.INFO);
-        return outcome == Outcome.FAIL ? Answer.fail(text(failure)) : Answer.info(text(failure));
+        return outcome == Outcome.FAIL ? CallResult.fail(text(failure)) : CallResult.info(text(failure));
     }
 
     private static Outcome outcomeOfCall(LogException failure) {

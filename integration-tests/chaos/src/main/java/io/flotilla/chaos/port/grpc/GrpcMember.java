@@ -1,11 +1,11 @@
 package io.flotilla.chaos.port.grpc;
 
-import io.flotilla.chaos.history.Place;
-import io.flotilla.chaos.port.Answer;
+import io.flotilla.chaos.history.PartitionName;
+import io.flotilla.chaos.port.CallResult;
 import io.flotilla.chaos.port.MemberListener;
 import io.flotilla.chaos.port.MemberPort;
 import io.flotilla.chaos.port.OutOfRange;
-import io.flotilla.chaos.port.Received;
+import io.flotilla.chaos.port.ReceivedRecord;
 import io.flotilla.client.CommittedOffset;
 import io.flotilla.client.GroupConsumer;
 import io.flotilla.client.Position;
@@ -33,23 +33,23 @@ final class GrpcMember implements MemberPort {
         return new RebalanceListener() {
             @Override
             public void onAssigned(Set<TopicPartition> partitions) {
-                listener.assigned(places(partitions));
+                listener.assigned(partitions(partitions));
             }
 
             @Override
             public void onRevoked(Set<TopicPartition> partitions) {
-                listener.revoked(places(partitions));
+                listener.revoked(partitions(partitions));
             }
 
             @Override
             public void onLost(Set<TopicPartition> partitions) {
-                listener.lost(places(partitions));
+                listener.lost(partitions(partitions));
             }
         };
     }
 
-    private static Set<Place> places(Set<TopicPartition> partitions) {
-        return partitions.stream().map(GrpcPorts::place).collect(Collectors.toUnmodifiableSet());
+    private static Set<PartitionName> partitions(Set<TopicPartition> partitions) {
+        return partitions.stream().map(GrpcClientFactory::partitionName).collect(Collectors.toUnmodifiableSet());
     }
 
     @Override
@@ -58,16 +58,16 @@ final class GrpcMember implements MemberPort {
     }
 
     @Override
-    public Answer<Long> position(Place place) {
+    public CallResult<Long> position(PartitionName partition) {
         try {
-            return Answer.ok(consumer.position(GrpcPorts.partition(place)));
+            return CallResult.ok(consumer.position(GrpcClientFactory.partition(partition)));
         } catch (LogException | IllegalArgumentException failure) {
             return GrpcErrors.ofCall(failure);
         }
     }
 
     @Override
-    public List<Received> poll(Duration timeout) throws OutOfRange {
+    public List<ReceivedRecord> poll(Duration timeout) throws OutOfRange {
         try {
             return GrpcReader.received(consumer.poll(timeout));
         } catch (OffsetOutOfRange outside) {
@@ -78,35 +78,37 @@ final class GrpcMember implements MemberPort {
     }
 
     @Override
-    public void seek(Place place, long offset) {
-        consumer.seek(GrpcPorts.partition(place), Position.offset(offset));
+    public void seek(PartitionName partition, long offset) {
+        consumer.seek(GrpcClientFactory.partition(partition), Position.offset(offset));
     }
 
     @Override
-    public Answer<Boolean> commit(Map<Place, Long> offsets) {
+    public CallResult<Boolean> commit(Map<PartitionName, Long> offsets) {
         try {
             consumer.commit(committed(offsets));
-            return Answer.ok(true);
+            return CallResult.ok(true);
         } catch (LogException failure) {
             return GrpcErrors.ofCall(failure);
         } catch (IllegalArgumentException notAssigned) {
-            return Answer.fail(notAssigned.toString());
+            return CallResult.fail(notAssigned.toString());
         }
     }
 
     @Override
-    public CompletableFuture<Answer<Boolean>> commitAsync(Map<Place, Long> offsets) {
+    public CompletableFuture<CallResult<Boolean>> commitAsync(Map<PartitionName, Long> offsets) {
         try {
             return consumer.commitAsync(committed(offsets))
-                    .handle((done, failure) -> failure == null ? Answer.ok(true) : GrpcErrors.<Boolean>ofCall(failure));
+                    .handle((done, failure) ->
+                            failure == null ? CallResult.ok(true) : GrpcErrors.<Boolean>ofCall(failure));
         } catch (IllegalArgumentException notAssigned) {
-            return CompletableFuture.completedFuture(Answer.fail(notAssigned.toString()));
+            return CompletableFuture.completedFuture(CallResult.fail(notAssigned.toString()));
         }
     }
 
-    private static Map<TopicPartition, CommittedOffset> committed(Map<Place, Long> offsets) {
+    private static Map<TopicPartition, CommittedOffset> committed(Map<PartitionName, Long> offsets) {
         Map<TopicPartition, CommittedOffset> all = new HashMap<>();
-        offsets.forEach((place, offset) -> all.put(GrpcPorts.partition(place), CommittedOffset.of(offset)));
+        offsets.forEach(
+                (partition, offset) -> all.put(GrpcClientFactory.partition(partition), CommittedOffset.of(offset)));
         return all;
     }
 

@@ -1,11 +1,13 @@
 package io.flotilla.chaos.port.grpc;
 
-import io.flotilla.chaos.history.Place;
-import io.flotilla.chaos.port.Answer;
+import io.flotilla.chaos.history.PartitionName;
+import io.flotilla.chaos.port.CallResult;
 import io.flotilla.chaos.port.ProducerPort;
 import io.flotilla.client.Producer;
 import io.flotilla.client.ProducerRecord;
+import io.flotilla.protocol.record.RecordHeader;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** The SDK's producers are idempotent always. */
@@ -17,15 +19,25 @@ final class GrpcProducer implements ProducerPort {
     }
 
     @Override
-    public CompletableFuture<Answer<Long>> send(Place place, byte[] key, byte[] value) {
+    public CompletableFuture<CallResult<Long>> send(PartitionName partition, byte[] key, byte[] value) {
+        return send(ProducerRecord.of(GrpcClientFactory.partition(partition), key, value));
+    }
+
+    @Override
+    public CompletableFuture<CallResult<Long>> sendTombstone(PartitionName partition, byte[] key, byte[] id) {
+        return send(ProducerRecord.of(GrpcClientFactory.partition(partition), key, null)
+                .withHeaders(List.of(new RecordHeader(TOMBSTONE_HEADER, id))));
+    }
+
+    private CompletableFuture<CallResult<Long>> send(ProducerRecord record) {
         CompletableFuture<io.flotilla.client.RecordMetadata> sent;
         try {
-            sent = producer.send(ProducerRecord.of(GrpcPorts.partition(place), key, value));
+            sent = producer.send(record);
         } catch (IllegalStateException closed) {
-            return CompletableFuture.completedFuture(Answer.fail("the producer is closed"));
+            return CompletableFuture.completedFuture(CallResult.fail("the producer is closed"));
         }
         return sent.handle((metadata, failure) ->
-                failure == null ? Answer.ok(metadata.offset()) : GrpcErrors.<Long>ofSend(failure));
+                failure == null ? CallResult.ok(metadata.offset()) : GrpcErrors.<Long>ofSend(failure));
     }
 
     @Override

@@ -1,9 +1,9 @@
 package io.flotilla.chaos.port.grpc;
 
-import io.flotilla.chaos.history.Place;
+import io.flotilla.chaos.history.PartitionName;
 import io.flotilla.chaos.port.OutOfRange;
 import io.flotilla.chaos.port.ReaderPort;
-import io.flotilla.chaos.port.Received;
+import io.flotilla.chaos.port.ReceivedRecord;
 import io.flotilla.client.Consumer;
 import io.flotilla.client.ConsumerRecord;
 import io.flotilla.client.Position;
@@ -12,6 +12,7 @@ import io.flotilla.protocol.error.OffsetOutOfRange;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 
 final class GrpcReader implements ReaderPort {
     private final Consumer consumer;
@@ -22,18 +23,19 @@ final class GrpcReader implements ReaderPort {
     }
 
     @Override
-    public void assign(Map<Place, Long> offsets) {
-        consumer.assign(offsets.keySet().stream().map(GrpcPorts::partition).toList());
+    public void assign(Map<PartitionName, Long> offsets) {
+        consumer.assign(
+                offsets.keySet().stream().map(GrpcClientFactory::partition).toList());
         offsets.forEach(this::seek);
     }
 
     @Override
-    public void seek(Place place, long offset) {
-        consumer.seek(GrpcPorts.partition(place), Position.offset(offset));
+    public void seek(PartitionName partition, long offset) {
+        consumer.seek(GrpcClientFactory.partition(partition), Position.offset(offset));
     }
 
     @Override
-    public List<Received> poll(Duration timeout) throws OutOfRange {
+    public List<ReceivedRecord> poll(Duration timeout) throws OutOfRange {
         try {
             return received(consumer.poll(timeout));
         } catch (OffsetOutOfRange outside) {
@@ -49,15 +51,25 @@ final class GrpcReader implements ReaderPort {
                 GrpcErrors.text(outside), outside.offset(), outside.logStartOffset(), outside.highWatermark());
     }
 
-    static List<Received> received(List<ConsumerRecord> records) {
+    static List<ReceivedRecord> received(List<ConsumerRecord> records) {
         return records.stream()
-                .map(record -> new Received(
-                        GrpcPorts.place(record.partition()),
+                .map(record -> new ReceivedRecord(
+                        GrpcClientFactory.partitionName(record.partition()),
                         record.offset(),
                         record.timestampMillis(),
                         record.key(),
-                        record.value()))
+                        record.value(),
+                        ReceivedRecord.tombstoneIdIn(record.headers())))
                 .toList();
+    }
+
+    @Override
+    public OptionalLong position(PartitionName partition) {
+        try {
+            return OptionalLong.of(consumer.position(GrpcClientFactory.partition(partition)));
+        } catch (LogException unavailable) {
+            return OptionalLong.empty();
+        }
     }
 
     @Override

@@ -16,7 +16,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** Clients of Kafka's that end together; each has connections of its own. */
+/** A set of Kafka's clients that are closed together. Each has its own connections. */
 final class KafkaClientPort implements ClientPort {
     private final ClientConfig config;
     private final List<Runnable> endings = new CopyOnWriteArrayList<>();
@@ -36,16 +36,16 @@ final class KafkaClientPort implements ClientPort {
 
     @Override
     public ReaderPort reader(int pollRecordsMax) {
-        return new KafkaReaderPort(consumer(MortalConsumer.open(config.consumer(pollRecordsMax))));
+        return new KafkaReaderPort(consumer(CrashableConsumer.open(config.consumer(pollRecordsMax))));
     }
 
     @Override
     public MemberPort member(MemberOptions options, MemberListener listener) {
-        MortalConsumer consumer = consumer(MortalConsumer.open(config.member(options)));
+        CrashableConsumer consumer = consumer(CrashableConsumer.open(config.member(options)));
         return KafkaMemberPort.subscribed(consumer, Set.copyOf(options.topics()), listener);
     }
 
-    private MortalConsumer consumer(MortalConsumer opened) {
+    private CrashableConsumer consumer(CrashableConsumer opened) {
         endings.add(opened::crash);
         return opened;
     }

@@ -1,6 +1,6 @@
 package io.flotilla.chaos.port.kafka;
 
-import io.flotilla.chaos.port.Answer;
+import io.flotilla.chaos.port.CallResult;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.common.errors.ApiException;
@@ -14,21 +14,21 @@ import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /**
- * What a failure of Kafka's clients says about the call. They try again by themselves and do not tell how often, so only
- * refusals count that every attempt would have met.
+ * Maps the exceptions of Kafka's clients to outcomes. These clients retry without reporting it, so only errors that
+ * every attempt would have got are definite failures.
  */
 final class KafkaErrors {
     private static final int MESSAGE_MAX = 200;
 
     private KafkaErrors() {}
 
-    static <T> Answer<T> ofSend(Throwable failure) {
+    static <T> CallResult<T> ofSend(Throwable failure) {
         return cause(failure) instanceof RecordTooLargeException
-                ? Answer.fail(text(failure))
-                : Answer.info(text(failure));
+                ? CallResult.fail(text(failure))
+                : CallResult.info(text(failure));
     }
 
-    static <T> Answer<T> ofCall(Throwable failure) {
+    static <T> CallResult<T> ofCall(Throwable failure) {
         Throwable cause = cause(failure);
         boolean certain = cause instanceof InvalidTopicException
                 || cause instanceof InvalidPartitionsException
@@ -37,7 +37,7 @@ final class KafkaErrors {
                 || cause instanceof OffsetOutOfRangeException
                 || cause instanceof OffsetMetadataTooLarge
                 || cause instanceof UnsupportedVersionException;
-        return certain ? Answer.fail(text(failure)) : Answer.info(text(failure));
+        return certain ? CallResult.fail(text(failure)) : CallResult.info(text(failure));
     }
 
     static Throwable cause(Throwable failure) {
@@ -49,7 +49,7 @@ final class KafkaErrors {
         return cause;
     }
 
-    /** The class says what the code does elsewhere. */
+    /** The exception's class stands in for an error code. */
     static String text(Throwable failure) {
         Throwable cause = cause(failure);
         String text = cause instanceof ApiException

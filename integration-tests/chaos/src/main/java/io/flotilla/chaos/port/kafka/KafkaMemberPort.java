@@ -1,11 +1,11 @@
 package io.flotilla.chaos.port.kafka;
 
-import io.flotilla.chaos.history.Place;
-import io.flotilla.chaos.port.Answer;
+import io.flotilla.chaos.history.PartitionName;
+import io.flotilla.chaos.port.CallResult;
 import io.flotilla.chaos.port.MemberListener;
 import io.flotilla.chaos.port.MemberPort;
 import io.flotilla.chaos.port.OutOfRange;
-import io.flotilla.chaos.port.Received;
+import io.flotilla.chaos.port.ReceivedRecord;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -23,13 +23,13 @@ import org.apache.kafka.common.TopicPartition;
 
 /** A member of a group, with the assignors that Kafka's consumer has by default. */
 final class KafkaMemberPort implements MemberPort {
-    private final MortalConsumer consumer;
+    private final CrashableConsumer consumer;
 
-    private KafkaMemberPort(MortalConsumer consumer) {
+    private KafkaMemberPort(CrashableConsumer consumer) {
         this.consumer = consumer;
     }
 
-    static KafkaMemberPort subscribed(MortalConsumer consumer, Set<String> topics, MemberListener listener) {
+    static KafkaMemberPort subscribed(CrashableConsumer consumer, Set<String> topics, MemberListener listener) {
         consumer.use(one -> {
             one.subscribe(topics, listening(listener));
             return one;
@@ -41,23 +41,23 @@ final class KafkaMemberPort implements MemberPort {
         return new ConsumerRebalanceListener() {
             @Override
             public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
-                listener.assigned(places(partitions));
+                listener.assigned(partitions(partitions));
             }
 
             @Override
             public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
-                listener.revoked(places(partitions));
+                listener.revoked(partitions(partitions));
             }
 
             @Override
             public void onPartitionsLost(Collection<TopicPartition> partitions) {
-                listener.lost(places(partitions));
+                listener.lost(partitions(partitions));
             }
         };
     }
 
-    private static Set<Place> places(Collection<TopicPartition> partitions) {
-        return partitions.stream().map(KafkaPorts::place).collect(Collectors.toUnmodifiableSet());
+    private static Set<PartitionName> partitions(Collection<TopicPartition> partitions) {
+        return partitions.stream().map(KafkaClientFactory::partitionName).collect(Collectors.toUnmodifiableSet());
     }
 
     @Override
@@ -66,10 +66,10 @@ final class KafkaMemberPort implements MemberPort {
     }
 
     @Override
-    public Answer<Long> position(Place place) {
-        TopicPartition partition = KafkaPorts.partition(place);
+    public CallResult<Long> position(PartitionName partitionName) {
+        TopicPartition partition = KafkaClientFactory.partition(partitionName);
         try {
-            return Answer.ok(consumer.use(one -> one.position(partition)));
+            return CallResult.ok(consumer.use(one -> one.position(partition)));
         } catch (NoOffsetForPartitionException nothingCommitted) {
             return positionAfterBeginning(nothingCommitted.partitions(), partition);
         } catch (KafkaException | IllegalStateException failure) {
@@ -77,35 +77,35 @@ final class KafkaMemberPort implements MemberPort {
         }
     }
 
-    /** Kafka's consumer complains of all its partitions without a commit, whichever one it was asked about. */
-    private Answer<Long> positionAfterBeginning(Set<TopicPartition> uncommitted, TopicPartition partition) {
+    /** Kafka's consumer reports all partitions without a committed offset, whichever one was requested. */
+    private CallResult<Long> positionAfterBeginning(Set<TopicPartition> uncommitted, TopicPartition partition) {
         try {
             consumer.beginAtStart(uncommitted);
-            return Answer.ok(consumer.use(one -> one.position(partition)));
+            return CallResult.ok(consumer.use(one -> one.position(partition)));
         } catch (KafkaException | IllegalStateException failure) {
             return KafkaErrors.ofCall(failure);
         }
     }
 
     @Override
-    public List<Received> poll(Duration timeout) throws OutOfRange {
+    public List<ReceivedRecord> poll(Duration timeout) throws OutOfRange {
         return consumer.poll(timeout);
     }
 
     @Override
-    public void seek(Place place, long offset) {
+    public void seek(PartitionName partitionName, long offset) {
         consumer.use(one -> {
-            one.seek(KafkaPorts.partition(place), offset);
+            one.seek(KafkaClientFactory.partition(partitionName), offset);
             return one;
         });
     }
 
     @Override
-    public Answer<Boolean> commit(Map<Place, Long> offsets) {
+    public CallResult<Boolean> commit(Map<PartitionName, Long> offsets) {
         try {
             return consumer.use(one -> {
                 one.commitSync(committed(offsets));
-                return Answer.ok(true);
+                return CallResult.ok(true);
             });
         } catch (KafkaException | IllegalStateException failure) {
             return KafkaErrors.ofCall(failure);
@@ -114,14 +114,14 @@ final class KafkaMemberPort implements MemberPort {
 
     /** The answer comes with a later poll. */
     @Override
-    public CompletableFuture<Answer<Boolean>> commitAsync(Map<Place, Long> offsets) {
-        CompletableFuture<Answer<Boolean>> answer = new CompletableFuture<>();
+    public CompletableFuture<CallResult<Boolean>> commitAsync(Map<PartitionName, Long> offsets) {
+        CompletableFuture<CallResult<Boolean>> answer = new CompletableFuture<>();
         try {
             consumer.use(one -> {
                 one.commitAsync(
                         committed(offsets),
                         (done, failure) ->
-                                answer.complete(failure == null ? Answer.ok(true) : KafkaErrors.ofCall(failure)));
+                                answer.complete(failure == null ? CallResult.ok(true) : KafkaErrors.ofCall(failure)));
                 return one;
             });
         } catch (KafkaException | IllegalStateException failure) {
@@ -130,9 +130,10 @@ final class KafkaMemberPort implements MemberPort {
         return answer;
     }
 
-    private static Map<TopicPartition, OffsetAndMetadata> committed(Map<Place, Long> offsets) {
+    private static Map<TopicPartition, OffsetAndMetadata> committed(Map<PartitionName, Long> offsets) {
         Map<TopicPartition, OffsetAndMetadata> all = new HashMap<>();
-        offsets.forEach((place, offset) -> all.put(KafkaPorts.partition(place), new OffsetAndMetadata(offset)));
+        offsets.forEach((partitionName, offset) ->
+                all.put(KafkaClientFactory.partition(partitionName), new OffsetAndMetadata(offset)));
         return all;
     }
 

@@ -1,7 +1,7 @@
 package io.flotilla.chaos.port.kafka;
 
-import io.flotilla.chaos.history.Place;
-import io.flotilla.chaos.port.Answer;
+import io.flotilla.chaos.history.PartitionName;
+import io.flotilla.chaos.port.CallResult;
 import io.flotilla.chaos.port.ProducerPort;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -19,24 +19,34 @@ final class KafkaProducerPort implements ProducerPort {
         this.idempotent = idempotent;
     }
 
-    /** The producer answers on the sender's own thread only what it refuses before the record is in a batch. */
     @Override
-    public CompletableFuture<Answer<Long>> send(Place place, byte[] key, byte[] value) {
-        CompletableFuture<Answer<Long>> answer = new CompletableFuture<>();
+    public CompletableFuture<CallResult<Long>> send(PartitionName partition, byte[] key, byte[] value) {
+        return send(new ProducerRecord<>(partition.topic(), partition.partition(), key, value));
+    }
+
+    @Override
+    public CompletableFuture<CallResult<Long>> sendTombstone(PartitionName partition, byte[] key, byte[] id) {
+        var record = new ProducerRecord<byte[], byte[]>(partition.topic(), partition.partition(), key, null);
+        record.headers().add(TOMBSTONE_HEADER, id);
+        return send(record);
+    }
+
+    /** The callback runs on the sender's thread only for a record that was rejected before it entered a batch. */
+    private CompletableFuture<CallResult<Long>> send(ProducerRecord<byte[], byte[]> record) {
+        CompletableFuture<CallResult<Long>> answer = new CompletableFuture<>();
         Thread sender = Thread.currentThread();
         try {
-            var unused = producer.send(
-                    new ProducerRecord<>(place.topic(), place.partition(), key, value), (metadata, failure) -> {
-                        if (failure == null) {
-                            answer.complete(Answer.ok(metadata.offset()));
-                        } else if (Thread.currentThread() == sender) {
-                            answer.complete(Answer.fail(KafkaErrors.text(failure)));
-                        } else {
-                            answer.complete(KafkaErrors.ofSend(failure));
-                        }
-                    });
+            var unused = producer.send(record, (metadata, failure) -> {
+                if (failure == null) {
+                    answer.complete(CallResult.ok(metadata.offset()));
+                } else if (Thread.currentThread() == sender) {
+                    answer.complete(CallResult.fail(KafkaErrors.text(failure)));
+                } else {
+                    answer.complete(KafkaErrors.ofSend(failure));
+                }
+            });
         } catch (IllegalStateException | KafkaException refused) { // closed, or interrupted while it waited for room
-            answer.complete(Answer.fail(KafkaErrors.text(refused)));
+            answer.complete(CallResult.fail(KafkaErrors.text(refused)));
         }
         return answer;
     }

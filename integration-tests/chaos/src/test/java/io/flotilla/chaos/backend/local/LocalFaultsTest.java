@@ -4,22 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.chaos.fault.Fault;
+import io.flotilla.chaos.fault.FaultContext;
 import io.flotilla.chaos.fault.FaultException;
 import io.flotilla.chaos.fault.FaultId;
 import io.flotilla.chaos.fault.FaultSpec;
-import io.flotilla.chaos.fault.LingeringFault;
-import io.flotilla.chaos.fault.Site;
+import io.flotilla.chaos.fault.SlowRecoveryFault;
 import io.flotilla.chaos.fault.Target;
 import io.flotilla.chaos.history.RunClock;
-import io.flotilla.chaos.port.grpc.GrpcPorts;
+import io.flotilla.chaos.port.grpc.GrpcClientFactory;
 import io.flotilla.chaos.workload.AppendWorkload;
 import io.flotilla.chaos.workload.ClientThreads;
 import io.flotilla.chaos.workload.ReadWorkload;
 import io.flotilla.chaos.workload.Recorder;
-import io.flotilla.chaos.workload.Scene;
 import io.flotilla.chaos.workload.Topic;
-import io.flotilla.chaos.workload.Values;
+import io.flotilla.chaos.workload.ValueCodec;
 import io.flotilla.chaos.workload.Workload;
+import io.flotilla.chaos.workload.WorkloadContext;
 import io.flotilla.chaos.workload.WorkloadSettings;
 import io.flotilla.client.NewTopic;
 import io.flotilla.client.ReplicaDescription;
@@ -46,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each kind of fault in turn strikes one cluster, proves itself, and leaves all brokers running. */
+/** Each kind of fault in turn hits one cluster, proves itself, and leaves all brokers running. */
 @Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LocalFaultsTest {
@@ -86,9 +86,11 @@ class LocalFaultsTest {
         backend.cluster().client().admin().createTopic(NewTopic.of("orders", PARTITIONS, BROKERS));
         recorder = Recorder.open(directory.resolve("history"), "run", new RunClock());
         threads = new ClientThreads(recorder);
-        Scene scene = new Scene(recorder, new Values(SEED), new GrpcPorts(), backend.bootstrap(), threads, AMOUNTS);
+        WorkloadContext context = new WorkloadContext(
+                recorder, new ValueCodec(SEED), new GrpcClientFactory(), backend.bootstrap(), threads, AMOUNTS);
         Topic topic = new Topic("orders", PARTITIONS, BROKERS, Map.of());
-        workloads = List.of(AppendWorkload.idempotent(scene, topic, 1), ReadWorkload.tail(scene, topic.places()));
+        workloads = List.of(
+                AppendWorkload.idempotent(context, topic, 1), ReadWorkload.tail(context, topic.partitionNames()));
     }
 
     @AfterAll
@@ -130,7 +132,7 @@ class LocalFaultsTest {
         "CLIENT_FAULT,     LEADER,      1, connections=80,                    others were answered",
         "FAILPOINT,        LEADER,      1, 'point=reply action=halt',         1 times at reply"
     })
-    void shouldStrikeProveItAndLeaveAllBrokersRunning(
+    void shouldInjectAndVerifyTheFaultAndLeaveAllBrokersRunning(
             FaultId id, Target.Role role, int count, String parameters, String proof) {
         Map<String, String> named = new TreeMap<>();
         for (String parameter : parameters.isEmpty() ? new String[0] : parameters.split(" ", -1)) {
@@ -143,12 +145,12 @@ class LocalFaultsTest {
         } finally {
             fault.disarm();
             fault.disarm();
-            if (fault instanceof LingeringFault lingering) {
-                lingering.settle();
+            if (fault instanceof SlowRecoveryFault lingering) {
+                lingering.awaitRecovery();
             }
         }
         long before = recorder.count("send ok");
-        Site.await(
+        FaultContext.await(
                 SERVICE_TIMEOUT,
                 "one more acknowledged record",
                 () -> recorder.count("send ok") > before,
@@ -164,20 +166,20 @@ class LocalFaultsTest {
     void shouldOpenAllReplicasAgainWhenAFullDiskHasRoom() {
         var spec = new FaultSpec(
                 FaultId.FULL_DISK, Target.of(Target.Role.FOLLOWER), new TreeMap<>(Map.of("room.kib", "1048576")));
-        LingeringFault fault = (LingeringFault) backend.fault(spec, SEED);
+        SlowRecoveryFault fault = (SlowRecoveryFault) backend.fault(spec, SEED);
         int victim = fault.arm().get(0);
         Supplier<List<ReplicaRole>> roles = () -> backend.site().roles().replicas(victim).stream()
                 .map(ReplicaDescription::role)
                 .toList();
         try {
-            Site.await(
+            FaultContext.await(
                     SERVICE_TIMEOUT,
                     "broker " + victim + " to end, or a replica of it to fail",
                     () -> backend.pid(victim).isEmpty() || roles.get().contains(ReplicaRole.FAILED),
                     () -> roles.get().toString());
         } finally {
             fault.disarm();
-            fault.settle();
+            fault.awaitRecovery();
         }
 
         assertThat(roles.get()).hasSize(PARTITIONS).doesNotContain(ReplicaRole.FAILED);

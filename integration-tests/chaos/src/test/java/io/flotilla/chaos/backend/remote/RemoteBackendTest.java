@@ -21,10 +21,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster of this machine, struck by commands as if it were somebody else's. */
+/** A cluster of this machine, hit by commands as if it were somebody else's. */
+@Tag("long")
 class RemoteBackendTest {
     private static final int HEAP_MIB = 160;
 
@@ -112,13 +114,13 @@ class RemoteBackendTest {
             assertThatThrownBy(() -> backend.fault(spec(FaultId.TERMINATE), 1))
                     .hasMessageContaining("no command.terminate");
         }
-        try (RemoteBackend backend = open("more-offers", RemoteBackend.kinds("full_disk, N15"))) {
+        try (RemoteBackend backend = open("more-offers", Set.of(FaultId.FULL_DISK, FaultId.LYING_DISK))) {
             assertThat(backend.faults()).contains(FaultId.FULL_DISK).doesNotContain(FaultId.LYING_DISK);
         }
     }
 
     @Test
-    void shouldStrikeByCommandsAndTakeThatBack() throws IOException {
+    void shouldInjectAndHealByCommands() throws IOException {
         try (RemoteBackend backend = open("strikes", Set.of(FaultId.FULL_DISK))) {
             // The killed one last: its process file names a process that is gone.
             assertThat(strike(backend, FaultId.PAUSE)).contains("does not answer");

@@ -2,13 +2,14 @@ package io.flotilla.chaos.check.mutation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.flotilla.chaos.check.CheckId;
-import io.flotilla.chaos.check.CheckResult.Status;
-import io.flotilla.chaos.check.Judgement;
+import io.flotilla.chaos.check.CheckReport;
+import io.flotilla.chaos.check.core.CheckId;
+import io.flotilla.chaos.check.core.CheckResult.Status;
 import io.flotilla.chaos.history.Event;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,15 +26,16 @@ final class HistoryMutationsTest {
 
     /**
      * The later seeds make histories with a rare trait: a lull in one partition (9), a partition that never changes its
-     * owner (25), few readings between faults (43), a member that gets its partition again right behind a poll (135),
-     * a send without an answer behind one that is overtaken (222).
+     * owner (25), few readings between faults (43), a member that gets its partition again right behind a poll (135), a
+     * send without a response behind one that is overtaken (222).
      */
     @ParameterizedTest
     @ValueSource(longs = {1, 9, 25, 43, 135, 222})
+    @Tag("long")
     void shouldReportEachMutationByExactlyTheNamedChecks(long seed) {
         var rows = HistoryMutations.run(seed, STEPS, directory);
 
-        assertThat(rows).as("seed " + seed).allMatch(HistoryMutations.Row::isRight);
+        assertThat(rows).as("seed " + seed).allMatch(HistoryMutations.Row::isCorrect);
     }
 
     @ParameterizedTest
@@ -42,10 +44,12 @@ final class HistoryMutationsTest {
         var history = new ArrayList<Event>();
         SyntheticHistory.generate(seed, STEPS, 3, history::add);
 
-        Judgement judgement = HistoryMutations.judge(history, directory);
+        CheckReport report = HistoryMutations.check(history, directory);
 
-        assertThat(judgement.verdict()).as(judgement.toText()).isEqualTo(Status.VALID);
-        assertThat(judgement.results().values()).noneMatch(result -> result.status() == Status.SKIPPED);
+        assertThat(report.verdict()).as(report.toText()).isEqualTo(Status.VALID);
+        assertThat(report.results().values())
+                .filteredOn(result -> result.id() != CheckId.C14) // only mutations add a compacted topic
+                .noneMatch(result -> result.status() == Status.SKIPPED);
     }
 
     @Test

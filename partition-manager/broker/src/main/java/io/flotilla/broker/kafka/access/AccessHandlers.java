@@ -3,7 +3,6 @@ package io.flotilla.broker.kafka.access;
 import io.flotilla.broker.access.Security;
 import io.flotilla.broker.access.SecurityMode;
 import io.flotilla.broker.kafka.Handlers;
-import io.flotilla.broker.kafka.admin.AclHandlers;
 import io.flotilla.broker.kafka.codec.Api;
 import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.thirdparty.kafka.common.message.AlterClientQuotasRequestData;
@@ -14,18 +13,18 @@ import io.flotilla.thirdparty.kafka.common.message.DescribeAclsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.DescribeClientQuotasRequestData;
 import io.flotilla.thirdparty.kafka.common.message.DescribeUserScramCredentialsRequestData;
 
-/** This class says who answers the requests about users, rules and quotas. */
+/** Registers the handlers for users, ACLs and quotas. */
 public final class AccessHandlers {
     private AccessHandlers() {}
 
     public static void add(Handlers handlers, Security security, ClusterMetadata metadata) {
-        Administration administration = new Administration(security, metadata);
+        AccessOperations accessOperations = new AccessOperations(security, metadata);
         if (security.mode() == SecurityMode.OFF) {
-            handlers.with(Api.DESCRIBE_ACLS, DescribeAclsRequestData.class, AclHandlers::describe)
-                    .with(Api.CREATE_ACLS, CreateAclsRequestData.class, AclHandlers::create)
-                    .with(Api.DELETE_ACLS, DeleteAclsRequestData.class, AclHandlers::delete);
+            handlers.with(Api.DESCRIBE_ACLS, DescribeAclsRequestData.class, DisabledAclHandlers::describe)
+                    .with(Api.CREATE_ACLS, CreateAclsRequestData.class, DisabledAclHandlers::create)
+                    .with(Api.DELETE_ACLS, DeleteAclsRequestData.class, DisabledAclHandlers::delete);
         } else {
-            RuleHandlers rules = new RuleHandlers(administration);
+            AclHandlers rules = new AclHandlers(accessOperations);
             handlers.with(Api.DESCRIBE_ACLS, DescribeAclsRequestData.class, rules::describe)
                     .with(Api.CREATE_ACLS, CreateAclsRequestData.class, rules::create)
                     .with(Api.DELETE_ACLS, DeleteAclsRequestData.class, rules::delete);
@@ -33,18 +32,18 @@ public final class AccessHandlers {
         handlers.with(
                         Api.DESCRIBE_CLIENT_QUOTAS,
                         DescribeClientQuotasRequestData.class,
-                        new QuotaDescriptionHandler(administration))
+                        new DescribeClientQuotasHandler(accessOperations))
                 .with(
                         Api.ALTER_CLIENT_QUOTAS,
                         AlterClientQuotasRequestData.class,
-                        new QuotaChangeHandler(administration))
+                        new AlterClientQuotasHandler(accessOperations))
                 .with(
                         Api.DESCRIBE_USER_SCRAM_CREDENTIALS,
                         DescribeUserScramCredentialsRequestData.class,
-                        new UserDescriptionHandler(administration))
+                        new DescribeUserScramCredentialsHandler(accessOperations))
                 .with(
                         Api.ALTER_USER_SCRAM_CREDENTIALS,
                         AlterUserScramCredentialsRequestData.class,
-                        new UserChangeHandler(administration));
+                        new AlterUserScramCredentialsHandler(accessOperations));
     }
 }

@@ -8,18 +8,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One setting of a topic as Kafka's clients see it.
+ * One topic setting as Kafka clients see it.
  *
- * @param source number that Kafka has for where a value comes from
- * @param type   number that Kafka has for how a value is written
+ * @param source Kafka's code for the value's origin
+ * @param type Kafka's code for the value's type
  */
 record TopicSetting(String name, String value, boolean readOnly, byte source, byte type) {
     private static final byte SET_FOR_TOPIC = 1;
     private static final byte DEFAULT = 5;
-    private static final byte YES_OR_NO = 1;
-    private static final byte TEXT = 2;
-    private static final byte SHORT_NUMBER = 3;
-    private static final byte NUMBER = 5;
+    private static final byte BOOLEAN = 1;
+    private static final byte STRING = 2;
+    private static final byte INT = 3;
+    private static final byte LONG = 5;
     private static final byte LIST = 7;
 
     private static final byte FRACTION = 6;
@@ -27,19 +27,14 @@ record TopicSetting(String name, String value, boolean readOnly, byte source, by
     /** Returns all settings that a topic can have. */
     static List<TopicSetting> of(Topic topic) {
         List<TopicSetting> settings = new ArrayList<>();
-        Map<String, String> defaults = TopicConfig.defaultsBeside(topic.config());
+        Map<String, String> defaults = TopicConfig.defaultsFor(topic.config());
         for (TopicConfig setting : TopicConfig.values()) {
-            boolean fixed = setting == TopicConfig.SEGMENT_BYTES; // the replicas' files are divided by it
+            boolean fixed = setting == TopicConfig.SEGMENT_BYTES; // replicas must roll segments alike
             String otherwise = defaults.getOrDefault(setting.key(), Long.toString(setting.defaultValue()));
-            settings.add(in(
-                    topic,
-                    setting.key(),
-                    otherwise,
-                    fixed,
-                    setting.max() <= Integer.MAX_VALUE ? SHORT_NUMBER : NUMBER));
+            settings.add(in(topic, setting.key(), otherwise, fixed, setting.max() <= Integer.MAX_VALUE ? INT : LONG));
         }
         for (TextSetting setting : TextSetting.ALL) {
-            String otherwise = setting.equals(TextSetting.COPIES)
+            String otherwise = setting.equals(TextSetting.MIN_INSYNC_REPLICAS)
                     ? Integer.toString(TextSetting.majorityOf(topic.replicationFactor()))
                     : setting.defaultValue();
             settings.add(in(topic, setting.key(), otherwise, false, typeOf(setting)));
@@ -58,11 +53,11 @@ record TopicSetting(String name, String value, boolean readOnly, byte source, by
 
     private static byte typeOf(TextSetting setting) {
         return switch (setting.type()) {
-            case BOOLEAN -> YES_OR_NO;
-            case INT -> SHORT_NUMBER;
-            case LONG -> NUMBER;
+            case BOOLEAN -> BOOLEAN;
+            case INT -> INT;
+            case LONG -> LONG;
             case FRACTION -> FRACTION;
-            case TEXT -> TEXT;
+            case TEXT -> STRING;
             case LIST -> LIST;
         };
     }

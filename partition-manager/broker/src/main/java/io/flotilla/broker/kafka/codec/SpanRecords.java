@@ -1,19 +1,19 @@
 package io.flotilla.broker.kafka.codec;
 
-import io.flotilla.raftlog.segment.LogSpan;
+import io.flotilla.raftlog.segment.LogSlice;
 import io.flotilla.thirdparty.kafka.common.record.internal.BaseRecords;
 import io.flotilla.thirdparty.kafka.common.record.internal.RecordsSend;
 import java.util.List;
 
 /**
- * A partition's records in an answer, which {@link AnswerWriter} sends from where they are.
+ * A partition's records in a response, which {@link ResponseEncoder} sends without copying.
  *
- * @param spans one behind the other; whoever made the answer closes them once it has left
+ * @param spans consecutive; the response's creator closes them once it has been sent
  */
-public record SpanRecords(List<LogSpan> spans) implements BaseRecords {
+public record SpanRecords(List<LogSlice> spans) implements BaseRecords {
     @Override
     public int sizeInBytes() {
-        return spans.stream().mapToInt(LogSpan::sizeInBytes).sum();
+        return spans.stream().mapToInt(LogSlice::sizeInBytes).sum();
     }
 
     @Override

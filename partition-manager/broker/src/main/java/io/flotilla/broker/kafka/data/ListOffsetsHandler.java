@@ -4,9 +4,9 @@ import io.flotilla.broker.fetch.FetchService;
 import io.flotilla.broker.fetch.OffsetFinder;
 import io.flotilla.broker.fetch.OffsetFinder.Found;
 import io.flotilla.broker.fetch.OffsetFinder.Position;
-import io.flotilla.broker.kafka.Answer;
-import io.flotilla.broker.kafka.Caller;
 import io.flotilla.broker.kafka.Handler;
+import io.flotilla.broker.kafka.RequestContext;
+import io.flotilla.broker.kafka.Response;
 import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.metadata.access.Operation;
 import io.flotilla.metadata.access.Resource;
@@ -27,7 +27,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the ends of partitions, and offsets by time. */
+/** Handles ListOffsets: returns the start or end offset of partitions, or the offset of a timestamp. */
 public final class ListOffsetsHandler implements Handler<ListOffsetsRequestData> {
     private static final long NONE = -1;
     private static final int NO_EPOCH = -1;
@@ -42,15 +42,15 @@ public final class ListOffsetsHandler implements Handler<ListOffsetsRequestData>
         this.offsets = offsets;
     }
 
-    /** A request's negative times, which are no times, and the version from which on each is known. */
+    /** The special negative timestamps, each with the version that introduced it. */
     private enum Special {
         LATEST(-1, 1),
         EARLIEST(-2, 1),
-        LATEST_BY_TIME(-3, 7),
-        /** Records are nowhere but here, so this is the log's start. */
-        EARLIEST_ON_THIS_DISK(-4, 8),
-        LATEST_MOVED_ELSEWHERE(-5, 9),
-        EARLIEST_TO_BE_MOVED(-6, 11);
+        MAX_TIMESTAMP(-3, 7),
+        /** There is no tiered storage, so this is the log start offset. */
+        EARLIEST_LOCAL(-4, 8),
+        LATEST_TIERED(-5, 9),
+        EARLIEST_PENDING_UPLOAD(-6, 11);
 
         private final long timestamp;
         private final int since;
@@ -68,33 +68,33 @@ public final class ListOffsetsHandler implements Handler<ListOffsetsRequestData>
     }
 
     @Override
-    public CompletableFuture<Answer> answer(ListOffsetsRequestData request, Caller caller) {
-        ListOffsetsResponseData answer = new ListOffsetsResponseData();
+    public CompletableFuture<Response> handle(ListOffsetsRequestData request, RequestContext context) {
+        ListOffsetsResponseData response = new ListOffsetsResponseData();
         List<CompletableFuture<?>> searches = new ArrayList<>();
         for (ListOffsetsTopic topic : request.topics()) {
-            ListOffsetsTopicResponse told = new ListOffsetsTopicResponse().setName(topic.name());
-            answer.topics().add(told);
+            ListOffsetsTopicResponse topicResponse = new ListOffsetsTopicResponse().setName(topic.name());
+            response.topics().add(topicResponse);
             for (ListOffsetsPartition partition : topic.partitions()) {
                 ListOffsetsPartitionResponse result =
                         new ListOffsetsPartitionResponse().setPartitionIndex(partition.partitionIndex());
-                told.partitions().add(result);
-                searches.add(search(topic.name(), partition, result, caller));
+                topicResponse.partitions().add(result);
+                searches.add(search(topic.name(), partition, result, context));
             }
         }
         return CompletableFuture.allOf(searches.toArray(CompletableFuture[]::new))
-                .thenApply(done -> Answer.of(answer));
+                .thenApply(done -> Response.of(response));
     }
 
     private CompletableFuture<?> search(
-            String topic, ListOffsetsPartition asked, ListOffsetsPartitionResponse result, Caller caller) {
-        int version = caller.version();
+            String topic, ListOffsetsPartition asked, ListOffsetsPartitionResponse result, RequestContext context) {
+        int version = context.version();
         PartitionName name = new PartitionName(topic, asked.partitionIndex());
         Optional<Special> special = Special.of(asked.timestamp(), version);
         if (asked.timestamp() < 0 && special.isEmpty()) {
             return CompletableFuture.completedFuture(result.setErrorCode(Errors.UNSUPPORTED_VERSION.code()));
         }
         try {
-            caller.rights().require(Operation.DESCRIBE, Resource.topic(topic));
+            context.authorizer().require(Operation.DESCRIBE, Resource.topic(topic));
             Optional<Errors> mismatch = LeaderEpochCheck.mismatch(partitions.leading(name), asked.currentLeaderEpoch());
             if (mismatch.isPresent()) {
                 return CompletableFuture.completedFuture(
@@ -112,9 +112,9 @@ public final class ListOffsetsHandler implements Handler<ListOffsetsRequestData>
     private CompletableFuture<Found> find(PartitionName name, Special special) {
         return switch (special) {
             case LATEST -> offsets.find(name, Position.LATEST, 0);
-            case EARLIEST, EARLIEST_ON_THIS_DISK -> offsets.find(name, Position.EARLIEST, 0);
-            case LATEST_BY_TIME -> byTime(name, Position.LATEST_BY_TIME, 0);
-            case LATEST_MOVED_ELSEWHERE, EARLIEST_TO_BE_MOVED -> CompletableFuture.completedFuture(nothing());
+            case EARLIEST, EARLIEST_LOCAL -> offsets.find(name, Position.EARLIEST, 0);
+            case MAX_TIMESTAMP -> byTime(name, Position.LATEST_BY_TIME, 0);
+            case LATEST_TIERED, EARLIEST_PENDING_UPLOAD -> CompletableFuture.completedFuture(nothing());
         };
     }
 

@@ -1,10 +1,10 @@
 package io.flotilla.broker.kafka.data;
 
-import io.flotilla.broker.kafka.Answer;
-import io.flotilla.broker.kafka.Caller;
 import io.flotilla.broker.kafka.Denial;
 import io.flotilla.broker.kafka.Handler;
-import io.flotilla.broker.kafka.Rights;
+import io.flotilla.broker.kafka.RequestAuthorizer;
+import io.flotilla.broker.kafka.RequestContext;
+import io.flotilla.broker.kafka.Response;
 import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Topic;
@@ -27,24 +27,24 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Says which brokers there are, and who leads what. */
+/** Handles Metadata: returns the brokers, and the leaders and replicas of partitions. */
 public final class MetadataHandler implements Handler<MetadataRequestData> {
-    /** In version 0 an empty list asks for all topics, later none does. */
+    /** In version 0 an empty list requests all topics; later versions use null. */
     private static final short EMPTY_MEANS_ALL = 0;
 
-    /** From here on topics can be asked for by their ids alone; two versions before have the field already. */
+    /** From this version on topics can be requested by id alone. The two previous versions already have the field. */
     private static final short VERSION_WITHOUT_NAMES = 12;
 
     private final int self;
     private final ClusterMetadata metadata;
-    private final TopicMaker maker;
-    private final RecentReports reports;
+    private final TopicCreator maker;
+    private final ReplicaReportCache reports;
 
     /**
-     * @param self  this broker: each takes what clients ask of a controller
-     * @param maker makes topics that are not there, if the client lets it
+     * @param self this broker, which is reported as the controller because every broker accepts controller requests
+     * @param maker creates missing topics, if the request allows it
      */
-    public MetadataHandler(int self, ClusterMetadata metadata, TopicMaker maker, RecentReports reports) {
+    public MetadataHandler(int self, ClusterMetadata metadata, TopicCreator maker, ReplicaReportCache reports) {
         this.self = self;
         this.metadata = metadata;
         this.maker = maker;
@@ -52,19 +52,20 @@ public final class MetadataHandler implements Handler<MetadataRequestData> {
     }
 
     @Override
-    public CompletableFuture<Answer> answer(MetadataRequestData request, Caller caller) {
-        Rights rights = caller.rights();
+    public CompletableFuture<Response> handle(MetadataRequestData request, RequestContext context) {
+        RequestAuthorizer authorizer = context.authorizer();
         Map<String, Errors> refused = new HashMap<>();
         List<String> wanted = new ArrayList<>();
-        if (request.allowAutoTopicCreation() && !maker.equals(TopicMaker.NONE)) {
-            missingOf(request).stream().filter(rights::showsTopic).forEach(name -> rights.denialOfCreation(name)
+        if (request.allowAutoTopicCreation() && !maker.equals(TopicCreator.NONE)) {
+            missingOf(request).stream().filter(authorizer::mayDescribeTopic).forEach(name -> authorizer
+                    .denialOfCreation(name)
                     .ifPresentOrElse(denial -> refused.put(name, denial.error()), () -> wanted.add(name)));
         }
         return wanted.isEmpty()
-                ? describe(request, caller, refused)
-                : maker.make(wanted).thenCompose(failed -> {
+                ? describe(request, context, refused)
+                : maker.create(wanted).thenCompose(failed -> {
                     refused.putAll(failed);
-                    return describe(request, caller, refused);
+                    return describe(request, context, refused);
                 });
     }
 
@@ -81,15 +82,15 @@ public final class MetadataHandler implements Handler<MetadataRequestData> {
                         .toList();
     }
 
-    /** @param refused errors of topics that could not be made */
-    private CompletableFuture<Answer> describe(
-            MetadataRequestData request, Caller caller, Map<String, Errors> refused) {
+    /** @param refused errors of the topics that could not be created */
+    private CompletableFuture<Response> describe(
+            MetadataRequestData request, RequestContext context, Map<String, Errors> refused) {
         MetadataImage image = metadata.image();
         List<KafkaNodes.Node> nodes = KafkaNodes.in(image);
-        MetadataResponseData answer =
+        MetadataResponseData response =
                 new MetadataResponseData().setClusterId(image.clusterId()).setControllerId(self);
         for (KafkaNodes.Node node : nodes) {
-            answer.brokers()
+            response.brokers()
                     .add(new MetadataResponseBroker()
                             .setNodeId(node.id())
                             .setHost(node.host())
@@ -98,45 +99,46 @@ public final class MetadataHandler implements Handler<MetadataRequestData> {
         }
 
         List<MetadataRequestTopic> asked = request.topics();
-        if (asked == null || (asked.isEmpty() && caller.version() == EMPTY_MEANS_ALL)) {
+        if (asked == null || (asked.isEmpty() && context.version() == EMPTY_MEANS_ALL)) {
             image.topics().values().stream()
-                    .filter(topic -> caller.rights().showsTopic(topic.name()))
-                    .forEach(topic -> answer.topics().add(described(topic)));
+                    .filter(topic -> context.authorizer().mayDescribeTopic(topic.name()))
+                    .forEach(topic -> response.topics().add(described(topic)));
         } else {
-            asked.stream().distinct().forEach(topic -> answer.topics().add(described(image, topic, refused, caller)));
+            asked.stream().distinct().forEach(topic -> response.topics()
+                    .add(described(image, topic, refused, context)));
         }
         if (request.includeTopicAuthorizedOperations()) {
-            answer.topics().stream()
+            response.topics().stream()
                     .filter(topic -> topic.name() != null)
-                    .forEach(topic ->
-                            topic.setTopicAuthorizedOperations(caller.rights().onTopic(topic.name())));
+                    .forEach(topic -> topic.setTopicAuthorizedOperations(
+                            context.authorizer().topicOperations(topic.name())));
         }
         if (request.includeClusterAuthorizedOperations()) {
-            answer.setClusterAuthorizedOperations(caller.rights().onCluster());
+            response.setClusterAuthorizedOperations(context.authorizer().clusterOperations());
         }
-        List<MetadataResponseTopic> found = answer.topics().stream()
+        List<MetadataResponseTopic> found = response.topics().stream()
                 .filter(topic -> !topic.partitions().isEmpty())
                 .toList();
-        return PartitionRoles.lookUp(
+        return PartitionMetadata.lookUp(
                         image, found.stream().map(MetadataResponseTopic::name).toList(), reports)
                 .thenApply(roles -> {
                     found.forEach(topic -> topic.partitions()
                             .forEach(partition ->
                                     setRoles(partition, roles.of(topic.name(), partition.partitionIndex()))));
-                    return Answer.of(answer);
+                    return Response.of(response);
                 });
     }
 
-    /** The name is empty then, or not there. */
+    /** With an id, the name is empty or null. */
     private static boolean isById(MetadataRequestTopic asked) {
         return !asked.topicId().equals(Uuid.ZERO_UUID);
     }
 
     private static MetadataResponseTopic described(
-            MetadataImage image, MetadataRequestTopic asked, Map<String, Errors> refused, Caller caller) {
+            MetadataImage image, MetadataRequestTopic asked, Map<String, Errors> refused, RequestContext context) {
         Uuid id = asked.topicId();
         @Nullable String name = isById(asked) ? null : asked.name();
-        if (name == null && caller.version() < VERSION_WITHOUT_NAMES) {
+        if (name == null && context.version() < VERSION_WITHOUT_NAMES) {
             return new MetadataResponseTopic().setName("").setErrorCode(Errors.INVALID_REQUEST.code());
         }
         Optional<Topic> found = name == null
@@ -144,8 +146,8 @@ public final class MetadataHandler implements Handler<MetadataRequestData> {
                 : image.topic(name);
         Optional<Denial> denial = found.map(Topic::name)
                 .or(() -> Optional.ofNullable(name))
-                .flatMap(meant -> caller.rights().denial(Operation.DESCRIBE, Resource.topic(meant)));
-        if (denial.isPresent()) { // it learns neither the id of a name nor the name of an id
+                .flatMap(meant -> context.authorizer().denial(Operation.DESCRIBE, Resource.topic(meant)));
+        if (denial.isPresent()) { // reveal neither a name's id nor an id's name
             return new MetadataResponseTopic()
                     .setName(name)
                     .setTopicId(id)
@@ -157,7 +159,7 @@ public final class MetadataHandler implements Handler<MetadataRequestData> {
                         new MetadataResponseTopic().setName(name).setTopicId(id).setErrorCode(unknown.code()));
     }
 
-    /** Clients ask again and again for a topic that may come. */
+    /** Clients keep retrying an unknown topic, so a name that can never exist gets another error. */
     static Errors unknown(String name) {
         return Topic.isName(name) ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.INVALID_TOPIC_EXCEPTION;
     }
@@ -171,7 +173,7 @@ public final class MetadataHandler implements Handler<MetadataRequestData> {
                         .toList());
     }
 
-    private static void setRoles(MetadataResponsePartition partition, PartitionRoles roles) {
+    private static void setRoles(MetadataResponsePartition partition, PartitionMetadata roles) {
         partition
                 .setErrorCode(roles.error().code())
                 .setLeaderId(roles.leader())

@@ -2,15 +2,15 @@ package io.flotilla.broker.kafka.net;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.flotilla.broker.concurrent.WakeableTask;
-import io.flotilla.broker.kafka.Answer;
-import io.flotilla.broker.kafka.Caller;
+import io.flotilla.broker.kafka.ConnectionThrottle;
 import io.flotilla.broker.kafka.Handlers;
-import io.flotilla.broker.kafka.Pace;
-import io.flotilla.broker.kafka.codec.AnswerWriter;
+import io.flotilla.broker.kafka.RequestContext;
+import io.flotilla.broker.kafka.Response;
+import io.flotilla.broker.kafka.codec.InvalidRequestException;
 import io.flotilla.broker.kafka.codec.KafkaRequest;
+import io.flotilla.broker.kafka.codec.RequestDecoder;
 import io.flotilla.broker.kafka.codec.RequestKind;
-import io.flotilla.broker.kafka.codec.RequestReader;
-import io.flotilla.broker.kafka.codec.UnreadableRequest;
+import io.flotilla.broker.kafka.codec.ResponseEncoder;
 import io.flotilla.broker.produce.ByteBudget;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -33,80 +33,83 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has one client's requests answered, in the order of {@link RequestLine}. The connection is not read while it has too
- * many requests without a response, or while its produce requests hold its share of the broker's budget.
+ * Runs one client's requests and sends their responses, in the order of {@link RequestQueue}.
  *
- * <p>Threading: frames come on the event loop, requests begin on request threads, one at a time; answers come on any thread.
+ * <p>Backpressure: the connection is not read while it has too many requests without a response, or while its produce requests
+ * hold its share of the broker's budget.
+ *
+ * <p>Threading: frames arrive on the event loop, requests start serially on request threads, and responses complete on any
+ * thread.
  */
 final class Connection extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
 
-    /** An answer as it leaves. */
-    private record Outgoing(Answer answer, Optional<List<ReferenceCounted>> parts) {}
+    /** A response with its encoded bytes. */
+    private record Outgoing(Response response, Optional<List<ReferenceCounted>> parts) {}
 
     private final Channel channel;
-    private final FrameGate gate;
+    private final FrameDecoder decoder;
     private final Handlers handlers;
     private final ByteBudget received;
     private final ByteBudget fetched;
     private final int requestsMax;
     private final String host;
-    private final Function<KafkaRequest, Caller> callers;
-    private final Pace pace;
+    private final Function<KafkaRequest, RequestContext> callers;
+    private final ConnectionThrottle throttle;
     private final WakeableTask starter;
 
     @GuardedBy("this")
-    private final RequestLine<Frame, Outgoing> line = new RequestLine<>();
+    private final RequestQueue<Frame, Outgoing> queue = new RequestQueue<>();
 
-    /** What handlers work on; as many as the line allows. */
+    /** The requests that handlers are working on; bounded by the queue. */
     @GuardedBy("this")
-    private final Map<RequestLine.Turn<Frame, Outgoing>, CompletableFuture<Answer>> underWay = new HashMap<>();
+    private final Map<RequestQueue.Slot<Frame, Outgoing>, CompletableFuture<Response>> inFlight = new HashMap<>();
 
-    /** Bytes of the produce requests in the line. */
+    /** Bytes of the produce requests in the queue. */
     @GuardedBy("this")
     private long appendBytes;
 
-    /** Whether the client has closed the connection, so that nobody gets answers. */
+    /** Whether the client has closed the connection, so that responses are discarded. */
     @GuardedBy("this")
     private boolean gone;
 
-    /** Whether the connection closes because of what came, so that nothing more begins. */
+    /** Whether the broker is closing the connection, so that no further request starts. */
     @GuardedBy("this")
     private boolean ended;
 
-    /** Whether an answer is on its way; for the event loop alone. */
+    /** Whether a response is being written. Confined to the event loop. */
     private boolean writing;
 
-    /** Whether a look at the end of a pause is scheduled; for the event loop alone. */
+    /** Whether a task is scheduled for the end of the throttle time. Confined to the event loop. */
     private boolean resumesLater;
 
     /**
-     * @param callers     say who asks
-     * @param pace        that the callers have
-     * @param received    of bytes received and not yet answered
-     * @param fetched     of bytes read and not taken by clients
-     * @param requestsMax requests that are read before their answers have left, 1 or more
-     * @param threads     run handlers
+     * @param callers creates the context of each request
+     * @param throttle the throttle in those contexts
+     * @param received limits the bytes of requests that have no response yet
+     * @param fetched limits the bytes of records that clients have not read yet
+     * @param requestsMax the most requests in flight, 1 or more
+     * @param threads run handlers
      */
     Connection(
             Channel channel,
-            FrameGate gate,
+            FrameDecoder decoder,
             Handlers handlers,
-            Function<KafkaRequest, Caller> callers,
-            Pace pace,
+            Function<KafkaRequest, RequestContext> callers,
+            ConnectionThrottle throttle,
             ByteBudget received,
             ByteBudget fetched,
             int requestsMax,
             Executor threads) {
         this.channel = channel;
-        this.gate = gate;
+        this.decoder = decoder;
         this.handlers = handlers;
         this.received = received;
         this.fetched = fetched;
         this.requestsMax = requestsMax;
         this.host = hostOf(channel);
         this.callers = callers;
-        this.pace = pace;
+        this.throttle = throttle;
         this.starter = new WakeableTask(threads, this::begin);
     }
 
@@ -121,53 +124,53 @@ final class Connection extends ChannelInboundHandlerAdapter {
         Frame frame = (Frame) message;
         boolean full;
         synchronized (this) {
-            RequestKind kind = RequestReader.kindOf(frame.bytes());
-            line.arrived(frame, kind);
+            RequestKind kind = RequestDecoder.kindOf(frame.bytes());
+            queue.arrived(frame, kind);
             appendBytes += kind == RequestKind.APPEND ? frame.size() : 0;
             full = isFull();
         }
         if (full) {
-            gate.hold(true);
+            decoder.setPaused(true);
         }
         starter.wake();
     }
 
-    /** Requests that wait for a pause to end would keep memory that others need, so a slowed client gets one at a time. */
+    /** A throttled client gets one request at a time, because waiting requests would hold memory that others need. */
     @GuardedBy("this")
     private boolean isFull() {
-        return line.size() >= (pace.isSlowed() ? 1 : requestsMax) || !received.isWithinShare(appendBytes);
+        return queue.size() >= (throttle.isThrottled() ? 1 : requestsMax) || !received.isWithinShare(appendBytes);
     }
 
     private void begin() {
-        for (RequestLine.Turn<Frame, Outgoing> turn = next(); turn != null; turn = next()) {
-            begin(turn);
+        for (RequestQueue.Slot<Frame, Outgoing> slot = next(); slot != null; slot = next()) {
+            begin(slot);
         }
     }
 
-    private synchronized RequestLine.@Nullable Turn<Frame, Outgoing> next() {
-        return ended || pace.pauseNanos() > 0 ? null : line.next().orElse(null);
+    private synchronized RequestQueue.@Nullable Slot<Frame, Outgoing> next() {
+        return ended || throttle.pauseNanos() > 0 ? null : queue.next().orElse(null);
     }
 
-    private void begin(RequestLine.Turn<Frame, Outgoing> turn) {
+    private void begin(RequestQueue.Slot<Frame, Outgoing> slot) {
         KafkaRequest request;
         try {
-            request = RequestReader.read(turn.frame().bytes());
-        } catch (UnreadableRequest refused) {
+            request = RequestDecoder.read(slot.frame().bytes());
+        } catch (InvalidRequestException refused) {
             LOG.warn("closing a Kafka connection: {} client={}", refused.getMessage(), host);
-            turn.frame().release(); // it gets no answer, with which that would be done
+            slot.frame().release(); // no response will release it
             end();
             return;
         }
-        if (!turn.appends()) {
-            turn.frame().release(); // the request has what it needs of it
+        if (!slot.appends()) {
+            slot.frame().release(); // the decoded request does not refer to it
         }
-        CompletableFuture<Answer> answer = handlers.answer(request, callers.apply(request));
+        CompletableFuture<Response> response = handlers.handle(request, callers.apply(request));
         synchronized (this) {
-            underWay.put(turn, answer);
+            inFlight.put(slot, response);
         }
-        var unused = answer.whenComplete((known, failure) -> answered(turn, request, answer, known, failure));
-        if (!turn.appends() && isGone()) {
-            answer.cancel(false);
+        var unused = response.whenComplete((known, failure) -> onResponse(slot, request, response, known, failure));
+        if (!slot.appends() && isGone()) {
+            response.cancel(false);
         }
     }
 
@@ -175,53 +178,54 @@ final class Connection extends ChannelInboundHandlerAdapter {
         return gone;
     }
 
-    private void answered(
-            RequestLine.Turn<Frame, Outgoing> turn,
+    private void onResponse(
+            RequestQueue.Slot<Frame, Outgoing> slot,
             KafkaRequest request,
-            CompletableFuture<Answer> future,
-            @Nullable Answer known,
+            CompletableFuture<Response> future,
+            @Nullable Response known,
             @Nullable Throwable failure) {
-        Answer answer = known;
-        if (answer == null) {
+        Response response = known;
+        if (response == null) {
             if (!future.isCancelled()) {
                 LOG.error("closing a Kafka connection: {} was not answered client={}", request.api(), host, failure);
             }
-            answer = future.isCancelled() ? Answer.NONE : Answer.END;
+            response = future.isCancelled() ? Response.NONE : Response.CLOSE;
         }
         Outgoing outgoing;
         try {
-            outgoing = new Outgoing(answer, answer.message().map(message -> AnswerWriter.write(request, message)));
-        } catch (RuntimeException | Error bug) { // the client must not wait for ever
+            outgoing =
+                    new Outgoing(response, response.message().map(message -> ResponseEncoder.write(request, message)));
+        } catch (RuntimeException | Error bug) { // the client must not wait forever
             LOG.error("closing a Kafka connection: an answer could not be written {}", request.api(), bug);
-            outgoing = new Outgoing(new Answer(Optional.empty(), true, answer.left()), Optional.empty());
+            outgoing = new Outgoing(new Response(Optional.empty(), true, response.onSent()), Optional.empty());
         }
         synchronized (this) {
-            underWay.remove(turn);
-            for (RequestLine.Leaving<Frame, Outgoing> leaving : line.answered(turn, outgoing)) {
-                // By the loop's queue, whichever thread this is: a write from the loop itself would overtake others.
-                channel.eventLoop().execute(() -> send(leaving.turn(), leaving.answer()));
+            inFlight.remove(slot);
+            for (RequestQueue.Ready<Frame, Outgoing> ready : queue.completed(slot, outgoing)) {
+                // Always through the loop's queue: a direct write on the loop would overtake queued ones.
+                channel.eventLoop().execute(() -> send(ready.slot(), ready.response()));
             }
         }
     }
 
-    private void send(RequestLine.Turn<Frame, Outgoing> turn, Outgoing outgoing) {
+    private void send(RequestQueue.Slot<Frame, Outgoing> slot, Outgoing outgoing) {
         if (outgoing.parts().isPresent()) {
             writing = true;
-            // Only answers to appends and short commits leave side by side; these are so short that they do not mix.
-            Outlet.send(channel, outgoing.parts().get(), failure -> {
+            // Only responses to appends and small commits overlap, and they are too short to interleave.
+            ResponseWriter.send(channel, outgoing.parts().get(), failure -> {
                 writing = false;
                 failure.ifPresent(this::broken);
-                left(turn, outgoing.answer());
+                onSent(slot, outgoing.response());
             });
         } else {
-            left(turn, outgoing.answer());
+            onSent(slot, outgoing.response());
         }
-        if (outgoing.answer().ends()) {
+        if (outgoing.response().closesConnection()) {
             end();
         }
     }
 
-    /** The client would take the next answer for the rest of this one. */
+    /** Closes the connection after a partial write. The client would read the next response as the rest of this one. */
     private void broken(Throwable failure) {
         if (failure instanceof EOFException) {
             LOG.warn("closing a Kafka connection: records could not be sent client={}", host, failure);
@@ -230,43 +234,43 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private void end() {
-        List<Frame> abandoned; // what came behind the reason is not done any more
+        List<Frame> abandoned; // later requests are dropped
         synchronized (this) {
             ended = true;
-            abandoned = line.abandon(true);
+            abandoned = queue.abandon(true);
         }
         abandoned.forEach(Frame::release);
         var unused = channel.close();
     }
 
-    private void left(RequestLine.Turn<Frame, Outgoing> turn, Answer answer) {
-        turn.frame().release();
-        answer.left().run();
+    private void onSent(RequestQueue.Slot<Frame, Outgoing> slot, Response response) {
+        slot.frame().release();
+        response.onSent().run();
         synchronized (this) {
-            line.left(turn);
-            appendBytes -= turn.appends() ? turn.frame().size() : 0;
+            queue.sent(slot);
+            appendBytes -= slot.appends() ? slot.frame().size() : 0;
         }
-        if (turn.appends()) {
-            channel.eventLoop().execute(this::goOn); // after the connections that waited for the released bytes
+        if (slot.appends()) {
+            channel.eventLoop().execute(this::resume); // after the connections that waited for the released bytes
         } else {
-            goOn();
+            resume();
         }
     }
 
-    private void goOn() {
-        long pauseNanos = pace.pauseNanos();
+    private void resume() {
+        long pauseNanos = throttle.pauseNanos();
         if (pauseNanos > 0) {
             pause(pauseNanos);
             return;
         }
-        boolean room;
+        boolean hasCapacity;
         boolean more;
         synchronized (this) {
-            room = !isFull();
-            more = line.hasWaiting();
+            hasCapacity = !isFull();
+            more = queue.hasWaiting();
         }
-        if (room) {
-            gate.hold(false);
+        if (hasCapacity) {
+            decoder.setPaused(false);
         }
         if (more) {
             starter.wake();
@@ -274,20 +278,20 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private void pause(long nanos) {
-        gate.hold(true);
+        decoder.setPaused(true);
         if (!resumesLater) {
             resumesLater = true;
             Runnable resume = () -> {
                 resumesLater = false;
-                goOn();
+                resume();
             };
             var unused = channel.eventLoop().schedule(resume, nanos, TimeUnit.NANOSECONDS);
         }
     }
 
     /**
-     * An idle client comes back when it needs to; its connection costs memory meanwhile, and one that takes nothing of its
-     * answer keeps deleted files on the disk. It must not keep others from reading either: it can ask again.
+     * Closes idle and stalled connections. An idle client costs memory and reconnects when it needs to. One that does not read
+     * its response keeps deleted files on the disk and may block other fetches; it can retry.
      */
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
@@ -305,24 +309,24 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private synchronized boolean isIdle() {
-        return line.size() == 0 && !resumesLater;
+        return queue.size() == 0 && !resumesLater;
     }
 
-    /** Appends that have come are done all the same: a client that waits for no answer closes as soon as it has sent them. */
+    /** Appends that were received still run, because a client with {@code acks=0} closes as soon as it has sent them. */
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         List<Frame> abandoned;
-        List<CompletableFuture<Answer>> pending;
+        List<CompletableFuture<Response>> pending;
         synchronized (this) {
             gone = true;
-            abandoned = line.abandon(ended);
-            pending = underWay.entrySet().stream()
+            abandoned = queue.abandon(ended);
+            pending = inFlight.entrySet().stream()
                     .filter(entry -> !entry.getKey().appends())
                     .map(Map.Entry::getValue)
                     .toList();
         }
         abandoned.forEach(Frame::release);
-        pending.forEach(answer -> answer.cancel(false));
+        pending.forEach(response -> response.cancel(false));
     }
 
     @Override

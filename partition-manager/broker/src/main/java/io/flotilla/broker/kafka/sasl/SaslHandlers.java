@@ -1,9 +1,9 @@
 package io.flotilla.broker.kafka.sasl;
 
 import io.flotilla.broker.access.SecurityMode;
-import io.flotilla.broker.kafka.Answer;
-import io.flotilla.broker.kafka.ClientLog;
 import io.flotilla.broker.kafka.Handlers;
+import io.flotilla.broker.kafka.RefusalLog;
+import io.flotilla.broker.kafka.Response;
 import io.flotilla.broker.kafka.codec.Api;
 import io.flotilla.thirdparty.kafka.common.message.SaslAuthenticateRequestData;
 import io.flotilla.thirdparty.kafka.common.message.SaslAuthenticateResponseData;
@@ -12,7 +12,7 @@ import io.flotilla.thirdparty.kafka.common.message.SaslHandshakeResponseData;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
 import java.util.concurrent.CompletableFuture;
 
-/** These handlers refuse logins that come out of place: without TLS, or on a connection that is being served already. */
+/** Rejects SASL requests that arrive without TLS, or on a connection that is already being served. */
 public final class SaslHandlers {
     private static final short OUT_OF_PLACE = Errors.ILLEGAL_SASL_STATE.code();
 
@@ -22,16 +22,16 @@ public final class SaslHandlers {
         String why = mode == SecurityMode.OFF
                 ? "the client speaks SASL, and this broker has security=off; set security.protocol=PLAINTEXT"
                 : "SASL is taken over TLS only, and before all other requests; set security.protocol=SASL_SSL";
-        ClientLog log = new ClientLog();
-        handlers.with(Api.SASL_HANDSHAKE, SaslHandshakeRequestData.class, (request, caller) -> {
-            log.turnedAway(caller.host(), why); // the answer has no room for a text
+        RefusalLog log = new RefusalLog();
+        handlers.with(Api.SASL_HANDSHAKE, SaslHandshakeRequestData.class, (request, context) -> {
+            log.refused(context.host(), why); // the response has no message field
             return CompletableFuture.completedFuture(
-                    Answer.of(new SaslHandshakeResponseData().setErrorCode(OUT_OF_PLACE)));
+                    Response.of(new SaslHandshakeResponseData().setErrorCode(OUT_OF_PLACE)));
         });
         handlers.with(
                 Api.SASL_AUTHENTICATE,
                 SaslAuthenticateRequestData.class,
-                (request, caller) -> CompletableFuture.completedFuture(Answer.of(new SaslAuthenticateResponseData()
+                (request, context) -> CompletableFuture.completedFuture(Response.of(new SaslAuthenticateResponseData()
                         .setErrorCode(OUT_OF_PLACE)
                         .setErrorMessage(why))));
     }

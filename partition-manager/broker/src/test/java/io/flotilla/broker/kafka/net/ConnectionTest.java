@@ -2,8 +2,8 @@ package io.flotilla.broker.kafka.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.flotilla.broker.kafka.Answer;
 import io.flotilla.broker.kafka.Handlers;
+import io.flotilla.broker.kafka.Response;
 import io.flotilla.broker.kafka.codec.Api;
 import io.flotilla.broker.metrics.BrokerMetrics;
 import io.flotilla.broker.produce.ByteBudget;
@@ -30,7 +30,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** One client that does not do as it should; what it had of the broker's memory is there for others again. */
+/** The memory that a misbehaving client held becomes available to others again. */
 class ConnectionTest {
     private static final int BUDGET = 10_000;
     private static final int ANSWER_BYTES = 3 << 20;
@@ -61,18 +61,18 @@ class ConnectionTest {
             answer.brokers().add(new MetadataResponseBroker().setNodeId(i).setHost("x".repeat(HOST_BYTES)));
         }
         Handlers handlers = new Handlers(metrics.clients())
-                .with(Api.METADATA, MetadataRequestData.class, (request, caller) -> {
+                .with(Api.METADATA, MetadataRequestData.class, (request, requestContext) -> {
                     fetched.take(ANSWER_BYTES);
-                    return CompletableFuture.completedFuture(Answer.of(answer, () -> {
+                    return CompletableFuture.completedFuture(Response.of(answer, () -> {
                         fetched.release(ANSWER_BYTES);
                         left.incrementAndGet();
                     }));
                 });
-        handlers.with(Api.PRODUCE, ProduceRequestData.class, (request, caller) -> {
+        handlers.with(Api.PRODUCE, ProduceRequestData.class, (request, requestContext) -> {
             appends.incrementAndGet();
-            return CompletableFuture.completedFuture(Answer.NONE);
+            return CompletableFuture.completedFuture(Response.NONE);
         });
-        new Pipelines(limits, received, fetched, requests, Optional.empty()).serve(channel, handlers);
+        new PipelineInitializer(limits, received, fetched, requests, Optional.empty()).serve(channel, handlers);
     }
 
     private static ByteBuf request(Api api, int version, byte... body) {

@@ -1,7 +1,7 @@
 package io.flotilla.raftlog.raft.ratis.wal;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.flotilla.raftlog.segment.DurableFiles;
+import io.flotilla.raftlog.io.DurableFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,13 +14,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ring holds the files of the shared log, a fixed number at most. One that was freed is used again under a new name: its
- * blocks are there already, which makes a sync cheaper.
+ * The bounded ring of files that make up the shared write-ahead log. A freed file is reused under a new name, because
+ * syncing already allocated blocks is cheaper.
  *
- * <p>Threading: one thread adds files, another one frees them.
+ * <p>Threading: one thread adds files and another frees them.
  */
 final class FileRing implements Closeable {
-    private final Path folder;
+    private final Path directory;
     private final int filesMax;
     private final SecureRandom salts = new SecureRandom();
     private long nextNumber;
@@ -32,10 +32,10 @@ final class FileRing implements Closeable {
     private final Deque<Path> spare = new ArrayDeque<>();
 
     @GuardedBy("this")
-    private @Nullable IOException obstacle;
+    private @Nullable IOException freeFailure;
 
-    FileRing(Path folder, int filesMax) {
-        this.folder = folder;
+    FileRing(Path directory, int filesMax) {
+        this.directory = directory;
         this.filesMax = filesMax;
     }
 
@@ -54,8 +54,8 @@ final class FileRing implements Closeable {
      * @throws IOException also if the oldest file cannot be freed
      */
     SharedFile add() throws IOException, InterruptedException {
-        Path used = awaitRoom();
-        Path path = folder.resolve(SharedFile.name(nextNumber++, salts.nextInt()));
+        Path used = awaitFreeFile();
+        Path path = directory.resolve(SharedFile.name(nextNumber++, salts.nextInt()));
         if (used != null) {
             Files.move(used, path, StandardCopyOption.ATOMIC_MOVE);
         }
@@ -63,46 +63,46 @@ final class FileRing implements Closeable {
         synchronized (this) {
             inUse.add(file);
         }
-        DurableFiles.syncFolder(folder);
+        DurableFiles.syncDirectory(directory);
         return file;
     }
 
-    private synchronized @Nullable Path awaitRoom() throws IOException, InterruptedException {
+    private synchronized @Nullable Path awaitFreeFile() throws IOException, InterruptedException {
         while (inUse.size() >= filesMax) {
-            if (obstacle != null) {
+            if (freeFailure != null) {
                 throw new IOException(
-                        "the shared Raft log in " + folder
+                        "the shared Raft log in " + directory
                                 + " is full, and its oldest file cannot be freed; look after its disk: "
-                                + obstacle.getMessage(),
-                        obstacle);
+                                + freeFailure.getMessage(),
+                        freeFailure);
             }
             wait();
         }
         return spare.poll();
     }
 
-    /** Frees the oldest file, of which nobody needs anything. No crash brings it back once the next one is freed. */
+    /** Frees the oldest file, which no member needs. The rename is durable before the next file is freed. */
     void free(SharedFile oldest) throws IOException {
-        Path freed = folder.resolve("spare_" + oldest.number());
+        Path freed = directory.resolve("spare_" + oldest.number());
         oldest.close();
-        if (Files.exists(oldest.path())) { // else an earlier attempt has come that far
+        if (Files.exists(oldest.path())) { // otherwise an earlier attempt has renamed it
             Files.move(oldest.path(), freed, StandardCopyOption.ATOMIC_MOVE);
         }
-        DurableFiles.syncFolder(folder);
+        DurableFiles.syncDirectory(directory);
         boolean usable = Files.exists(freed);
         synchronized (this) {
             inUse.remove(oldest);
             if (usable) {
                 spare.add(freed);
             }
-            obstacle = null;
+            freeFailure = null;
             notifyAll();
         }
     }
 
-    /** The oldest file could not be freed, so nobody is to wait for that. */
+    /** Reports that the oldest file cannot be freed, so that the writer fails instead of waiting. */
     synchronized void stuck(IOException reason) {
-        obstacle = reason;
+        freeFailure = reason;
         notifyAll();
     }
 

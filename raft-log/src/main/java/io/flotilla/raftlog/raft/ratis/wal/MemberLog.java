@@ -14,18 +14,18 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.server.impl.Place;
+import org.apache.ratis.server.impl.UncachedTermIndex;
 import org.apache.ratis.server.raftlog.LogEntryHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This is the log of one member, from its opening to its closing. The older entries may be in its own files; the newer ones are in
- * the shared log. After one write has failed, all later ones fail.
+ * The Raft log of one open member. Older entries may be in its own files, and newer ones are in the shared write-ahead
+ * log. After one write has failed, all later ones fail.
  *
- * <p>Threading: safe for all threads. Appends and questions about terms never wait for the disk.
+ * <p>Threading: thread-safe. Appends and term lookups never wait for the disk.
  */
 public final class MemberLog {
-    /** The member learns by this what becomes of its log. No method may block. */
+    /** Receives the log's events. No method may block. */
     public interface Owner {
         /** More entries are durable. */
         void synced();
@@ -37,14 +37,14 @@ public final class MemberLog {
         void wantsCheckpoint();
     }
 
-    /** Fewer bytes cost less to copy than a checkpoint does. */
+    /** Copying fewer bytes than this is cheaper than a checkpoint. */
     private static final int CHECKPOINT_BYTES_MIN = 1 << 20;
 
     private final SharingMark mark;
     private final LogWriter writer;
     private final Owner owner;
 
-    /** Whoever reads entries from the disk or moves them there holds the lock of this object. */
+    /** Its lock is held while entries are read from disk or moved there. */
     private final OwnFiles files;
 
     @GuardedBy("files")
@@ -83,12 +83,12 @@ public final class MemberLog {
         this.owner = owner;
     }
 
-    /** Reads the own files, which somebody has found to be sound. */
+    /** Loads the member's own files, which the caller has verified. */
     synchronized void load(long stateIndex, Consumer<LogEntryProto> reader) throws IOException {
         List<Slot> found = new ArrayList<>();
-        files.scan((entry, spot) -> {
+        files.scan((entry, location) -> {
             Slot slot = new Slot(entry);
-            slot.own = spot;
+            slot.own = location;
             found.add(slot);
             reader.accept(entry);
         });
@@ -110,29 +110,29 @@ public final class MemberLog {
         return durableIndex;
     }
 
-    public synchronized @Nullable Place placeOf(long index) {
+    public synchronized @Nullable UncachedTermIndex termIndexAt(long index) {
         Slot slot = slots.at(index);
-        return slot == null ? null : new Place(slot.term, index);
+        return slot == null ? null : new UncachedTermIndex(slot.term, index);
     }
 
-    public synchronized @Nullable Place last() {
-        return placeOf(slots.end() - 1);
+    public synchronized @Nullable UncachedTermIndex last() {
+        return termIndexAt(slots.end() - 1);
     }
 
-    /** Describes the entries from one index on and before another, as far as the log has them. */
+    /** Returns the headers of the entries in {@code [from, to)} that the log has. */
     public synchronized LogEntryHeader[] headers(long from, long to) {
         List<Slot> some = slots.between(from, to);
         LogEntryHeader[] headers = new LogEntryHeader[some.size()];
         for (int i = 0; i < headers.length; i++) {
             Slot slot = some.get(i);
-            headers[i] = LogEntryHeader.valueOf(new Place(slot.term, slot.index), slot.kind);
+            headers[i] = LogEntryHeader.valueOf(new UncachedTermIndex(slot.term, slot.index), slot.kind);
         }
         return headers;
     }
 
     /** Describes the entries by the files that hold them, without the newest file. */
     public synchronized List<LogFile> parts() {
-        return slots.parts(files.folder());
+        return slots.parts(files.directory());
     }
 
     /** Returns an entry, or null if the log does not have it. One that cannot be read fails the log. */
@@ -169,7 +169,7 @@ public final class MemberLog {
      */
     public synchronized CompletableFuture<Long> append(LogEntryProto entry) {
         if (closed) {
-            return CompletableFuture.failedFuture(new IOException("the log in " + files.folder() + " is closed"));
+            return CompletableFuture.failedFuture(new IOException("the log in " + files.directory() + " is closed"));
         }
         Slot before = slots.at(slots.end() - 1);
         Slot slot = new Slot(entry);
@@ -181,7 +181,7 @@ public final class MemberLog {
                 entry,
                 new Records.Header(
                         slot.bytes,
-                        mark.life(),
+                        mark.incarnation(),
                         slot.term,
                         slot.index,
                         before == null ? 0 : before.term,
@@ -189,7 +189,7 @@ public final class MemberLog {
         return lastWrite;
     }
 
-    /** Lets the durable entries up to an index go from the heap, since they are applied. */
+    /** Drops the durable entries up to an index from the heap, because they are applied. */
     public synchronized void release(long index) {
         for (onHeapFrom = Math.max(onHeapFrom, slots.start());
                 onHeapFrom <= Math.min(index, durableIndex);
@@ -206,7 +206,9 @@ public final class MemberLog {
         durableIndex = Math.min(durableIndex, slots.end() - 1);
     }
 
-    /** Drops the entries up to an index, which may lie behind the last one: a durable state has taken their place. */
+    /**
+     * Drops the entries up to an index, which may be past the last one, because a durable snapshot has replaced them.
+     */
     public synchronized void skipTo(long index) {
         dropBefore(index + 1);
         durableIndex = Math.max(durableIndex, index);
@@ -218,7 +220,10 @@ public final class MemberLog {
         slots.dropBefore(index);
     }
 
-    /** Allows the entries up to an index to go. A few stay while they cost nothing, so that a new member can begin with the log. */
+    /**
+     * Allows the entries up to an index to be deleted. A few are kept while that is free, so that a new member can
+     * start from the log.
+     */
     public void purge(long index) throws IOException {
         synchronized (this) {
             neededFrom = Math.max(neededFrom, index + 1);
@@ -252,7 +257,7 @@ public final class MemberLog {
         return failure;
     }
 
-    /** Asks for a checkpoint if that can save the copying of much that is in the shared files up to a number. */
+    /** Requests a checkpoint if that would avoid copying much of the shared files up to the given number. */
     synchronized void announceFreeing(long file) {
         if (Slots.bytesOf(sharedUpTo(file, neededFrom)) >= CHECKPOINT_BYTES_MIN) {
             owner.wantsCheckpoint();
@@ -282,7 +287,7 @@ public final class MemberLog {
         moveOut(moves ? ahead : file);
     }
 
-    /** Makes the own files hold the log up to the end of a shared file, and nothing behind that. */
+    /** Makes the member's own files hold the log exactly up to the end of a shared file. */
     private void moveOut(long file) throws IOException {
         synchronized (files) {
             try {
@@ -292,7 +297,7 @@ public final class MemberLog {
             } catch (DamagedMember | NoSuchFileException lost) { // no later attempt would do better
                 mark.lose();
                 left = true;
-                fail(new DamagedMember("entries of the Raft log in " + files.folder() + " are lost: " + lost, lost));
+                fail(new DamagedMember("entries of the Raft log in " + files.directory() + " are lost: " + lost, lost));
             } catch (IOException failed) {
                 synchronized (this) {
                     untidy = true;
@@ -318,17 +323,17 @@ public final class MemberLog {
         files.deleteBefore(start);
         moved(
                 moving,
-                files.replaceBehind(
+                files.replaceAfter(
                         kept == null ? null : kept.own,
                         kept == null ? start : kept.index + 1,
                         moving.size(),
                         number -> fromDisk(moving.get(number))));
     }
 
-    private synchronized void moved(List<Slot> moving, List<OwnFiles.Spot> spots) {
+    private synchronized void moved(List<Slot> moving, List<OwnFiles.Location> locations) {
         for (int i = 0; i < moving.size(); i++) {
             Slot slot = moving.get(i);
-            slot.own = spots.get(i);
+            slot.own = locations.get(i);
             slot.shared = null;
             if (slots.at(slot.index) == slot) {
                 ownEnd = slot.index + 1;
@@ -338,7 +343,7 @@ public final class MemberLog {
         }
     }
 
-    /** Takes no more entries, and puts all durable ones into the own files. May be called again after a failure. */
+    /** Closes the log and moves all durable entries into the member's own files. May be repeated after a failure. */
     void settle() throws IOException {
         close().exceptionally(failed -> 0L).join();
         synchronized (files) {
@@ -350,7 +355,7 @@ public final class MemberLog {
         }
     }
 
-    /** Takes no more entries, and never touches the member's folder again. */
+    /** Closes the log and never touches the member's directory again. */
     void abandon() {
         var unused = close();
         synchronized (files) {

@@ -5,14 +5,15 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * The recycler keeps files of the ring free for the writer. Three times a lap it has members take checkpoints that have written
- * much: one lets them purge up to the one before, so little is left in a file when its turn comes.
+ * Keeps files of the ring free for the writer. Three times per cycle of the ring, it requests checkpoints from the
+ * members that have written much. A checkpoint lets a member purge up to the previous one, so little needs to be copied
+ * when a file is freed.
  *
  * <p>Threading: confined to one thread.
  */
 final class Recycler {
     private static final int FREE_FILES = 2;
-    private static final int CHECKPOINTS_PER_LAP = 3;
+    private static final int CHECKPOINTS_PER_CYCLE = 3;
 
     private final FileRing ring;
     private final Collection<MemberLog> logs;
@@ -24,7 +25,7 @@ final class Recycler {
         this.logs = logs;
     }
 
-    /** Does what is due now that the writer has begun a file, or has tried to. */
+    /** Runs after the writer has started a new file or tried to. */
     void run() throws IOException {
         try {
             List<SharedFile> files = ring.inUse();
@@ -41,7 +42,7 @@ final class Recycler {
     }
 
     private void announce(long newest) {
-        if (newest - announcedAt >= ring.filesMax() / CHECKPOINTS_PER_LAP) {
+        if (newest - announcedAt >= ring.filesMax() / CHECKPOINTS_PER_CYCLE) {
             announcedAt = newest;
             logs.forEach(log -> log.announceFreeing(newest));
         }

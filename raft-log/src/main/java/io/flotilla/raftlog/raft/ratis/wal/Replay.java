@@ -1,7 +1,7 @@
 package io.flotilla.raftlog.raft.ratis.wal;
 
+import io.flotilla.raftlog.io.DurableFiles;
 import io.flotilla.raftlog.raft.ratis.files.OwnFiles;
-import io.flotilla.raftlog.segment.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A replay completes the own files of one member from what a crash has left of the shared log. Each record names the term before
- * its own, so a record that the disk has lost shows even where it had replaced another one. That the last ones are lost does not
- * show here; the member's guard finds it.
+ * Recovers one member's entries from the shared write-ahead log into its own files after a crash. Each record has the
+ * term of the previous entry, so a lost record is detected even if it had replaced another. The loss of the last
+ * records is not detected here but by the member's hard state watermark.
  */
 final class Replay {
     private static final Logger LOG = LoggerFactory.getLogger(Replay.class);
@@ -35,7 +35,7 @@ final class Replay {
     private final OwnFiles own;
     private final NavigableMap<Long, Found> found = new TreeMap<>();
     private long logStart;
-    private OwnFiles.@Nullable Spot kept;
+    private OwnFiles.@Nullable Location kept;
     private long keptTerm;
 
     private Replay(SharingMark mark, OwnFiles own) {
@@ -43,30 +43,34 @@ final class Replay {
         this.own = own;
     }
 
-    /** Completes the files of all members that have a mark, and then deletes the shared log. A crash on the way does no harm. */
-    static void run(Path folder, List<OwnFiles> members) throws IOException {
-        Map<Long, Replay> byLife = new HashMap<>();
+    /**
+     * Recovers all members that have a {@link SharingMark}, then deletes the shared log. It can be repeated after a
+     * crash.
+     */
+    static void run(Path directory, List<OwnFiles> members) throws IOException {
+        Map<Long, Replay> byIncarnation = new HashMap<>();
         for (OwnFiles own : members) {
-            SharingMark.in(own.folder()).ifPresent(mark -> byLife.put(mark.life(), new Replay(mark, own)));
+            SharingMark.in(own.directory())
+                    .ifPresent(mark -> byIncarnation.put(mark.incarnation(), new Replay(mark, own)));
         }
-        if (!Files.isDirectory(folder)) {
-            for (Replay replay : byLife.values()) {
+        if (!Files.isDirectory(directory)) {
+            for (Replay replay : byIncarnation.values()) {
                 replay.mark.lose();
             }
             return;
         }
         List<SharedFile> files = new ArrayList<>();
         try {
-            openAll(folder, files);
+            openAll(directory, files);
             for (SharedFile file : files) {
                 file.scan((header, position) -> {
-                    Replay replay = byLife.get(header.life());
+                    Replay replay = byIncarnation.get(header.incarnation());
                     if (replay != null) {
                         replay.take(new Found(header, file, position));
                     }
                 });
             }
-            for (Replay replay : byLife.values()) {
+            for (Replay replay : byIncarnation.values()) {
                 replay.finish();
             }
         } finally {
@@ -74,17 +78,17 @@ final class Replay {
                 file.close();
             }
         }
-        DurableFiles.deleteFolder(folder);
-        LOG.debug("replayed the shared Raft log files={} members={}", files.size(), byLife.size());
+        DurableFiles.deleteDirectory(directory);
+        LOG.debug("replayed the shared Raft log files={} members={}", files.size(), byIncarnation.size());
     }
 
-    private static void openAll(Path folder, List<SharedFile> opened) throws IOException {
-        try (Stream<Path> paths = Files.list(folder)) {
+    private static void openAll(Path directory, List<SharedFile> opened) throws IOException {
+        try (Stream<Path> paths = Files.list(directory)) {
             for (Path path : paths.sorted().toList()) {
                 if (SharedFile.isOne(path)) {
                     opened.add(SharedFile.open(path));
                 } else {
-                    Files.delete(path); // a spare one, whose room may be needed now
+                    Files.delete(path); // a spare file, whose space may be needed now
                 }
             }
         }
@@ -106,7 +110,7 @@ final class Replay {
         List<Found> chain = chain();
         if (!chain.isEmpty()) {
             own.deleteBefore(logStart);
-            own.replaceBehind(kept, found.firstKey(), chain.size(), number -> chain.get(number)
+            own.replaceAfter(kept, found.firstKey(), chain.size(), number -> chain.get(number)
                     .entry());
         }
         if (chain.size() == found.size()) {
@@ -118,9 +122,9 @@ final class Replay {
 
     /** Finds the last entry of the own files that belongs to the log and is not in the shared one. */
     private void findKept(long firstShared) throws IOException {
-        own.scan((entry, spot) -> {
+        own.scan((entry, location) -> {
             if (entry.getIndex() >= logStart && entry.getIndex() < firstShared) {
-                kept = spot;
+                kept = location;
                 keptTerm = entry.getTerm();
             }
         });

@@ -1,10 +1,10 @@
 package io.flotilla.raftlog.raft.ratis.wal;
 
 import io.flotilla.raftlog.background.BackgroundTask;
+import io.flotilla.raftlog.io.DurableFiles;
 import io.flotilla.raftlog.raft.DamagedMember;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.ratis.files.OwnFiles;
-import io.flotilla.raftlog.segment.DurableFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,53 +19,53 @@ import java.util.function.LongConsumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
 /**
- * This is the write-ahead log that the members of a host share.
+ * The write-ahead log that the members of a host share.
  *
- * <p>Threading: safe for all threads; calls for one group are the caller's to order.
+ * <p>Threading: thread-safe; the caller serializes the calls for one group.
  */
 public final class SharedLog implements Closeable {
     private static final int FILES_MIN = 16;
     private static final int FILE_BYTES_MAX = 32 << 20;
 
-    private final Path folder;
+    private final Path directory;
     private final FileRing ring;
     private final LogWriter writer;
-    private final SecureRandom lives = new SecureRandom();
+    private final SecureRandom incarnations = new SecureRandom();
     private final Map<GroupId, MemberLog> logs = new ConcurrentHashMap<>();
 
     /**
-     * The log works on these.
+     * The log's executors.
      *
-     * @param writer   must not refuse a task while the log is open
+     * @param writer must not refuse a task while the log is open
      * @param recycler runs one task at a time
      */
     public record Threads(Executor writer, Executor recycler) {}
 
     /**
-     * Makes an empty log, in a folder that {@link #recover} has seen. The caller closes it.
+     * Creates an empty log in a directory on which {@link #recover} has run. The caller closes it.
      *
-     * @param bytes     that its files have together, at most; but there is always room for 32 of the largest entries
-     * @param syncNanos learns how long each write took with its sync
+     * @param bytes the maximum total size of its files, raised if necessary to hold 32 of the largest entries
+     * @param syncNanos receives the duration of each write and its sync
      */
-    public SharedLog(Path folder, long bytes, int entryBytesMax, Threads threads, LongConsumer syncNanos) {
+    public SharedLog(Path directory, long bytes, int entryBytesMax, Threads threads, LongConsumer syncNanos) {
         int writeBytesMax = Records.padded(Records.WRITE_HEADER_BYTES + 2 * (Records.HEADER_BYTES + entryBytesMax));
         int fileBytes = Math.max(writeBytesMax, Records.padded((int) Math.min(FILE_BYTES_MAX, bytes / FILES_MIN)));
-        this.folder = folder;
-        this.ring = new FileRing(folder, Math.toIntExact(Math.max(FILES_MIN, bytes / fileBytes)));
+        this.directory = directory;
+        this.ring = new FileRing(directory, Math.toIntExact(Math.max(FILES_MIN, bytes / fileBytes)));
         BackgroundTask recycling = new BackgroundTask(
-                "freeing files of the shared Raft log in " + folder, new Recycler(ring, logs.values())::run);
+                "freeing files of the shared Raft log in " + directory, new Recycler(ring, logs.values())::run);
         this.writer = new LogWriter(
                 ring, fileBytes, writeBytesMax, threads.writer(), () -> recycling.queue(threads.recycler()), syncNanos);
     }
 
-    /** Puts what a crash has left in a folder into the own files of its members, none of which is open. */
-    public static void recover(Path folder, List<OwnFiles> members) throws IOException {
-        Replay.run(folder, members);
+    /** Replays the log that a crash has left into the members' own files. No member may be open. */
+    public static void recover(Path directory, List<OwnFiles> members) throws IOException {
+        Replay.run(directory, members);
     }
 
     /** @throws DamagedMember if entries of a closed member were in the shared log and did not come into its own files */
-    public static void requireSettled(GroupId group, Path ownFolder) throws IOException {
-        if (SharingMark.isLostIn(ownFolder) || SharingMark.in(ownFolder).isPresent()) {
+    public static void requireSettled(GroupId group, Path ownDirectory) throws IOException {
+        if (SharingMark.isLostIn(ownDirectory) || SharingMark.in(ownDirectory).isPresent()) {
             throw new DamagedMember(
                     "entries of group " + group + " were lost from the shared Raft log, and this member may have"
                             + " acknowledged them. It stays closed, since it could vote for a history without them");
@@ -82,9 +82,9 @@ public final class SharedLog implements Closeable {
             GroupId group, OwnFiles files, long stateIndex, Consumer<LogEntryProto> reader, MemberLog.Owner owner)
             throws IOException {
         synchronized (this) {
-            DurableFiles.createFolder(folder);
+            DurableFiles.createDirectory(directory);
         }
-        SharingMark mark = new SharingMark(files.folder(), lives.nextLong());
+        SharingMark mark = new SharingMark(files.directory(), incarnations.nextLong());
         MemberLog log = new MemberLog(mark, files, writer, owner);
         log.load(stateIndex, reader);
         if (logs.putIfAbsent(group, log) != null) {
@@ -108,7 +108,7 @@ public final class SharedLog implements Closeable {
         }
     }
 
-    /** Gives up the entries of a member whose folder is about to go. */
+    /** Discards the entries of a member whose directory is about to be deleted. */
     public void abandon(GroupId group) {
         of(group).ifPresent(MemberLog::abandon);
         logs.remove(group);
@@ -122,6 +122,6 @@ public final class SharedLog implements Closeable {
                 settle(group);
             }
         }
-        DurableFiles.deleteFolder(folder);
+        DurableFiles.deleteDirectory(directory);
     }
 }

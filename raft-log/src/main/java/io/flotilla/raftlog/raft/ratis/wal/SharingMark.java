@@ -1,6 +1,6 @@
 package io.flotilla.raftlog.raft.ratis.wal;
 
-import io.flotilla.raftlog.segment.DurableFiles;
+import io.flotilla.raftlog.io.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,52 +12,53 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * This empty file, {@code shared-<life>} beside a member's own files, says that its log goes on in the shared one. Each opening
- * draws another life, so records of an earlier one, or of a deleted group with the same id, belong to nobody.
+ * The empty marker file {@code shared-<incarnation>} next to a member's own files, which says that its log continues in
+ * the shared log. Each opening picks a new random incarnation, so records of an earlier one, or of a deleted group with
+ * the same id, are ignored.
  *
- * <p>The mark becomes {@code shared-lost} when entries are found missing.
+ * <p>The marker is renamed to {@code shared-lost} when entries are found to be missing.
  */
-record SharingMark(Path folder, long life) {
+record SharingMark(Path directory, long incarnation) {
     private static final Pattern NAME = Pattern.compile("shared-([0-9a-f]{16})");
     private static final String LOST = "shared-lost";
 
-    /** Returns the mark in a folder, which need not exist. */
-    static Optional<SharingMark> in(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
+    /** Returns the mark in a directory, which need not exist. */
+    static Optional<SharingMark> in(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
             return Optional.empty();
         }
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.map(file -> NAME.matcher(file.getFileName().toString()))
                     .filter(Matcher::matches)
-                    .map(name -> new SharingMark(folder, HexFormat.fromHexDigitsToLong(name.group(1))))
+                    .map(name -> new SharingMark(directory, HexFormat.fromHexDigitsToLong(name.group(1))))
                     .findAny();
         }
     }
 
-    static boolean isLostIn(Path folder) {
-        return Files.exists(folder.resolve(LOST));
+    static boolean isLostIn(Path directory) {
+        return Files.exists(directory.resolve(LOST));
     }
 
     void put() throws IOException {
         Files.createFile(path());
-        DurableFiles.syncFolder(folder);
+        DurableFiles.syncDirectory(directory);
     }
 
     void remove() throws IOException {
-        if (Files.isDirectory(folder)) {
+        if (Files.isDirectory(directory)) {
             Files.deleteIfExists(path());
-            DurableFiles.syncFolder(folder);
+            DurableFiles.syncDirectory(directory);
         }
     }
 
     void lose() throws IOException {
         if (Files.exists(path())) {
-            Files.move(path(), folder.resolve(LOST), StandardCopyOption.ATOMIC_MOVE);
-            DurableFiles.syncFolder(folder);
+            Files.move(path(), directory.resolve(LOST), StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.syncDirectory(directory);
         }
     }
 
     private Path path() {
-        return folder.resolve("shared-" + HexFormat.of().toHexDigits(life));
+        return directory.resolve("shared-" + HexFormat.of().toHexDigits(incarnation));
     }
 }

@@ -4,8 +4,8 @@ import static io.flotilla.raftlog.raft.ratis.wal.SteppedLog.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.flotilla.raftlog.io.DurableFiles;
 import io.flotilla.raftlog.raft.DamagedMember;
-import io.flotilla.raftlog.segment.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** These tests hold what the shared log costs and how it fails; the simulation of crash states holds what it keeps. */
+/** The shared log's costs and failure handling. The simulation of crash states checks its durability. */
 class SharedLogTest {
     private static final int LARGE = 60_000;
 
@@ -81,7 +81,7 @@ class SharedLogTest {
     @Test
     void shouldRefuseEntriesAndLoseNoneWhileItsOldestFileCannotBeFreed() throws IOException {
         log.write(two, entry(1, 0, 10));
-        Path obstacle = Files.createDirectories(log.own(2).folder().resolve("log_inprogress_0/in-the-way"));
+        Path obstacle = Files.createDirectories(log.own(2).directory().resolve("log_inprogress_0/in-the-way"));
         for (int index = 0; index < 40; index++) {
             log.write(one, entry(1, index, LARGE));
         }
@@ -130,7 +130,7 @@ class SharedLogTest {
     void shouldMissAWholeLogThatIsGone() throws IOException {
         log.write(one, entry(1, 0, 10));
 
-        DurableFiles.deleteFolder(log.folder());
+        DurableFiles.deleteDirectory(log.folder());
         log.replay();
 
         assertThatThrownBy(() -> log.requireSettled(1)).hasMessageContaining("were lost from the shared Raft log");
@@ -140,7 +140,7 @@ class SharedLogTest {
     void shouldNotReplayEntriesOfADeletedGroupIntoItsSuccessor() throws IOException {
         log.write(one, entry(1, 0, 10));
         log.shared.abandon(SteppedLog.group(1));
-        DurableFiles.deleteFolder(log.own(1).folder());
+        DurableFiles.deleteDirectory(log.own(1).directory());
         log.open(1);
 
         log.replay();

@@ -1,0 +1,21 @@
+package io.flotilla.chaos.run;
+
+import java.util.List;
+
+/** Recognizes lines that a broker must never log, whatever fault is injected. */
+final class ForbiddenLogLines {
+    private static final List<String> FORBIDDEN = List.of(
+            "Exception in thread",
+            "ended by an error of its own",
+            "java.lang.OutOfMemoryError",
+            "A fatal error has been detected by the Java Runtime Environment",
+            "hs_err_pid",
+            "gap between entries",
+            "Corruption: ");
+
+    private ForbiddenLogLines() {}
+
+    static boolean matches(String line) {
+        return FORBIDDEN.stream().anyMatch(line::contains);
+    }
+}

@@ -1,0 +1,105 @@
+package io.flotilla.chaos.selftest;
+
+import static io.flotilla.chaos.fault.Target.Role.ALL;
+import static io.flotilla.chaos.fault.Target.Role.ANY;
+import static io.flotilla.chaos.fault.Target.Role.FOLLOWER;
+import static io.flotilla.chaos.fault.Target.Role.LEADER;
+
+import io.flotilla.chaos.fault.FaultId;
+import io.flotilla.chaos.inject.InjectedBug;
+import io.flotilla.chaos.selftest.SelftestScenario.FaultTemplate;
+import io.flotilla.chaos.workload.CompactionWorkload;
+import java.time.Duration;
+
+/** The scenario in which each injected bug must be found. */
+final class SelftestScenarios {
+    private static final String THIRTY_DAYS_MILLIS =
+            Long.toString(Duration.ofDays(30).toMillis());
+
+    /** Less than half of the reserve of a broker with a disk of its own: replicas pause, the metadata goes on. */
+    private static final String PAUSING_KIB = Integer.toString(24 << 10);
+
+    private static final String SMALL_SEGMENT = Integer.toString(64 << 10);
+
+    /** A segment holds the largest batch at least. */
+    private static final String SMALL_MESSAGE = Integer.toString(48 << 10);
+
+    /** The recovery timeout. Members that detect their data loss stay closed, while correct ones serve much sooner. */
+    private static final Duration DEAD = Duration.ofSeconds(15);
+
+    private SelftestScenarios() {}
+
+    static SelftestScenario of(InjectedBug injectedBug) {
+        return switch (injectedBug) {
+            // A leader continues alone and is killed; then the others resume without what it acknowledged.
+            case P1 ->
+                SelftestScenario.of(
+                        FaultTemplate.of(FaultId.PAUSE, FOLLOWER, 0, 3_000).count(2),
+                        FaultTemplate.of(FaultId.KILL, LEADER, 1_200, 3_000));
+            case P2 ->
+                SelftestScenario.of(FaultTemplate.of(FaultId.POWER_LOSS, ALL, 0, 500))
+                        .orDeadAfter(DEAD)
+                        .onDisks();
+            case P3 ->
+                SelftestScenario.of(
+                                FaultTemplate.of(FaultId.SLOW_DISK, ALL, 0, 3_000)
+                                        .with("delay.ms", "1000"),
+                                FaultTemplate.of(FaultId.POWER_LOSS, ALL, 1_500, 1_000))
+                        .orDeadAfter(DEAD)
+                        .onDisks();
+            // Slow disks keep batches in flight, so that a leader dies with some that are stored but not acknowledged.
+            case P4 ->
+                SelftestScenario.of(
+                        FaultTemplate.of(FaultId.SLOW_DISK, ALL, 0, 5_000).with("delay.ms", "100"),
+                        FaultTemplate.of(FaultId.KILL, LEADER, 1_500, 2_000));
+            case P5 -> SelftestScenario.of(FaultTemplate.of(FaultId.TERMINATE, LEADER, 0, 500));
+            case P6 -> SelftestScenario.of(FaultTemplate.of(FaultId.KILL, LEADER, 0, 2_000));
+            // Two episodes, since clients that find the new leader by themselves can miss the bug.
+            case P7 ->
+                SelftestScenario.of(FaultTemplate.of(FaultId.PARTITION, LEADER, 0, 7_000))
+                        .times(2);
+            // Members of W3 join and leave; some hang until they are removed, and then commit.
+            case P8 -> SelftestScenario.of().running("W3").lasting(Duration.ofSeconds(30));
+            case P9 -> SelftestScenario.of().running("W3").lasting(Duration.ofSeconds(45));
+            // Small segments fill up soon, and a correct broker scrubs them every second.
+            case P12 ->
+                SelftestScenario.of(FaultTemplate.of(FaultId.BIT_ROT, FOLLOWER, 1_000, 3_000))
+                        .with("log.segment.bytes", SMALL_SEGMENT)
+                        .with("scrub.interval.ms", "1000")
+                        .with("scrub.bytes.per.second", "100000000")
+                        .with("message.max.bytes", SMALL_MESSAGE)
+                        .quiet(Duration.ofSeconds(6));
+            case P13 -> SelftestScenario.of(FaultTemplate.of(FaultId.BIT_ROT, ANY, 0, 6_000));
+            // A repeated election in the same term must have a different outcome, which takes a few tries.
+            case P14 ->
+                SelftestScenario.of(FaultTemplate.of(FaultId.KILL, ALL, 0, 500)).times(3);
+            // A segment must be full before the jump, which takes 10 s: one that is written to is as young as its last
+            // append.
+            case P16 ->
+                SelftestScenario.of(FaultTemplate.of(FaultId.CLOCK, ALL, 14_000, 5_000)
+                                .with("by.ms", THIRTY_DAYS_MILLIS))
+                        .with("log.segment.bytes", SMALL_SEGMENT)
+                        .with("message.max.bytes", SMALL_MESSAGE)
+                        .with("log.retention.check.interval.ms", "500");
+            case P15 ->
+                SelftestScenario.of()
+                        .running("W5")
+                        .with(CompactionWorkload.BROKER_SETTINGS)
+                        .lasting(Duration.ofSeconds(12));
+            case P17 -> SelftestScenario.of().lasting(Duration.ofSeconds(4));
+            case P18 ->
+                SelftestScenario.of(FaultTemplate.of(FaultId.FULL_DISK, ALL, 0, 6_000)
+                                .with("leave.kib", PAUSING_KIB))
+                        .orDeadAfter(DEAD)
+                        .onDisks();
+            // All brokers are killed when the fault ends, and lose what they believed they had written.
+            case P19 ->
+                SelftestScenario.of(FaultTemplate.of(FaultId.IO_ERROR, ALL, 0, 3_000)
+                                .with("call", "write"))
+                        .orDeadAfter(DEAD);
+            case P20 ->
+                SelftestScenario.of(FaultTemplate.of(FaultId.WIPE, ANY, 0, 8_000))
+                        .onBrokers(5);
+        };
+    }
+}

@@ -1,0 +1,29 @@
+package io.flotilla.chaos.workload;
+
+import io.flotilla.chaos.port.ClientFactory;
+import io.flotilla.chaos.port.ClientPort;
+import java.util.SplittableRandom;
+
+/**
+ * What all workloads of a run share.
+ *
+ * @param bootstrap of the cluster
+ */
+public record WorkloadContext(
+        Recorder recorder,
+        ValueCodec values,
+        ClientFactory ports,
+        String bootstrap,
+        ClientThreads threads,
+        WorkloadSettings settings) {
+
+    /** Opens a client with its own connections. The caller closes it. */
+    public ClientPort connect() {
+        return ports.connect(bootstrap, settings.callTimeout());
+    }
+
+    /** Returns random numbers for one purpose, independent of how many other purposes use. */
+    SplittableRandom random(String purpose) {
+        return new SplittableRandom(settings.seed() * 31 + purpose.hashCode());
+    }
+}

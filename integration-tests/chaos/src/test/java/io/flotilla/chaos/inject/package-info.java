@@ -1,0 +1,4 @@
+@NullMarked
+package io.flotilla.chaos.inject;
+
+import org.jspecify.annotations.NullMarked;

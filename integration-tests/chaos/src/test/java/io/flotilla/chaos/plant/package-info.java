@@ -1,4 +1,0 @@
-@NullMarked
-package io.flotilla.chaos.plant;
-
-import org.jspecify.annotations.NullMarked;

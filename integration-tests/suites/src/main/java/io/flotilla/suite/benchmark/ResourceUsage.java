@@ -1,0 +1,91 @@
+package io.flotilla.suite.benchmark;
+
+import io.flotilla.cluster.Brokers;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The resources that broker processes have used since they started, read from Linux's {@code /proc}.
+ *
+ * @param cpuMillis user and system CPU time
+ * @param contextSwitches of live threads only; the counts of terminated threads are not available
+ * @param threads the number of live threads
+ * @param residentBytes the resident set size
+ */
+public record ResourceUsage(long cpuMillis, long contextSwitches, int threads, long residentBytes, long openFiles) {
+    /** Linux reports CPU time in hundredths of a second on every architecture that Java supports. */
+    private static final long MILLIS_PER_TICK = 10;
+
+    /** Zero-based index among the fields of {@code /proc/<pid>/stat} that follow the command name. */
+    private static final int USER_TICKS = 11;
+
+    private static final int KERNEL_TICKS = 12;
+
+    /** Returns the sum over all brokers, which must be running. */
+    public static ResourceUsage of(Brokers brokers) throws IOException {
+        ResourceUsage sum = new ResourceUsage(0, 0, 0, 0, 0);
+        for (int id : brokers.brokerIds()) {
+            sum = sum.plus(of(brokers.pid(id)));
+        }
+        return sum;
+    }
+
+    static ResourceUsage of(long pid) throws IOException {
+        Path process = Path.of("/proc", Long.toString(pid));
+        String stat = Files.readString(process.resolve("stat"));
+        List<String> fields = List.of(stat.substring(stat.lastIndexOf(')') + 2).split(" "));
+        long ticks = Long.parseLong(fields.get(USER_TICKS)) + Long.parseLong(fields.get(KERNEL_TICKS));
+        long switches = 0;
+        int threads = 0;
+        try (DirectoryStream<Path> tasks = Files.newDirectoryStream(process.resolve("task"))) {
+            for (Path task : tasks) {
+                switches += statusOf(task, "ctxt_switches:");
+                threads++;
+            }
+        }
+        try (Stream<Path> files = Files.list(process.resolve("fd"))) {
+            long residentBytes = statusOf(process, "VmRSS:") << 10;
+            return new ResourceUsage(ticks * MILLIS_PER_TICK, switches, threads, residentBytes, files.count());
+        }
+    }
+
+    /** Sums the values of the lines in a {@code status} file that contain {@code name}. */
+    private static long statusOf(Path task, String name) throws IOException {
+        try {
+            return Files.readAllLines(task.resolve("status")).stream()
+                    .filter(line -> line.contains(name))
+                    .mapToLong(line -> Long.parseLong(line.split("\\s+")[1]))
+                    .sum();
+        } catch (NoSuchFileException ended) {
+            return 0;
+        }
+    }
+
+    private ResourceUsage plus(ResourceUsage other) {
+        return new ResourceUsage(
+                cpuMillis + other.cpuMillis,
+                contextSwitches + other.contextSwitches,
+                threads + other.threads,
+                residentBytes + other.residentBytes,
+                openFiles + other.openFiles);
+    }
+
+    /**
+     * Returns the CPU time and context switches since an earlier sample, with the current values of the other fields.
+     */
+    public ResourceUsage since(ResourceUsage earlier) {
+        long switches = contextSwitches - earlier.contextSwitches;
+        return new ResourceUsage(cpuMillis - earlier.cpuMillis, switches, threads, residentBytes, openFiles);
+    }
+
+    /** Returns the average number of busy cores if this CPU time was used during {@code time}. */
+    public double cores(Duration time) {
+        return (double) cpuMillis / time.toMillis();
+    }
+}

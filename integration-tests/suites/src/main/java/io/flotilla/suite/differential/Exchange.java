@@ -1,0 +1,16 @@
+package io.flotilla.suite.differential;
+
+import java.util.Map;
+
+/**
+ * One request and its response.
+ *
+ * @param request the API and the test case, such as {@code Metadata: an unknown topic}
+ * @param fields the response, flattened by {@link ResponseFields}; a single entry if there was no response
+ */
+record Exchange(String request, int version, Map<String, String> fields) {
+    @Override
+    public String toString() {
+        return request + ", version " + version + ": " + fields;
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.flotilla.suite.groups;
+
+import org.jspecify.annotations.NullMarked;

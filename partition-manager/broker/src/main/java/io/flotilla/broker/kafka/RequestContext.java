@@ -1,0 +1,49 @@
+package io.flotilla.broker.kafka;
+
+import io.flotilla.broker.access.Requester;
+import io.flotilla.metadata.access.Principal;
+import io.flotilla.metadata.access.QuotaKey;
+import io.flotilla.metadata.group.GroupLimits;
+
+/**
+ * The context of one request.
+ *
+ * @param clientId empty if the client sent none
+ * @param host the client's address
+ * @param version the API version of the request and its response
+ * @param authorizer checks the client's permissions
+ * @param throttle of its connection
+ * @param order of the batches that its connection has sent
+ */
+public record RequestContext(
+        String clientId,
+        String host,
+        short version,
+        RequestAuthorizer authorizer,
+        ConnectionThrottle throttle,
+        ProduceOrder order) {
+    /** Creates the context of an anonymous client without ACLs or quotas, as with {@code security=off}. */
+    public RequestContext(String clientId, String host, short version, ProduceOrder order) {
+        this(
+                clientId,
+                host,
+                version,
+                RequestAuthorizer.unchecked(new Requester(Principal.ANONYMOUS, host, clientId)),
+                ConnectionThrottle.UNLIMITED,
+                order);
+    }
+
+    /** Returns the client id, truncated to the length that a consumer group stores for a member. */
+    public String memberClientId() {
+        return clientId.substring(0, Math.min(clientId.length(), GroupLimits.NAME_LENGTH_MAX));
+    }
+
+    public Requester requester() {
+        return authorizer.requester();
+    }
+
+    /** Charges bytes to a quota, and returns the connection's throttle time in milliseconds. */
+    public int charge(QuotaKey quota, long bytes) {
+        return Math.toIntExact(throttle.charge(requester(), quota, bytes).toMillis());
+    }
+}

@@ -1,0 +1,35 @@
+package io.flotilla.broker.kafka.admin;
+
+import io.flotilla.broker.kafka.data.TopicCreator;
+import io.flotilla.broker.topic.TopicAdmin;
+import io.flotilla.thirdparty.kafka.common.protocol.Errors;
+import java.util.Collection;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Creates topics on first use with the broker's defaults, for {@code auto.create.topics.enable}. */
+public final class AutoTopicCreator implements TopicCreator {
+    private final TopicAdmin topics;
+
+    public AutoTopicCreator(TopicAdmin topics) {
+        this.topics = topics;
+    }
+
+    @Override
+    public CompletableFuture<Map<String, Errors>> create(Collection<String> names) {
+        Map<String, Errors> failures = new ConcurrentHashMap<>();
+        return CompletableFuture.allOf(names.stream()
+                        .map(name -> topics.create(topics.creation(UUID.randomUUID(), name, 0, 0, Map.of()))
+                                .exceptionally(failure -> {
+                                    Errors error = AdminErrors.of(failure);
+                                    if (error != Errors.TOPIC_ALREADY_EXISTS) { // another client was faster
+                                        failures.put(name, error);
+                                    }
+                                    return null;
+                                }))
+                        .toArray(CompletableFuture[]::new))
+                .thenApply(done -> failures);
+    }
+}

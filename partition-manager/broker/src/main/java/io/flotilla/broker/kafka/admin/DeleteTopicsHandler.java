@@ -1,0 +1,104 @@
+package io.flotilla.broker.kafka.admin;
+
+import io.flotilla.broker.kafka.Handler;
+import io.flotilla.broker.kafka.RequestAuthorizer;
+import io.flotilla.broker.kafka.RequestContext;
+import io.flotilla.broker.kafka.Response;
+import io.flotilla.broker.kafka.data.RequestedPartition;
+import io.flotilla.broker.replica.PartitionName;
+import io.flotilla.broker.topic.TopicAdmin;
+import io.flotilla.manager.ClusterMetadata;
+import io.flotilla.metadata.MetadataImage;
+import io.flotilla.metadata.Result;
+import io.flotilla.metadata.Topic;
+import io.flotilla.metadata.access.Operation;
+import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.protocol.error.LogException;
+import io.flotilla.protocol.error.Refused;
+import io.flotilla.thirdparty.kafka.common.Uuid;
+import io.flotilla.thirdparty.kafka.common.message.DeleteTopicsRequestData;
+import io.flotilla.thirdparty.kafka.common.message.DeleteTopicsRequestData.DeleteTopicState;
+import io.flotilla.thirdparty.kafka.common.message.DeleteTopicsResponseData;
+import io.flotilla.thirdparty.kafka.common.message.DeleteTopicsResponseData.DeletableTopicResult;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Handles DeleteTopics, by name or by id. A topic can be undeleted for this broker's {@code topic.delete.grace.ms}. */
+public final class DeleteTopicsHandler implements Handler<DeleteTopicsRequestData> {
+    private final ClusterMetadata metadata;
+    private final TopicAdmin topics;
+
+    public DeleteTopicsHandler(ClusterMetadata metadata, TopicAdmin topics) {
+        this.metadata = metadata;
+        this.topics = topics;
+    }
+
+    @Override
+    public CompletableFuture<Response> handle(DeleteTopicsRequestData request, RequestContext context) {
+        DeleteTopicsResponseData response = new DeleteTopicsResponseData();
+        List<DeleteTopicState> asked = Stream.concat( // older versions use the second list
+                        request.topics().stream(),
+                        request.topicNames().stream().map(name -> new DeleteTopicState().setName(name)))
+                .toList();
+        List<CompletableFuture<?>> deletions = new ArrayList<>();
+        List<DeleteTopicState> wanted = DuplicateNames.filter(asked, DeleteTopicsHandler::textOf, (name, refusal) -> {
+            DeletableTopicResult result = new DeletableTopicResult().setName(name);
+            response.responses().add(result);
+            var unused = fill(result, refusal);
+        });
+        for (DeleteTopicState topic : wanted) {
+            DeletableTopicResult result =
+                    new DeletableTopicResult().setName(topic.name()).setTopicId(topic.topicId());
+            response.responses().add(result);
+            deletions.add(
+                    delete(topic, result, context.authorizer()).handle((deleted, failure) -> fill(result, failure)));
+        }
+        return CompletableFuture.allOf(deletions.toArray(CompletableFuture[]::new))
+                .thenApply(done -> Response.of(response));
+    }
+
+    private static String textOf(DeleteTopicState topic) {
+        @Nullable String name = topic.name();
+        return name == null ? topic.topicId().toString() : name;
+    }
+
+    private CompletableFuture<Result.TopicDeleted> delete(
+            DeleteTopicState asked, DeletableTopicResult result, RequestAuthorizer authorizer) {
+        try {
+            boolean byId = !asked.topicId().equals(Uuid.ZERO_UUID);
+            @Nullable String name = asked.name();
+            if (byId == (name != null)) {
+                throw new Refused(
+                        ErrorCode.INVALID_REQUEST,
+                        "a topic to delete is named by its name or by its id; give one of them, and not both");
+            }
+            String known = name != null
+                    ? name
+                    : RequestedPartition.of(metadata.image(), "", asked.topicId(), 0)
+                            .topic();
+            authorizer.requireOnTopic(Operation.DELETE, known, asked.topicId());
+            result.setName(known);
+            MetadataImage image = metadata.image();
+            if (image.deletedTopics().values().stream()
+                    .anyMatch(gone -> gone.topic().idText().equals(known))) {
+                Topic unused = PartitionName.topicIn(image, known); // a name must not match a deleted topic's id
+            }
+            return topics.delete(topics.deletion(known, false)).thenApply(deleted -> {
+                result.setTopicId(RequestedPartition.idOf(deleted.topic()));
+                return deleted;
+            });
+        } catch (LogException refused) {
+            return CompletableFuture.failedFuture(refused);
+        }
+    }
+
+    private static @Nullable Void fill(DeletableTopicResult result, @Nullable Throwable failure) {
+        if (failure != null) {
+            result.setErrorCode(AdminErrors.of(failure).code()).setErrorMessage(AdminErrors.messageOf(failure));
+        }
+        return null;
+    }
+}

@@ -1,0 +1,75 @@
+package io.flotilla.broker.kafka.data;
+
+import io.flotilla.broker.fetch.FetchService;
+import io.flotilla.broker.kafka.Handler;
+import io.flotilla.broker.kafka.RequestAuthorizer;
+import io.flotilla.broker.kafka.RequestContext;
+import io.flotilla.broker.kafka.Response;
+import io.flotilla.broker.replica.PartitionName;
+import io.flotilla.metadata.access.Operation;
+import io.flotilla.metadata.access.Resource;
+import io.flotilla.protocol.error.LogException;
+import io.flotilla.raftlog.partition.Partition;
+import io.flotilla.thirdparty.kafka.common.message.DeleteRecordsRequestData;
+import io.flotilla.thirdparty.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsPartition;
+import io.flotilla.thirdparty.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsTopic;
+import io.flotilla.thirdparty.kafka.common.message.DeleteRecordsResponseData;
+import io.flotilla.thirdparty.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsPartitionResult;
+import io.flotilla.thirdparty.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsTopicResult;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Handles DeleteRecords: advances the log start offset. Retries are safe, because it never moves back. */
+public final class DeleteRecordsHandler implements Handler<DeleteRecordsRequestData> {
+    /** The offset that means "all records". */
+    private static final long HIGH_WATERMARK = -1;
+
+    private static final long NONE = -1;
+
+    private final FetchService service;
+
+    public DeleteRecordsHandler(FetchService service) {
+        this.service = service;
+    }
+
+    @Override
+    public CompletableFuture<Response> handle(DeleteRecordsRequestData request, RequestContext context) {
+        DeleteRecordsResponseData response = new DeleteRecordsResponseData();
+        List<CompletableFuture<?>> deletions = new ArrayList<>();
+        for (DeleteRecordsTopic topic : request.topics()) {
+            DeleteRecordsTopicResult topicResponse = new DeleteRecordsTopicResult().setName(topic.name());
+            response.topics().add(topicResponse);
+            for (DeleteRecordsPartition partition : topic.partitions()) {
+                DeleteRecordsPartitionResult result =
+                        new DeleteRecordsPartitionResult().setPartitionIndex(partition.partitionIndex());
+                topicResponse.partitions().add(result);
+                PartitionName name = new PartitionName(topic.name(), partition.partitionIndex());
+                deletions.add(delete(name, partition.offset(), context.authorizer())
+                        .handle((start, failure) -> fill(result, start, failure)));
+            }
+        }
+        return CompletableFuture.allOf(deletions.toArray(CompletableFuture[]::new))
+                .thenApply(done -> Response.of(response));
+    }
+
+    private CompletableFuture<Long> delete(PartitionName name, long offset, RequestAuthorizer authorizer) {
+        try {
+            authorizer.require(Operation.DELETE, Resource.topic(name.topic()));
+            Partition leading = service.leading(name);
+            return leading.advanceLogStart(offset == HIGH_WATERMARK ? leading.highWatermark() : offset);
+        } catch (LogException refused) {
+            return CompletableFuture.failedFuture(refused);
+        }
+    }
+
+    private static @Nullable Void fill(
+            DeleteRecordsPartitionResult result, @Nullable Long start, @Nullable Throwable failure) {
+        if (failure != null) {
+            result.setErrorCode(DataErrors.ofRead(failure).code());
+        }
+        result.setLowWatermark(start == null ? NONE : start);
+        return null;
+    }
+}

@@ -1,0 +1,201 @@
+package io.flotilla.broker.kafka.group.consumer;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.flotilla.broker.group.CoordinatorLookup;
+import io.flotilla.broker.group.GroupCoordinator;
+import io.flotilla.broker.group.MemberKey;
+import io.flotilla.broker.group.Subscription;
+import io.flotilla.broker.group.TopicPattern;
+import io.flotilla.broker.kafka.RequestAuthorizer;
+import io.flotilla.metadata.MetadataImage;
+import io.flotilla.metadata.group.GroupEntry;
+import io.flotilla.metadata.group.GroupMember;
+import io.flotilla.metadata.group.MemberInfo;
+import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.protocol.error.Refused;
+import io.flotilla.raftlog.partition.PartitionId;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The members that use Kafka's consumer protocol (KIP-848): the coordinator assigns their partitions, and they poll for
+ * rebalances with heartbeats. The {@link GroupCoordinator} treats them like gRPC members, and one group can have both.
+ *
+ * <p>What each member was sent is kept in memory only, so a new coordinator requires a complete heartbeat.
+ *
+ * <p>Threading: every method may be called by any thread and returns at once.
+ */
+public final class ConsumerGroupMembers {
+    /** The heartbeat interval of a member that waits for partitions, since the broker cannot push to it. */
+    private static final Duration WAITING_HEARTBEAT_INTERVAL = Duration.ofMillis(500);
+
+    /** The number of tracked members at which those that have left are first evicted. */
+    private static final int REMEMBERED_MIN = 1_000;
+
+    private final CoordinatorLookup access;
+    private final TopicNamesVersion topicNamesVersion = new TopicNamesVersion();
+
+    @GuardedBy("this")
+    private final Map<MemberKey, MemberState> known = new HashMap<>();
+
+    @GuardedBy("this")
+    private long term;
+
+    @GuardedBy("this")
+    private int rememberedMax = REMEMBERED_MIN;
+
+    public ConsumerGroupMembers(CoordinatorLookup access) {
+        this.access = access;
+    }
+
+    /** Joins a new member, or rejoins one that has released all its partitions. */
+    CompletableFuture<HeartbeatResult> join(
+            String group, MemberInfo info, Heartbeat heartbeat, RequestAuthorizer authorizer) {
+        return access.call(coordinator -> {
+            Subscription wanted = heartbeat.subscription(Subscription.NONE);
+            MemberKey key = new MemberKey(group, info.id());
+            MetadataImage image = coordinator.image();
+            return coordinator
+                    .join(group, info, topicsOf(wanted, image, authorizer), false)
+                    .thenCompose(joined -> coordinator.acknowledge(key, Integer.MAX_VALUE))
+                    .thenApply(done -> resultFor(coordinator, key, MemberState.joining(wanted), image, true));
+        });
+    }
+
+    /** Handles a heartbeat, and acknowledges the revocations that it shows to be complete. */
+    CompletableFuture<HeartbeatResult> heartbeat(MemberKey key, Heartbeat heartbeat, RequestAuthorizer authorizer) {
+        return access.call(coordinator -> {
+            GroupMember before = member(coordinator, key);
+            coordinator.heartbeat(key);
+            MemberState member = known(coordinator, key, heartbeat, before);
+            if (!member.acceptsEpoch(heartbeat, before)) {
+                throw new Refused(
+                        ErrorCode.FENCED_MEMBER_EPOCH,
+                        "member '" + key + "' names epoch " + heartbeat.epoch() + " and is at " + before.epoch()
+                                + ": stop reading, and join again");
+            }
+            MemberState after = member.after(heartbeat);
+            MetadataImage image = coordinator.image();
+            return follow(coordinator, key, member, after, image, authorizer)
+                    .thenCompose(done -> coordinator.acknowledge(key, after.releasedVersion(member(coordinator, key))))
+                    .thenApply(done -> resultFor(coordinator, key, after, image, heartbeat.complete()));
+        });
+    }
+
+    /** @param keepPlace whether a static member keeps its assignment */
+    CompletableFuture<Void> leave(MemberKey key, boolean keepPlace) {
+        return access.call(coordinator -> {
+            member(coordinator, key);
+            synchronized (this) {
+                known.remove(key);
+            }
+            return coordinator.leave(key, keepPlace);
+        });
+    }
+
+    /** Returns a member's topic pattern, if it has one and this coordinator knows it. */
+    public synchronized Optional<String> pattern(MemberKey key) {
+        return Optional.ofNullable(known.get(key))
+                .flatMap(member -> member.subscription().pattern())
+                .map(TopicPattern::text);
+    }
+
+    private static GroupMember member(GroupCoordinator coordinator, MemberKey key) {
+        Optional<GroupEntry> group = coordinator.groups().group(key.group());
+        if (group.filter(entry -> entry.hasMembers() && entry.classic().isPresent())
+                .isPresent()) {
+            throw new Refused(
+                    ErrorCode.GROUP_NOT_EMPTY,
+                    "group '" + key.group() + "' has members with group.protocol=classic; stop them first");
+        }
+        return coordinator.member(key).orElseThrow(() -> GroupCoordinator.unknownMember(key));
+    }
+
+    /** Returns the member's tracked state. A member that is new to this coordinator must send a complete heartbeat. */
+    private synchronized MemberState known(
+            GroupCoordinator coordinator, MemberKey key, Heartbeat heartbeat, GroupMember now) {
+        forgetOtherTerms(coordinator);
+        @Nullable MemberState member = known.get(key);
+        if (member != null) {
+            return member;
+        }
+        if (!heartbeat.complete()) {
+            throw new Refused(
+                    ErrorCode.LEADER_NOT_READY,
+                    "this broker has just become coordinator of group '" + key.group() + "'; say everything once more");
+        }
+        boolean wants = heartbeat.names().isPresent() || heartbeat.pattern().isPresent();
+        return MemberState.returning(wants ? Subscription.NONE : Subscription.to(now.topics()), heartbeat.epoch());
+    }
+
+    @GuardedBy("this")
+    private void forgetOtherTerms(GroupCoordinator coordinator) {
+        if (coordinator.term() != term) {
+            term = coordinator.term();
+            known.clear();
+        }
+    }
+
+    /** Updates the member's topics if its subscription, or what its pattern matches, has changed. */
+    private CompletableFuture<Void> follow(
+            GroupCoordinator coordinator,
+            MemberKey key,
+            MemberState before,
+            MemberState after,
+            MetadataImage image,
+            RequestAuthorizer authorizer) {
+        boolean asBefore = after.subscription().equals(before.subscription())
+                && (after.subscription().pattern().isEmpty() || after.matched() == topicNamesVersion.versionIn(image));
+        if (!asBefore) {
+            SortedSet<String> topics = topicsOf(after.subscription(), image, authorizer);
+            if (!topics.equals(member(coordinator, key).topics())) {
+                return coordinator.subscribe(key, topics);
+            }
+        }
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /** A pattern matches only topics that the member may describe. */
+    private static SortedSet<String> topicsOf(Subscription wanted, MetadataImage image, RequestAuthorizer authorizer) {
+        SortedSet<String> topics = new TreeSet<>(wanted.topics(image));
+        topics.removeIf(topic -> !wanted.names().contains(topic) && !authorizer.mayDescribeTopic(topic));
+        return topics;
+    }
+
+    private HeartbeatResult resultFor(
+            GroupCoordinator coordinator, MemberKey key, MemberState member, MetadataImage image, boolean everything) {
+        coordinator.requireCoordinator();
+        GroupMember now = member(coordinator, key);
+        boolean changed = everything || !now.owned().keySet().equals(member.assigned());
+        remember(coordinator, key, member.after(now, topicNamesVersion.versionIn(image)));
+        Duration interval = coordinator
+                .settings()
+                .heartbeatInterval(Duration.ofMillis(now.info().sessionTimeoutMillis()));
+        Set<PartitionId> target = coordinator
+                .groups()
+                .group(key.group())
+                .map(entry -> entry.group().targetOf(key.memberId()))
+                .orElse(Set.of());
+        boolean waits = !now.owned().keySet().containsAll(target);
+        return new HeartbeatResult(
+                now,
+                changed,
+                waits && interval.compareTo(WAITING_HEARTBEAT_INTERVAL) > 0 ? WAITING_HEARTBEAT_INTERVAL : interval);
+    }
+
+    private synchronized void remember(GroupCoordinator coordinator, MemberKey key, MemberState member) {
+        forgetOtherTerms(coordinator);
+        known.put(key, member);
+        if (known.size() > rememberedMax) {
+            known.keySet().removeIf(one -> coordinator.member(one).isEmpty());
+            rememberedMax = Math.max(REMEMBERED_MIN, 2 * known.size());
+        }
+    }
+}

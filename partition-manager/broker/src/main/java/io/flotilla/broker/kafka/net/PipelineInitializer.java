@@ -1,0 +1,117 @@
+package io.flotilla.broker.kafka.net;
+
+import io.flotilla.broker.access.ClientConnection;
+import io.flotilla.broker.access.Security;
+import io.flotilla.broker.kafka.ConnectionThrottle;
+import io.flotilla.broker.kafka.Handlers;
+import io.flotilla.broker.kafka.ProduceOrder;
+import io.flotilla.broker.kafka.RefusalLog;
+import io.flotilla.broker.kafka.RequestAuthorizer;
+import io.flotilla.broker.kafka.RequestContext;
+import io.flotilla.broker.kafka.codec.KafkaRequest;
+import io.flotilla.broker.produce.ByteBudget;
+import io.flotilla.metadata.access.Principal;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.ssl.OptionalSslHandler;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.timeout.IdleStateHandler;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/**
+ * Sets up the Netty pipeline of each connection, with the state that the port's connections share.
+ *
+ * <p>Threading: safe for all threads.
+ */
+final class PipelineInitializer {
+    /** How long a response may stall while others wait for its memory. */
+    private static final Duration WRITE_STALL_MAX = Duration.ofSeconds(30);
+
+    private final KafkaLimits limits;
+    private final ByteBudget budget;
+    private final Overdraft overdraft = new Overdraft();
+    private final ByteBudget fetched;
+    private final Executor requests;
+    private final Optional<Security> security;
+    private final RefusalLog log = new RefusalLog();
+
+    /**
+     * @param budget limits the bytes of requests that have no response yet
+     * @param fetched limits the bytes of records that clients have not read yet
+     * @param requests runs requests
+     * @param security empty if it is off
+     */
+    PipelineInitializer(
+            KafkaLimits limits, ByteBudget budget, ByteBudget fetched, Executor requests, Optional<Security> security) {
+        this.limits = limits;
+        this.budget = budget;
+        this.fetched = fetched;
+        this.requests = requests;
+        this.security = security;
+    }
+
+    /** Serves the requests of {@code channel} with {@code handlers}. */
+    void serve(Channel channel, Handlers handlers) {
+        ReadingClock reading = new ReadingClock(channel.eventLoop().ticker()::nanoTime);
+        ProduceOrder order = new ProduceOrder(reading::elapsedNanos);
+        FrameDecoder decoder = new FrameDecoder(budget, overdraft, limits.requestBytesMax(), reading);
+        channel.pipeline()
+                .addLast(new IdleStateHandler(
+                        true, 0, WRITE_STALL_MAX.toMillis(), limits.idleMax().toMillis(), TimeUnit.MILLISECONDS));
+        String host = Connection.hostOf(channel);
+        if (security.isEmpty()) {
+            Function<KafkaRequest, RequestContext> callers =
+                    request -> new RequestContext(request.clientId(), host, request.version(), order);
+            channel.pipeline()
+                    .addLast(decoder, connection(channel, decoder, handlers, callers, ConnectionThrottle.UNLIMITED));
+            return;
+        }
+        Security checks = security.get();
+        ConnectionThrottle throttle = ConnectionThrottle.under(checks.quotaManager());
+        ClientConnection client = checks.clients().open(ClientConnection.Protocol.KAFKA, host, channel.remoteAddress());
+        var unused = channel.closeFuture().addListener(closed -> client.close());
+        Function<Principal, Connection> connections = principal -> connection(
+                channel,
+                decoder,
+                handlers,
+                request -> new RequestContext(
+                        request.clientId(),
+                        host,
+                        request.version(),
+                        RequestAuthorizer.of(client.requester(principal, request.clientId()), checks.authorizer()),
+                        throttle,
+                        order),
+                throttle);
+        channel.pipeline()
+                .addLast(tlsIfSpoken(checks.tls().orElseThrow().forKafka()))
+                .addLast(decoder)
+                .addLast(new AuthenticationHandler(decoder, handlers, checks, log, client, requests, connections));
+    }
+
+    private Connection connection(
+            Channel channel,
+            FrameDecoder decoder,
+            Handlers handlers,
+            Function<KafkaRequest, RequestContext> callers,
+            ConnectionThrottle throttle) {
+        return new Connection(
+                channel, decoder, handlers, callers, throttle, budget, fetched, limits.requestsMax(), requests);
+    }
+
+    /** Detects TLS by the first bytes. The handshake runs on request threads, so that it does not block the event loops. */
+    private OptionalSslHandler tlsIfSpoken(SslContext certificate) {
+        return new OptionalSslHandler(certificate) {
+            @Override
+            protected SslHandler newSslHandler(ChannelHandlerContext context, SslContext tls) {
+                SslHandler handler = tls.newHandler(context.alloc(), requests);
+                handler.setHandshakeTimeoutMillis(AuthenticationHandler.LOGIN_TIME_MAX.toMillis());
+                return handler;
+            }
+        };
+    }
+}

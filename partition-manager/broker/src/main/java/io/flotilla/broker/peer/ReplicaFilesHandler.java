@@ -1,0 +1,122 @@
+package io.flotilla.broker.peer;
+
+import com.google.protobuf.UnsafeByteOperations;
+import io.flotilla.broker.internal.v1.DescribeReplicaRequest;
+import io.flotilla.broker.internal.v1.DescribeReplicaResponse;
+import io.flotilla.broker.internal.v1.DescribeSegmentsRequest;
+import io.flotilla.broker.internal.v1.DescribeSegmentsResponse;
+import io.flotilla.broker.internal.v1.ReadSegmentRequest;
+import io.flotilla.broker.internal.v1.ReadSegmentResponse;
+import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.protocol.error.Refused;
+import io.flotilla.raftlog.catchup.ReplicaSource;
+import io.flotilla.raftlog.partition.replica.ReplicaExports;
+import io.flotilla.raftlog.raft.GroupId;
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Serves this broker's replica files to other brokers. It has its own threads, because the first manifest of a large replica
+ * requires reading all of it, and clients must not wait for that.
+ *
+ * <p>Threading: safe for all threads.
+ */
+public final class ReplicaFilesHandler implements AutoCloseable {
+    private static final int THREADS = 2;
+    private static final int WAITING_MAX = 64;
+    private static final int LENGTH_MAX = 16 << 20;
+
+    private final String clusterId;
+    private final ReplicaExports exports;
+    private final ThreadPoolExecutor threads;
+
+    public ReplicaFilesHandler(String clusterId, ReplicaExports exports) {
+        this.clusterId = clusterId;
+        this.exports = exports;
+        AtomicInteger number = new AtomicInteger();
+        this.threads = new ThreadPoolExecutor(
+                THREADS, THREADS, 1, TimeUnit.MINUTES, new ArrayBlockingQueue<>(WAITING_MAX), task -> {
+                    Thread thread = new Thread(task, "flotilla-served-replicas-" + number.getAndIncrement());
+                    thread.setDaemon(true);
+                    return thread;
+                });
+        this.threads.allowCoreThreadTimeOut(true);
+    }
+
+    CompletableFuture<DescribeReplicaResponse> describe(DescribeReplicaRequest request) {
+        InternalRequests.requireCluster(clusterId, request.getClusterId());
+        GroupId group = InternalRequests.groupOf(request.getGroupId());
+        return run(() -> DescribeReplicaResponse.newBuilder()
+                .setManifest(UnsafeByteOperations.unsafeWrap(
+                        exports.manifest(group, request.getMinIndex()).encode()))
+                .build());
+    }
+
+    CompletableFuture<ReadSegmentResponse> read(ReadSegmentRequest request) {
+        InternalRequests.requireCluster(clusterId, request.getClusterId());
+        GroupId group = InternalRequests.groupOf(request.getGroupId());
+        if (request.getBaseOffset() < 0
+                || request.getPosition() < 0
+                || request.getLength() < 1
+                || request.getLength() > LENGTH_MAX) {
+            throw new Refused(
+                    ErrorCode.INVALID_REQUEST,
+                    "cannot read " + request.getLength() + " bytes from byte " + request.getPosition() + " of segment "
+                            + request.getBaseOffset() + "; ask for 1 to " + LENGTH_MAX);
+        }
+        return run(() -> ReadSegmentResponse.newBuilder()
+                .setData(UnsafeByteOperations.unsafeWrap(
+                        exports.read(group, request.getBaseOffset(), request.getPosition(), request.getLength())))
+                .build());
+    }
+
+    DescribeSegmentsResponse digests(DescribeSegmentsRequest request) {
+        InternalRequests.requireCluster(clusterId, request.getClusterId());
+        try {
+            return DigestMessages.encode(exports.digests(InternalRequests.groupOf(request.getGroupId())));
+        } catch (ReplicaSource.Gone gone) {
+            throw new Refused(ErrorCode.BROKER_NOT_AVAILABLE, String.valueOf(gone.getMessage()), Map.of(), gone);
+        }
+    }
+
+    private interface Work<T> {
+        T run() throws IOException;
+    }
+
+    private <T> CompletableFuture<T> run(Work<T> work) {
+        CompletableFuture<T> response = new CompletableFuture<>();
+        try {
+            threads.execute(() -> {
+                try {
+                    response.complete(work.run());
+                } catch (IOException unavailable) {
+                    response.completeExceptionally(new Refused(
+                            ErrorCode.BROKER_NOT_AVAILABLE,
+                            String.valueOf(unavailable.getMessage()),
+                            Map.of(),
+                            unavailable));
+                } catch (RuntimeException | Error failure) {
+                    response.completeExceptionally(failure);
+                }
+            });
+        } catch (RejectedExecutionException full) {
+            response.completeExceptionally(new Refused(
+                    ErrorCode.OVERLOADED,
+                    WAITING_MAX + " calls for replicas' files wait already; try again",
+                    Map.of(),
+                    full));
+        }
+        return response;
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+    }
+}

@@ -1,0 +1,168 @@
+package io.flotilla.raftlog.background;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A thread pool that runs short tasks in FIFO order on as few threads as can keep up. Waking a thread costs more than
+ * most steps in processing a Raft entry, so a task waits for a worker that is already running.
+ *
+ * <p>A task may still block. While tasks are queued, a monitor checks the queue every {@value #MONITOR_INTERVAL_MILLIS}
+ * ms and starts another worker if the queue has not advanced enough.
+ *
+ * <p>The callers bound the queue: each has at most a fixed number of tasks in it.
+ *
+ * <p>Threading: thread-safe.
+ */
+public final class WorkerPool implements Executor, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(WorkerPool.class);
+    private static final long MONITOR_INTERVAL_MILLIS = 2;
+    private static final long IDLE_SECONDS = 30;
+    private static final long CLOSE_SECONDS = 5;
+
+    /** Queued tasks per running worker above which another worker starts on a free processor. */
+    private static final int WAITING_PER_THREAD = 4;
+
+    private final int processors;
+    private final int threadsMax;
+    private final ThreadPoolExecutor threads;
+
+    @GuardedBy("this")
+    private final Queue<Runnable> queue = new ArrayDeque<>();
+
+    @GuardedBy("this")
+    private long taken;
+
+    @GuardedBy("this")
+    private int working;
+
+    @GuardedBy("this")
+    private boolean monitored;
+
+    /**
+     * @param processors the maximum number of workers while none of them blocks
+     * @param threadsMax the maximum number of workers when some block
+     */
+    public WorkerPool(int processors, int threadsMax, ThreadFactory factory) {
+        this.processors = processors;
+        this.threadsMax = threadsMax;
+        // The worker count bounds the number of threads.
+        this.threads = new ThreadPoolExecutor(
+                0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), factory);
+    }
+
+    /** Queues a task. If no thread can be created, the task stays queued until the next one is submitted. */
+    @Override
+    public void execute(Runnable task) {
+        if (threads.isShutdown()) {
+            throw new RejectedExecutionException("the pool is closed");
+        }
+        boolean needsWorker;
+        boolean needsWatcher;
+        synchronized (this) {
+            queue.add(task);
+            needsWorker = working == 0 || (working < processors / 2 && queue.size() > working * WAITING_PER_THREAD);
+            needsWatcher = !monitored && (!needsWorker || queue.size() > 1);
+            working += needsWorker ? 1 : 0;
+            monitored |= needsWatcher;
+        }
+        if (needsWorker) {
+            startWorker();
+        }
+        if (needsWatcher && !tryStart(this::monitor)) {
+            synchronized (this) {
+                monitored = false;
+            }
+        }
+    }
+
+    private void startWorker() {
+        if (!tryStart(this::work)) {
+            synchronized (this) {
+                working--;
+            }
+        }
+    }
+
+    private boolean tryStart(Runnable role) {
+        try {
+            threads.execute(role);
+            return true;
+        } catch (RejectedExecutionException closed) {
+            return false;
+        } catch (Error noThread) {
+            LOG.error("tasks wait, since there is no thread for them: {}", noThread.toString());
+            return false;
+        }
+    }
+
+    private void work() {
+        for (Runnable task = next(); task != null; task = next()) {
+            try {
+                task.run();
+            } catch (RuntimeException | Error failure) {
+                LOG.error("a task failed", failure);
+            }
+            Thread.interrupted(); // an interrupt was meant for that task, not for the next
+        }
+    }
+
+    private synchronized @Nullable Runnable next() {
+        Runnable task = queue.poll();
+        if (task == null) {
+            working--;
+        } else {
+            taken++;
+        }
+        return task;
+    }
+
+    private void monitor() {
+        while (!threads.isShutdown()) {
+            long takenBefore;
+            int waitingBefore;
+            synchronized (this) {
+                takenBefore = taken;
+                waitingBefore = queue.size();
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(MONITOR_INTERVAL_MILLIS));
+            synchronized (this) {
+                long moved = taken - takenBefore;
+                if (moved == 0 && queue.isEmpty()) {
+                    monitored = false;
+                    return;
+                }
+                if (moved >= waitingBefore || working >= (moved == 0 ? threadsMax : processors)) {
+                    continue;
+                }
+                working++;
+            }
+            startWorker();
+        }
+    }
+
+    /** Rejects new tasks and waits briefly for the queued ones. */
+    @Override
+    public void close() {
+        threads.shutdown();
+        try {
+            if (!threads.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
+                LOG.warn("shared threads are still busy after {} s", CLOSE_SECONDS);
+                threads.shutdownNow();
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

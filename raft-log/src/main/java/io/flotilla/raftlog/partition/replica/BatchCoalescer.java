@@ -1,0 +1,187 @@
+package io.flotilla.raftlog.partition.replica;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.flotilla.protocol.error.LogException;
+import io.flotilla.protocol.error.Refused;
+import io.flotilla.raftlog.partition.AppendChain;
+import io.flotilla.raftlog.partition.AppendResult;
+import io.flotilla.raftlog.partition.ProposalErrors;
+import io.flotilla.raftlog.partition.StorageSettings;
+import io.flotilla.raftlog.partition.entry.EntryFormat;
+import io.flotilla.raftlog.partition.state.AppendOutcomes;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Combines a stream of batches into Raft entries (group commit) and completes each batch with its own result. An entry
+ * costs consensus much more than a batch, so throughput depends on this; {@link BatchQueue} decides which batches share
+ * an entry.
+ *
+ * <p>No batch is rejected because the queue is long, since a later batch of the same sender could then overtake it. The
+ * listeners bound the queue by backpressure: they stop reading from senders. When an entry fails with a retriable
+ * error, every queued batch fails with it.
+ *
+ * <p>Threading: thread-safe. One of the threads that deliver a batch or a result proposes at a time, so that entries
+ * keep the order of their batches. Futures complete outside the lock, on that thread or on a Raft thread.
+ */
+final class BatchCoalescer {
+    /** The maximum number of batches in an entry, which also bounds the size of the result. */
+    static final int ENTRY_BATCHES_MAX = 1_024;
+
+    private final StorageSettings settings;
+    private final int entryBytesMax;
+    private final Function<List<ByteBuffer>, CompletableFuture<AppendOutcomes>> proposer;
+    private final Object lock = new Object();
+
+    @GuardedBy("lock")
+    private final BatchQueue<Pending> queue;
+
+    @GuardedBy("lock")
+    private boolean proposing;
+
+    /** Whether a split batch is in flight; no other entry may come between its parts. */
+    @GuardedBy("lock")
+    private boolean splitBatchInFlight;
+
+    /**
+     * @param proposer as {@link EntryProposer#append}
+     */
+    BatchCoalescer(StorageSettings settings, Function<List<ByteBuffer>, CompletableFuture<AppendOutcomes>> proposer) {
+        this.settings = settings;
+        this.entryBytesMax = settings.entryBytesMax() - EntryFormat.HEADER_BYTES;
+        this.proposer = proposer;
+        this.queue = new BatchQueue<>(entryBytesMax, ENTRY_BATCHES_MAX, settings.entriesInFlightMax());
+    }
+
+    private record Pending(ByteBuffer batch, AppendChain chain, CompletableFuture<AppendResult> result) {}
+
+    /** Completes with the batch's location in the log, or fails with a {@link LogException}. */
+    CompletableFuture<AppendResult> append(ByteBuffer batch, AppendChain chain) {
+        // A larger batch counts as one full entry, since its parts are proposed one at a time.
+        int bytes = Math.min(entryBytesMax, batch.remaining() + EntryFormat.BATCH_OVERHEAD_BYTES);
+        Pending pending = new Pending(batch.slice(), chain, new CompletableFuture<>());
+        synchronized (lock) {
+            Optional<Refused> refusal = chain.refusal();
+            if (refusal.isPresent()) {
+                return CompletableFuture.failedFuture(refusal.get());
+            }
+            queue.add(pending, bytes);
+        }
+        proposeWhilePossible();
+        return pending.result();
+    }
+
+    private boolean isSplit(BatchQueue.Entry<Pending> entry) {
+        return EntryProposer.needsParts(entry.batches().get(0).batch(), settings);
+    }
+
+    private void proposeWhilePossible() {
+        synchronized (lock) {
+            if (proposing) {
+                return; // that thread checks the queue again before it leaves
+            }
+            proposing = true;
+        }
+        for (Optional<BatchQueue.Entry<Pending>> next = next(); next.isPresent(); next = next()) {
+            BatchQueue.Entry<Pending> entry = next.get();
+            CompletableFuture<Void> unused =
+                    propose(entry).handle((outcome, failure) -> onCompletion(entry, outcome, failure));
+        }
+    }
+
+    private Optional<BatchQueue.Entry<Pending>> next() {
+        synchronized (lock) {
+            Optional<BatchQueue.Entry<Pending>> next = splitBatchInFlight ? Optional.empty() : queue.next();
+            proposing = next.isPresent();
+            splitBatchInFlight |= proposing && isSplit(next.get());
+            return next;
+        }
+    }
+
+    private CompletableFuture<AppendOutcomes> propose(BatchQueue.Entry<Pending> entry) {
+        try {
+            return proposer.apply(entry.batches().stream().map(Pending::batch).toList());
+        } catch (RuntimeException | Error bug) {
+            return CompletableFuture.failedFuture(bug); // otherwise the later batches would wait forever
+        }
+    }
+
+    private @Nullable Void onCompletion(
+            BatchQueue.Entry<Pending> entry, @Nullable AppendOutcomes outcome, @Nullable Throwable failure) {
+        if (outcome != null) {
+            release(entry);
+            complete(entry.batches(), outcome);
+        } else {
+            LogException cause = ProposalErrors.asLogException(failure);
+            List<Pending> failed;
+            synchronized (lock) {
+                release(entry);
+                failed = cause.code().retriable() ? abandon(entry.batches(), cause) : entry.batches();
+            }
+            fail(failed, cause);
+        }
+        proposeWhilePossible();
+        return null;
+    }
+
+    private void release(BatchQueue.Entry<Pending> entry) {
+        synchronized (lock) {
+            queue.release(entry);
+            splitBatchInFlight &= !isSplit(entry);
+        }
+    }
+
+    /**
+     * Empties the queue and breaks the chains atomically, so that no batch of these chains is added in between.
+     *
+     * @return {@code failed}, followed by the queued batches
+     */
+    private List<Pending> abandon(List<Pending> failed, LogException cause) {
+        List<Pending> all = new ArrayList<>(failed);
+        synchronized (lock) {
+            all.addAll(queue.drain());
+            for (Pending batch : all) {
+                boolean unused = batch.chain().failed(cause);
+            }
+        }
+        return all;
+    }
+
+    private static void complete(List<Pending> batches, AppendOutcomes outcome) {
+        int count = outcome.ofBatches().size();
+        if (count != batches.size()) {
+            String bug = count + " verdicts are not an answer to " + batches.size() + " batches";
+            fail(batches, ProposalErrors.asLogException(new IllegalStateException(bug)));
+            return;
+        }
+        for (int i = 0; i < count; i++) {
+            CompletableFuture<AppendResult> result = batches.get(i).result();
+            try {
+                result.complete(outcome.resultOf(i));
+            } catch (LogException refused) {
+                result.completeExceptionally(refused);
+            }
+        }
+    }
+
+    /** Returns the bytes of the batches that have no result yet, including their overhead. */
+    long pendingBytes() {
+        synchronized (lock) {
+            return queue.pendingBytes();
+        }
+    }
+
+    /** Fails every batch that is not in flight. */
+    void failWaiting(LogException cause) {
+        fail(abandon(List.of(), cause), cause);
+    }
+
+    private static void fail(List<Pending> batches, LogException cause) {
+        batches.forEach(batch -> batch.result().completeExceptionally(cause));
+    }
+}

@@ -1,0 +1,405 @@
+package io.flotilla.raftlog.raft.ratis.election;
+
+import static java.util.Objects.requireNonNull;
+
+import io.flotilla.raftlog.background.BackgroundTask;
+import io.flotilla.raftlog.background.DaemonThreads;
+import io.flotilla.raftlog.raft.ratis.election.FastFailoverRules.Timeouts;
+import io.flotilla.raftlog.raft.ratis.election.FastFailoverRules.View;
+import io.flotilla.raftlog.raft.ratis.net.MessageType;
+import io.flotilla.raftlog.raft.ratis.net.Wire;
+import io.flotilla.raftlog.raft.ratis.rpc.PendingCalls;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.RaftServerProtocol;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.util.ProtoUtils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Starts elections in the groups of a failed leader without waiting for the followers' election timeouts. It uses a
+ * variant of Pre-Vote (Raft dissertation, §9.6) in which a lost connection replaces the timeout.
+ *
+ * <p>A peer is lost when no connection to it has been open for about a third of an election timeout, because the
+ * connections of a dead process close at once. A server that loses its last connection probes the peer once, which
+ * reconnects if the peer is alive. A peer is also lost when nothing has been received from it for the mean election
+ * timeout. A member's own timer sleeps a whole timeout between checks, so it can take twice the maximum timeout.
+ *
+ * <p>In each group that the lost peer led, the remaining voters try one after another. A voter asks the others whether
+ * they have also lost the leader and have no newer entry, and starts an election if a majority agrees. This replaces
+ * Ratis's pre-vote, which members reject until the minimum election timeout has passed. A member that still hears from
+ * the leader rejects the request, so one broken link causes no election.
+ *
+ * <p>As with Pre-Vote, a live leader is deposed if it becomes reachable between the pre-vote and the vote. It finds out
+ * at its next ReadIndex round. A candidate that then reaches no peer keeps starting elections, each with a new term,
+ * until it does.
+ *
+ * <p>Threading: thread-safe. A timer thread schedules the steps, and calls into Ratis run on threads that may block.
+ */
+public final class FastFailover implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(FastFailover.class);
+
+    /** The delay between two voters' attempts; enough for an election within one region. */
+    private static final long STAGGER_MILLIS = 100;
+
+    /** Extra time for the other voters to detect the loss too. */
+    private static final long GRACE_MILLIS = 20;
+
+    /** How long a member that granted a pre-vote refrains from its own attempt, so that the candidate can win. */
+    private static final long PROMISE_MILLIS = 500;
+
+    /** After this many attempts the normal election timeouts are about to expire. */
+    private static final int ATTEMPTS_MAX = 5;
+
+    /** The number of checks for silent peers per silence timeout. */
+    private static final int CHECKS_PER_SILENCE = 15;
+
+    /** A check that is this many intervals late means that this process was paused, not that its peers were silent. */
+    private static final int LATE_TIMES = 3;
+
+    private static final long CLOSE_SECONDS = 2;
+
+    private final RaftServer server;
+    private final RaftPeerId self;
+    private final Wire wire;
+    private final PendingCalls pendingCalls;
+    private final Timeouts timeouts;
+    private final Consumer<Runnable> blocking;
+    private final ScheduledThreadPoolExecutor timer;
+    private final Map<RaftPeerId, Long> brokenSinceNanos = new ConcurrentHashMap<>();
+    /** The peers that have been connected, and whether each is silent. */
+    private final Map<RaftPeerId, Boolean> silent = new ConcurrentHashMap<>();
+
+    /** By group, when this member last requested and last granted a pre-vote. */
+    private final Map<UUID, Long> requestedNanos = new ConcurrentHashMap<>();
+
+    private final Map<UUID, Long> promisedNanos = new ConcurrentHashMap<>();
+
+    private long checkedNanos = System.nanoTime();
+    private volatile long awakeSinceNanos = System.nanoTime();
+
+    /** @param blocking runs tasks that may block on a member's lock or the disk */
+    public FastFailover(
+            RaftServer server,
+            RaftPeerId self,
+            Wire wire,
+            PendingCalls pendingCalls,
+            Timeouts timeouts,
+            Consumer<Runnable> blocking) {
+        this.server = server;
+        this.self = self;
+        this.wire = wire;
+        this.pendingCalls = pendingCalls;
+        this.timeouts = timeouts;
+        this.blocking = blocking;
+        this.timer = new ScheduledThreadPoolExecutor(1, DaemonThreads.named(self + "-raft-lost"));
+        timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // ends with the timer
+    public void start() {
+        long millis = Math.max(1, timeouts.silenceMillis() / CHECKS_PER_SILENCE);
+        BackgroundTask look = new BackgroundTask("looking for silent leaders", () -> checkSilentPeers(millis));
+        timer.scheduleWithFixedDelay(look, millis, millis, TimeUnit.MILLISECONDS);
+    }
+
+    /** Reports a broken lane. A lane from this server to itself, which a request to the leader can open, is ignored. */
+    public void onConnectionLost(RaftPeerId peer) {
+        if (!peer.equals(self)
+                && wire.silentMillis(peer).isEmpty()
+                && brokenSinceNanos.putIfAbsent(peer, System.nanoTime()) == null) {
+            blocking.accept(() -> probe(peer));
+            schedule(timeouts.leaseMillis() + GRACE_MILLIS, () -> blocking.accept(() -> scheduleElections(peer)));
+        }
+    }
+
+    /** Reports a connected lane. */
+    public void onConnected(RaftPeerId peer) {
+        if (!peer.equals(self)) {
+            brokenSinceNanos.remove(peer);
+            silent.putIfAbsent(peer, false);
+        }
+    }
+
+    /** Finds the peers that have become silent. After a pause of this process, all peers get the full timeout again. */
+    private void checkSilentPeers(long everyMillis) {
+        long now = System.nanoTime();
+        if (now - checkedNanos > TimeUnit.MILLISECONDS.toNanos(LATE_TIMES * everyMillis)) {
+            awakeSinceNanos = now;
+        }
+        checkedNanos = now;
+        silent.replaceAll((peer, before) -> {
+            boolean is = isSilent(peer);
+            if (is && !before) {
+                blocking.accept(() -> scheduleElections(peer));
+            }
+            return is;
+        });
+    }
+
+    private boolean isSilent(RaftPeerId peer) {
+        return FastFailoverRules.isSilent(wire.silentMillis(peer), millisSince(awakeSinceNanos), timeouts);
+    }
+
+    private boolean isLost(RaftPeerId peer) {
+        Long since = brokenSinceNanos.get(peer);
+        return since != null ? millisSince(since) >= timeouts.leaseMillis() : isSilent(peer);
+    }
+
+    private static long millisSince(long nanos) {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanos);
+    }
+
+    /**
+     * Sends a pre-vote to the leader itself in order to reconnect. A live leader rejects it, and the response is
+     * ignored.
+     */
+    private void probe(RaftPeerId peer) {
+        for (RaftServer.Division member : membersLedBy(peer)) {
+            View view = viewOf(member);
+            if (FastFailoverRules.mayStartElection(view, peer)) {
+                CompletableFuture<RequestVoteReplyProto> unused = requestPreVote(member, view, peer);
+                return;
+            }
+        }
+    }
+
+    private void scheduleElections(RaftPeerId peer) {
+        List<RaftServer.Division> members = isLost(peer) ? membersLedBy(peer) : List.of();
+        for (RaftServer.Division member : members) {
+            List<RaftPeerId> left = remainingVoters(member, peer);
+            if (left.size() > 1) {
+                long millis = STAGGER_MILLIS * FastFailoverRules.rank(groupOf(member), self, left);
+                schedule(millis, () -> blocking.accept(() -> runPreVote(member, peer, 1)));
+            }
+        }
+        if (!members.isEmpty()) {
+            LOG.info("lost a leader peer={} groups={}", peer, members.size());
+        }
+    }
+
+    /** Returns the local members that follow the peer. */
+    private List<RaftServer.Division> membersLedBy(RaftPeerId peer) {
+        List<RaftServer.Division> members = new ArrayList<>();
+        for (RaftGroupId group : server.getGroupIds()) {
+            try {
+                RaftServer.Division member = server.getDivision(group);
+                DivisionInfo info = member.getInfo();
+                if (info.getLifeCycleState() == LifeCycle.State.RUNNING && peer.equals(info.getLeaderId())) {
+                    members.add(member);
+                }
+            } catch (IOException removed) { // skip only this group; the others still need an election
+                LOG.debug("group {} went while those of {} were looked for", group, peer, removed);
+            }
+        }
+        return members;
+    }
+
+    /**
+     * Returns the voters except the lost leader. The result is empty during a membership change or if this member is
+     * not a voter; the normal election timeouts apply then.
+     */
+    private List<RaftPeerId> remainingVoters(RaftServer.Division member, RaftPeerId lost) {
+        RaftConfiguration peers = member.getRaftConf();
+        List<RaftPeerId> voters =
+                peers.getCurrentPeers().stream().map(RaftPeer::getId).toList();
+        return peers.getPreviousPeers().isEmpty() && voters.contains(self) && voters.contains(lost)
+                ? voters.stream().filter(voter -> !voter.equals(lost)).toList()
+                : List.of();
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // a failed request counts as a rejected pre-vote
+    private void runPreVote(RaftServer.Division member, RaftPeerId lost, int round) {
+        View view = viewOf(member);
+        if (!isLost(lost) || !FastFailoverRules.mayStartElection(view, lost)) {
+            return;
+        }
+        if (isRecent(promisedNanos, groupOf(member))) {
+            retry(member, lost, round, PROMISE_MILLIS);
+            return;
+        }
+        requestedNanos.put(groupOf(member), System.nanoTime());
+        Collection<RaftPeerId> left = remainingVoters(member, lost);
+        int voters = left.size() + 1;
+        AtomicInteger granted = new AtomicInteger(1);
+        AtomicInteger unanswered = new AtomicInteger(left.size() - 1);
+        for (RaftPeerId other : left) {
+            if (!other.equals(self)) {
+                requestPreVote(member, view, other).whenComplete((reply, failure) -> {
+                    boolean supported =
+                            failure == null && reply.getServerReply().getSuccess();
+                    int count = supported ? granted.incrementAndGet() : granted.get();
+                    boolean last = unanswered.decrementAndGet() == 0;
+                    if (supported && count == FastFailoverRules.majority(voters)) {
+                        blocking.accept(() -> startElection(member, view, lost));
+                    } else if (last && count < FastFailoverRules.majority(voters)) {
+                        retry(member, lost, round, STAGGER_MILLIS * left.size());
+                    }
+                });
+            }
+        }
+    }
+
+    private void retry(RaftServer.Division member, RaftPeerId lost, int round, long millis) {
+        if (round < ATTEMPTS_MAX) {
+            schedule(millis, () -> blocking.accept(() -> runPreVote(member, lost, round + 1)));
+        }
+    }
+
+    /** Drops the state of a group whose member was removed. */
+    public void forget(UUID group) {
+        requestedNanos.remove(group);
+        promisedNanos.remove(group);
+    }
+
+    private static boolean isRecent(Map<UUID, Long> times, UUID group) {
+        Long nanos = times.get(group);
+        boolean is = nanos != null && millisSince(nanos) < PROMISE_MILLIS;
+        if (nanos != null && !is) {
+            times.remove(group, nanos);
+        }
+        return is;
+    }
+
+    private CompletableFuture<RequestVoteReplyProto> requestPreVote(
+            RaftServer.Division member, View view, RaftPeerId other) {
+        RequestVoteRequestProto request = RequestVoteRequestProto.newBuilder()
+                .setServerRequest(header(member, other))
+                .setPreVote(true)
+                .setCandidateTerm(view.term())
+                .setCandidateLastEntry(requireNonNull(view.last()).toProto())
+                .build();
+        return pendingCalls.call(
+                other,
+                MessageType.LEADER_LOST,
+                MessageType.LEADER_LOST_REPLY,
+                groupOf(member),
+                request,
+                RequestVoteReplyProto.class);
+    }
+
+    private RaftRpcRequestProto header(RaftServer.Division member, RaftPeerId to) {
+        return RaftRpcRequestProto.newBuilder()
+                .setRequestorId(self.getRaftPeerIdProto().getId())
+                .setReplyId(to.getRaftPeerIdProto().getId())
+                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(
+                        member.getMemberId().getGroupId()))
+                .build();
+    }
+
+    /**
+     * Starts an election by sending the member a TimeoutNow request in the leader's name (Raft dissertation, §3.10).
+     */
+    private void startElection(RaftServer.Division member, View view, RaftPeerId lost) {
+        if (isRecent(promisedNanos, groupOf(member))) { // granted to a voter of lower rank since the request
+            return;
+        }
+        RaftRpcRequestProto inItsName = header(member, self).toBuilder()
+                .setRequestorId(lost.getRaftPeerIdProto().getId())
+                .build();
+        try {
+            StartLeaderElectionReplyProto reply = ((RaftServerProtocol) member)
+                    .startLeaderElection(StartLeaderElectionRequestProto.newBuilder()
+                            .setServerRequest(inItsName)
+                            .setLeaderLastEntry(requireNonNull(view.last()).toProto())
+                            .build());
+            LOG.info(
+                    "stands for election, since the leader is lost group={} leader={} started={}",
+                    groupOf(member),
+                    lost,
+                    reply.getServerReply().getSuccess());
+        } catch (IOException | RuntimeException failure) { // the election timeout is the fallback
+            LOG.debug("could not stand for election group={}", groupOf(member), failure);
+        }
+    }
+
+    /** Handles another member's pre-vote request. */
+    RequestVoteReplyProto handlePreVote(RaftServer.Division member, RequestVoteRequestProto request) {
+        View view = viewOf(member);
+        RaftPeerId leader = view.leader();
+        boolean supports = FastFailoverRules.grantsPreVote(
+                view,
+                leader != null && isLost(leader),
+                request.getCandidateTerm(),
+                TermIndex.valueOf(request.getCandidateLastEntry()));
+        RaftRpcRequestProto asked = request.getServerRequest();
+        supports &= leader != null && !hasPriorityOver(member, leader, RaftPeerId.valueOf(asked.getRequestorId()));
+        if (supports) {
+            promisedNanos.put(groupOf(member), System.nanoTime());
+        }
+        LOG.debug("asked whether the leader is lost group={} leader={} supports={}", groupOf(member), leader, supports);
+        return RequestVoteReplyProto.newBuilder()
+                .setServerReply(RaftRpcReplyProto.newBuilder()
+                        .setRequestorId(asked.getRequestorId())
+                        .setReplyId(asked.getReplyId())
+                        .setRaftGroupId(asked.getRaftGroupId())
+                        .setSuccess(supports))
+                .setTerm(view.term())
+                .build();
+    }
+
+    /** Returns whether this member has also requested pre-votes and ranks before the other, which breaks the tie. */
+    private boolean hasPriorityOver(RaftServer.Division member, RaftPeerId lost, RaftPeerId other) {
+        UUID group = groupOf(member);
+        List<RaftPeerId> left = remainingVoters(member, lost);
+        return isRecent(requestedNanos, group)
+                && left.contains(other)
+                && FastFailoverRules.rank(group, self, left) < FastFailoverRules.rank(group, other, left);
+    }
+
+    private static View viewOf(RaftServer.Division member) {
+        DivisionInfo info = member.getInfo();
+        try {
+            return new View(
+                    info.isFollower(),
+                    info.getLeaderId(),
+                    info.getCurrentTerm(),
+                    member.getRaftLog().getLastEntryTermIndex());
+        } catch (IllegalStateException logClosed) { // the member is stopping
+            return new View(false, null, info.getCurrentTerm(), null);
+        }
+    }
+
+    private static UUID groupOf(RaftServer.Division member) {
+        return member.getMemberId().getGroupId().getUuid();
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // ends with the timer
+    private void schedule(long millis, Runnable task) {
+        try {
+            timer.schedule(task, millis, TimeUnit.MILLISECONDS);
+        } catch (RejectedExecutionException closed) {
+            LOG.debug("closed before its turn came");
+        }
+    }
+
+    @Override
+    public void close() {
+        DaemonThreads.stop(timer, CLOSE_SECONDS);
+    }
+}

@@ -1,0 +1,43 @@
+package io.flotilla.raftlog.raft.ratis.replication;
+
+import io.flotilla.raftlog.background.SerialTaskExecutor;
+import io.flotilla.raftlog.raft.ratis.net.Wire;
+import io.flotilla.raftlog.raft.ratis.rpc.CallIds;
+import io.flotilla.raftlog.raft.ratis.storage.HardStateSync;
+import java.util.List;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.protocol.RaftPeerId;
+
+/** The resources and settings that all appenders of one server share. */
+public interface AppenderContext {
+    Wire wire();
+
+    SerialTaskExecutor turns();
+
+    CallIds callIds();
+
+    HardStateSync hardStateSync();
+
+    PeerBudget budgetOf(RaftPeerId follower);
+
+    void sendHeartbeats(RaftPeerId follower, List<AppendEntriesRequestProto> heartbeats);
+
+    /** Runs a task that may block on a member's lock or the disk, outside the appenders' executor. */
+    void runBlocking(Runnable task);
+
+    void started(PipelinedAppender appender);
+
+    void stopped(PipelinedAppender appender);
+
+    int requestsInFlightMax();
+
+    long bytesInFlightMax();
+
+    /** Returns the interval of the heartbeat scheduler's ticks. */
+    long tickMillis();
+
+    /** Returns the longest time that a follower goes without a request. */
+    long heartbeatMillis();
+
+    long requestTimeoutMillis();
+}

@@ -1,0 +1,487 @@
+package io.flotilla.raftlog.raft.ratis.replication;
+
+import io.flotilla.raftlog.background.SerialTaskExecutor.SerialTask;
+import io.flotilla.raftlog.raft.ratis.net.Backoff;
+import io.flotilla.raftlog.raft.ratis.net.Message;
+import io.flotilla.raftlog.raft.ratis.net.MessageType;
+import io.flotilla.raftlog.raft.ratis.replication.InFlightAppends.Sent;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppenderBase;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.util.Timestamp;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Replicates the leader's log to one follower of one group with pipelined AppendEntries requests (Raft dissertation,
+ * §3.5 and §10.2.2). It has no thread. It runs as a serial task on a shared pool after new entries, a response, a lost
+ * connection, and on ticks of the {@link HeartbeatScheduler}.
+ *
+ * <p>Only the bookkeeping of {@link LogAppenderBase} is used. Its daemon thread is never started, so its life cycle
+ * stays NEW. Ratis treats that as a running appender, and stopping it takes effect at once. That is necessary because
+ * Ratis waits for the stop under its lock, which a running task may need. A task can therefore still run while the
+ * leader steps down. This is safe: a request carries the leader's term and is rejected by any member that knows a later
+ * one, and building a request fails once the local term has advanced, before which the log has no entry of a later
+ * term.
+ *
+ * <p>Threading: all state except the event queue is confined to the serial task.
+ */
+public final class PipelinedAppender extends LogAppenderBase {
+    private static final Logger LOG = LoggerFactory.getLogger(PipelinedAppender.class);
+
+    /** The most entries in one request. */
+    static final int ENTRIES_PER_REQUEST_MAX = 1024;
+
+    private static final long FIRST_PAUSE_MILLIS = 20;
+
+    /** An event from another thread, handled in the task's next run. */
+    private interface Event {
+        void happened();
+    }
+
+    private final AppenderContext context;
+    private final UUID group;
+    private final SerialTask serialTask;
+    private final PeerBudget budget;
+    private final InFlightAppends inFlightAppends;
+    private final PendingHeartbeats heartbeats = new PendingHeartbeats();
+    private final InstallSnapshotSender installSnapshots;
+    private final AppendEntriesRequestFactory requests;
+    private final Queue<Event> events = new ConcurrentLinkedQueue<>();
+    private volatile boolean heartbeatRequested;
+    private boolean hardStateDurable;
+    private int failures;
+    private long pausedUntilNanos;
+    private boolean paused;
+
+    public PipelinedAppender(
+            RaftServer.Division server, LeaderState leaderState, FollowerInfo follower, AppenderContext context) {
+        super(server, leaderState, follower);
+        this.context = context;
+        this.group = server.getMemberId().getGroupId().getUuid();
+        this.serialTask = context.turns().register(this::runOnce);
+        this.budget = context.budgetOf(follower.getId());
+        this.inFlightAppends = new InFlightAppends(context.requestsInFlightMax(), context.bytesInFlightMax(), budget);
+        this.requests = new AppendEntriesRequestFactory(this);
+        this.installSnapshots = new InstallSnapshotSender(this);
+    }
+
+    UUID group() {
+        return group;
+    }
+
+    @Override
+    public void start() {
+        if (RemovedFollowerCheck.dropIfRemoved(this)) {
+            return;
+        }
+        context.started(this);
+        serialTask.schedule();
+    }
+
+    @Override
+    public CompletableFuture<LifeCycle.State> stopAsync() {
+        CompletableFuture<LifeCycle.State> stopped = super.stopAsync();
+        context.stopped(this);
+        serialTask.schedule();
+        return stopped;
+    }
+
+    /** Never called: there is no daemon. */
+    @Override
+    public void run() {
+        throw new IllegalStateException(this + " has no thread of its own");
+    }
+
+    @Override
+    public void notifyLogAppender() {
+        serialTask.schedule();
+    }
+
+    @Override
+    public void triggerHeartbeat() {
+        heartbeatRequested = true;
+        serialTask.schedule();
+    }
+
+    /** All appenders share one sequence, so a response from an earlier term is never mistaken for a current one. */
+    @Override
+    public long getCallId() {
+        return context.callIds().peek();
+    }
+
+    @Override
+    public Comparator<Long> getCallIdComparator() {
+        return Comparator.naturalOrder();
+    }
+
+    @Override
+    public boolean hasPendingDataRequests() {
+        return !inFlightAppends.isEmpty();
+    }
+
+    // Events from other threads.
+
+    public void onAppendEntriesReply(AppendEntriesReplyProto reply) {
+        enqueue(() -> onReply(reply));
+    }
+
+    public void onInstallSnapshotReply(long call, InstallSnapshotReplyProto reply) {
+        enqueue(() -> installSnapshots.onReply(call, reply));
+    }
+
+    /** Reports that the follower responded to a request with an error. */
+    public void onRequestFailed(long call, String why) {
+        enqueue(() -> onFailure(call, why));
+    }
+
+    /** Reports that requests sent over the bulk lane may have been lost. */
+    public void connectionLost() {
+        enqueue(this::resendAll);
+    }
+
+    public void connected() {
+        enqueue(() -> paused = false);
+    }
+
+    private void enqueue(Event event) {
+        events.add(event);
+        serialTask.schedule();
+    }
+
+    /**
+     * Handles one tick of the heartbeat scheduler. If a heartbeat is due, it is added to the batch for this follower.
+     * If the serial task is running, it sends its own heartbeat afterward.
+     *
+     * @param heartbeats whether every follower gets a heartbeat on this tick
+     */
+    void tick(boolean heartbeats, List<AppendEntriesRequestProto> due) {
+        boolean now = serialTask.tryRunInline(() -> {
+            if (!isRunning()) {
+                clearPending();
+                return;
+            }
+            expire();
+            getLeaderState().checkHealth(getFollower());
+            if (heartbeats) {
+                checkLearner();
+            }
+            boolean isDue = heartbeatRequested || heartbeats || lacksCommit();
+            if (isDue && hardStateDurable) {
+                heartbeatRequested = false;
+                heartbeat().ifPresent(due::add);
+            } else if (isDue) {
+                triggerHeartbeat(); // from the serial task, which may wait for the disk
+            }
+            if (hasAppendEntries() || !events.isEmpty()) {
+                serialTask.schedule();
+            }
+        });
+        if (!now && heartbeats) {
+            triggerHeartbeat();
+        }
+    }
+
+    /**
+     * Makes Ratis check a learner's progress (Raft dissertation, §4.2.1). Ratis does that itself only when the learner
+     * accepts entries or the group is idle. In a busy group it would never give up on an unresponsive learner, and no
+     * other membership change can start until it does.
+     */
+    private void checkLearner() {
+        if (getLeaderState().isFollowerBootstrapping(getFollower())) {
+            getLeaderState().onFollowerSuccessAppendEntries(getFollower());
+        }
+    }
+
+    /** Returns whether the follower has all entries and needs a heartbeat to learn that they are committed. */
+    private boolean lacksCommit() {
+        FollowerInfo follower = getFollower();
+        return inFlightAppends.isEmpty()
+                && !hasAppendEntries()
+                && follower.getCommitIndex() < getRaftLog().getLastCommittedIndex()
+                && follower.getLastRpcResponseTime().elapsedTimeMs() < context.heartbeatMillis() * 2;
+    }
+
+    // The serial task.
+
+    private void runOnce() {
+        processEvents();
+        if (!isRunning()) {
+            clearPending();
+            return;
+        }
+        try {
+            if (heartbeatRequested) {
+                heartbeatRequested = false;
+                heartbeat().ifPresent(request -> context.sendHeartbeats(getFollowerId(), List.of(request)));
+            }
+            if (isPaused()) {
+                return;
+            }
+            TermIndex firstAvailable = continuesAtLogStart() ? null : shouldNotifyToInstallSnapshot();
+            if (firstAvailable != null) {
+                installSnapshots.send(firstAvailable);
+            } else {
+                sendEntries();
+            }
+        } catch (IOException | RuntimeException failure) {
+            if (isRunning()) {
+                LOG.warn("{} could not send", this, failure);
+                pause();
+            }
+        }
+    }
+
+    /**
+     * Returns whether the follower's snapshot ends immediately before the leader's log. If the entry before the first
+     * one is purged, Ratis wants to send InstallSnapshot, to which the follower would give the same response forever.
+     * It needs the first entry instead.
+     */
+    private boolean continuesAtLogStart() {
+        long next = getFollower().getNextIndex();
+        return next == getRaftLog().getStartIndex() && installSnapshots.continuesAt(next);
+    }
+
+    private void processEvents() {
+        for (Event event = events.poll(); event != null; event = events.poll()) {
+            event.happened();
+        }
+    }
+
+    private void clearPending() {
+        inFlightAppends.clear();
+        heartbeats.clear();
+    }
+
+    private void sendEntries() throws IOException {
+        if (!hasAppendEntries() || !inFlightAppends.hasCapacity() || !budget.hasCapacity(serialTask)) {
+            return;
+        }
+        syncHardState();
+        FollowerInfo follower = getFollower();
+        long next = follower.getNextIndex();
+        TermIndex previous = getPrevious(next);
+        if (previous == null && next > RaftLog.LEAST_VALID_LOG_INDEX && !installSnapshots.continuesAt(next)) {
+            return; // purged meanwhile; the next tick sends InstallSnapshot
+        }
+        Timestamp now = Timestamp.currentTime();
+        List<LogEntryProto> entries =
+                AppendEntriesReader.read(getRaftLog(), next, ENTRIES_PER_REQUEST_MAX, Message.BATCH_BYTES_MAX);
+        if (entries.isEmpty()) {
+            return;
+        }
+        long call = context.callIds().next();
+        AppendEntriesRequestProto request = requests.create(entries, previous, call);
+        long last = next + entries.size() - 1;
+        Sent sent = new Sent(next - 1, last, request.getSerializedSize(), now);
+        inFlightAppends.add(call, sent);
+        follower.increaseNextIndex(last + 1);
+        follower.updateLastRpcSendTime(false);
+        if (!context.wire().send(follower.getId(), Message.of(MessageType.APPEND, group, call, request))) {
+            resendAll();
+            pause();
+        } else if (hasAppendEntries() && inFlightAppends.hasCapacity()) {
+            serialTask.schedule(); // at the end of the queue, for fairness
+        }
+    }
+
+    /** Makes the leader's term durable before any peer learns of it. */
+    private void syncHardState() throws IOException {
+        if (!hardStateDurable) {
+            context.hardStateSync().ensureDurable(getServer());
+            hardStateDurable = true;
+        }
+    }
+
+    private Optional<AppendEntriesRequestProto> heartbeat() {
+        try {
+            syncHardState();
+            long call = context.callIds().next();
+            heartbeats.add(call, Timestamp.currentTime());
+            // Entries in flight may arrive after the heartbeat, so it must not check for them.
+            TermIndex previous =
+                    inFlightAppends.isEmpty() ? getPrevious(getFollower().getNextIndex()) : null;
+            AppendEntriesRequestProto request =
+                    getLeaderState().newAppendEntriesRequestProto(getFollower(), List.of(), previous, call);
+            getFollower().updateLastRpcSendTime(true);
+            return Optional.of(request);
+        } catch (IOException | RuntimeException failure) {
+            if (isRunning()) {
+                LOG.warn("{} could not make a heartbeat", this, failure);
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** Steps down if the term is later than the leader's. */
+    void stepDownIfStale(long term) {
+        context.runBlocking(() -> {
+            boolean unused = onFollowerTerm(term);
+        });
+    }
+
+    /** Sends InstallSnapshot. Ratis builds the request under the member's lock, so this runs on a blocking thread. */
+    void sendInstallSnapshot(long call, TermIndex firstAvailable) throws IOException {
+        syncHardState();
+        getFollower().updateLastRpcSendTime(false);
+        context.runBlocking(() -> {
+            if (isRunning()) {
+                MessageLite installSnapshot = newInstallSnapshotNotificationRequest(firstAvailable);
+                boolean unused = context.wire()
+                        .send(getFollowerId(), Message.of(MessageType.SNAPSHOT_NOTICE, group, call, installSnapshot));
+            }
+        });
+    }
+
+    long nextCallId() {
+        return context.callIds().next();
+    }
+
+    long tickMillis() {
+        return context.tickMillis();
+    }
+
+    // Responses.
+
+    private void onReply(AppendEntriesReplyProto reply) {
+        long call = reply.getServerReply().getCallId();
+        Timestamp heartbeatSentAt = heartbeats.remove(call);
+        Sent sent = inFlightAppends.remove(call);
+        if (!isRunning()) {
+            return;
+        }
+        Timestamp sentAt = sent != null ? sent.sentAt() : heartbeatSentAt;
+        if (reply.getResult() == AppendResult.NOT_LEADER) {
+            LOG.info("{} is told of term {}", this, reply.getTerm());
+            stepDownIfStale(reply.getTerm());
+            return;
+        }
+        if (sentAt == null && !isLateSuccess(reply)) {
+            return;
+        }
+        recordResponse(sentAt);
+        switch (reply.getResult()) {
+            case SUCCESS -> onSuccess(reply);
+            case INCONSISTENCY -> onRejection(sent, reply);
+            default -> LOG.warn("{} cannot make sense of {}", this, reply.getResult());
+        }
+        getLeaderState().onAppendEntriesReply(this, reply);
+    }
+
+    /**
+     * Returns whether the response to an abandoned request still counts. A success does, because the follower has those
+     * entries; a rejected request was already resent. The response must have the current term, because it may belong to
+     * an earlier leadership. Expected responses are not checked this way: a follower's first response to a new leader
+     * has the previous term.
+     */
+    private boolean isLateSuccess(AppendEntriesReplyProto reply) {
+        return reply.getResult() == AppendResult.SUCCESS
+                && reply.getTerm() == getServer().getInfo().getCurrentTerm();
+    }
+
+    /** Records that the follower is alive, and extends the lease from the time at which the request was sent. */
+    private void recordResponse(@Nullable Timestamp sentAt) {
+        failures = 0;
+        paused = false;
+        getFollower().updateLastRpcResponseTime();
+        if (sentAt != null && sentAt.compareTo(getFollower().getLastRespondedAppendEntriesSendTime()) > 0) {
+            getFollower().updateLastRespondedAppendEntriesSendTime(sentAt);
+        }
+    }
+
+    private void onSuccess(AppendEntriesReplyProto reply) {
+        FollowerInfo follower = getFollower();
+        follower.updateCommitIndex(reply.getFollowerCommit());
+        if (reply.getIsHearbeat()) {
+            return; // it says nothing about entries
+        }
+        inFlightAppends.acknowledged();
+        if (follower.updateMatchIndex(reply.getMatchIndex())) {
+            follower.updateNextIndex(reply.getMatchIndex() + 1);
+            getLeaderState().onFollowerSuccessAppendEntries(follower);
+        }
+    }
+
+    private void onRejection(@Nullable Sent refused, AppendEntriesReplyProto reply) {
+        FollowerInfo follower = getFollower();
+        long next = NextIndexRules.nextAfterRejection(
+                refused == null ? follower.getNextIndex() : refused.firstIndex(),
+                reply.getNextIndex(),
+                reply.getFollowerCommit(),
+                follower.getMatchIndex(),
+                refused == null);
+        LOG.info(
+                "{} goes from {} to {}, the follower asks for {}",
+                this,
+                follower.getNextIndex(),
+                next,
+                reply.getNextIndex());
+        inFlightAppends.clear();
+        follower.setNextIndex(next);
+    }
+
+    private void onFailure(long call, String why) {
+        heartbeats.remove(call);
+        installSnapshots.onFailure(call);
+        if (inFlightAppends.remove(call) == null) {
+            return;
+        }
+        LOG.info("{} failed: {}", this, why);
+        resendAll();
+        pause();
+    }
+
+    private void resendAll() {
+        long oldestLost = inFlightAppends.oldest().map(Sent::firstIndex).orElse(Long.MAX_VALUE);
+        inFlightAppends.clear();
+        installSnapshots.reset();
+        FollowerInfo follower = getFollower();
+        if (oldestLost != Long.MAX_VALUE) {
+            follower.computeNextIndex(next -> NextIndexRules.nextAfterLoss(oldestLost, next, follower.getMatchIndex()));
+        }
+    }
+
+    private void expire() {
+        inFlightAppends
+                .oldest()
+                .filter(oldest -> oldest.sentAt().elapsedTimeMs() > context.requestTimeoutMillis())
+                .ifPresent(oldest -> {
+                    LOG.warn("{} got no answer to entries from {}", this, oldest.firstIndex());
+                    resendAll();
+                    pause();
+                });
+    }
+
+    private void pause() {
+        failures++;
+        paused = true;
+        pausedUntilNanos = System.nanoTime()
+                + 1_000_000L * Backoff.pauseMillis(failures, FIRST_PAUSE_MILLIS, context.heartbeatMillis());
+    }
+
+    private boolean isPaused() {
+        if (paused && System.nanoTime() - pausedUntilNanos >= 0) {
+            paused = false;
+        }
+        return paused;
+    }
+}

@@ -1,0 +1,47 @@
+package io.flotilla.raftlog.raft.ratis.storage;
+
+import io.flotilla.raftlog.raft.GroupId;
+import io.flotilla.raftlog.raft.LogPosition;
+import io.flotilla.raftlog.raft.Peer;
+import io.flotilla.raftlog.raft.ratis.mapping.RatisPeers;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.server.storage.RaftStorageImpl;
+
+/**
+ * Writes the initial configuration of a new group to Ratis's configuration file, creates the hard state watermark, and
+ * makes the group's first files durable (Raft dissertation, §4.4).
+ *
+ * <p>Ratis writes that file only when the first leader's first entry is applied. If all members stopped before then,
+ * none would know its peers after a restart, and the group would never elect a leader.
+ */
+public final class InitialConfiguration {
+    /** The index at which the first leader writes the same configuration. Ratis accepts no lower one. */
+    private static final long INDEX = 0;
+
+    private InitialConfiguration() {}
+
+    public static void write(GroupId group, RaftStorage storage, List<Peer> peers) throws IOException {
+        RaftConfigurationProto.Builder configuration = RaftConfigurationProto.newBuilder();
+        peers.forEach(peer -> configuration.addPeers(RatisPeers.toRatis(peer).getRaftPeerProto()));
+        // Atomic and synced; Ratis only logs a failure.
+        ((RaftStorageImpl) storage)
+                .writeRaftConfiguration(LogEntryProto.newBuilder()
+                        .setIndex(INDEX)
+                        .setConfigurationEntry(configuration)
+                        .build());
+        if (((RaftStorageImpl) storage).readRaftConfiguration() == null) {
+            throw new IOException("the peers of a new group could not be written to " + storage.getStorageDir());
+        }
+        Path directory = storage.getStorageDir().getRoot().toPath();
+        try (HardStateWatermarkFile watermark = HardStateWatermarkFile.open(group, directory)) {
+            watermark.write(HardStateWatermark.startingAt(LogPosition.NONE));
+            watermark.sync();
+        }
+        GroupDirectories.syncNew(directory);
+    }
+}

@@ -1,0 +1,18 @@
+package org.apache.ratis.server.impl;
+
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+
+/**
+ * A state machine that applies proposed entries without Ratis's client bookkeeping, and completes their proposals
+ * itself.
+ */
+public interface HostedStateMachine {
+    /** Applies the next committed proposal. Never throws. */
+    void apply(LogEntryProto entry);
+
+    /** Reports that a task of the member has failed on a shared thread, so the member must stop. */
+    void taskFailed(Throwable failure);
+
+    /** Returns whether the group is new and another member is its preferred first leader. */
+    boolean yieldsFirstTerm();
+}
