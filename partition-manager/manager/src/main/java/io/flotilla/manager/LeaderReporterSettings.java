@@ -1,6 +1,7 @@
 package io.flotilla.manager;
 
 import io.flotilla.metadata.Limits;
+import io.flotilla.raftlog.background.Backoff;
 import java.time.Duration;
 
 /**

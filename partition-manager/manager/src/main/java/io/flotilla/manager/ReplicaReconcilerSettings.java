@@ -1,5 +1,6 @@
 package io.flotilla.manager;
 
+import io.flotilla.raftlog.background.Backoff;
 import java.time.Duration;
 
 /**

@@ -6,6 +6,7 @@ import io.flotilla.metadata.MetadataCommand.AlterTopicConfig;
 import io.flotilla.metadata.MetadataCommand.DeleteTopic;
 import io.flotilla.metadata.MetadataCommand.UndeleteTopic;
 import io.flotilla.metadata.Topic;
+import io.flotilla.raftlog.background.Backoff;
 import io.flotilla.raftlog.raft.PeerId;
 import java.time.Duration;
 import java.util.Map;
@@ -122,14 +123,5 @@ class ReplicaCreationsTest {
         stepAt(4);
         assertThat(replicas.woken).hasSize(2);
         assertThat(replicas.present()).containsExactly(topic.partitionId(0));
-    }
-
-    @Test
-    void shouldDoubleUpToTheLongestPause() {
-        Backoff backoff = new Backoff(Duration.ofMillis(3), Duration.ofDays(1));
-
-        assertThat(backoff.pauseMillis(1)).isEqualTo(3);
-        assertThat(backoff.pauseMillis(5)).isEqualTo(48);
-        assertThat(backoff.pauseMillis(Integer.MAX_VALUE)).isEqualTo(86_400_000);
     }
 }

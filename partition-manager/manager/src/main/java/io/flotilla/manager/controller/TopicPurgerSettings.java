@@ -1,6 +1,6 @@
 package io.flotilla.manager.controller;
 
-import io.flotilla.manager.Backoff;
+import io.flotilla.raftlog.background.Backoff;
 import java.time.Duration;
 
 /**

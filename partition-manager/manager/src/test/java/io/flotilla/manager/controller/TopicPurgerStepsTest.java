@@ -2,7 +2,6 @@ package io.flotilla.manager.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.flotilla.manager.Backoff;
 import io.flotilla.manager.FakeMetadata;
 import io.flotilla.metadata.MetadataCommand.DeleteTopic;
 import io.flotilla.metadata.MetadataCommand.PurgeTopic;
@@ -10,6 +9,7 @@ import io.flotilla.metadata.MetadataCommand.UndeleteTopic;
 import io.flotilla.metadata.Topic;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
+import io.flotilla.raftlog.background.Backoff;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,8 @@
 package io.flotilla.raftlog.raft.ratis.net;
 
+import io.flotilla.raftlog.background.Backoff;
 import io.netty.buffer.ByteBufAllocator;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,8 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerLane {
     private static final int WAITING_MAX = 4096;
-    private static final long PAUSE_MILLIS_MIN = 20;
-    private static final long PAUSE_MILLIS_MAX = 1000;
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(20), Duration.ofSeconds(1));
 
     private final Runnable dial;
     private final long queuedBytesMax;
@@ -120,7 +121,7 @@ final class PeerLane {
     synchronized boolean notConnected() {
         dialing = false;
         failures++;
-        long millis = Backoff.pauseMillis(failures, PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX);
+        long millis = BACKOFF.pauseMillis(failures);
         long jitter = ThreadLocalRandom.current().nextLong(millis / 2 + 1);
         pausedUntilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis - jitter);
         if (!live.isEmpty()) {

@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Counts rejected connections and messages by reason. Each reason is logged at counts that are powers of two, so that a
- * persistent stranger cannot fill the log.
+ * peer that keeps retrying cannot fill the log.
  */
 public final class RejectionCounter {
     private static final Logger LOG = LoggerFactory.getLogger(RejectionCounter.class);

@@ -1,11 +1,12 @@
 package io.flotilla.raftlog.raft.ratis.replication;
 
+import io.flotilla.raftlog.background.Backoff;
 import io.flotilla.raftlog.background.SerialTaskExecutor.SerialTask;
-import io.flotilla.raftlog.raft.ratis.net.Backoff;
 import io.flotilla.raftlog.raft.ratis.net.Message;
 import io.flotilla.raftlog.raft.ratis.net.MessageType;
 import io.flotilla.raftlog.raft.ratis.replication.InFlightAppends.Sent;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +52,7 @@ public final class PipelinedAppender extends LogAppenderBase {
     /** The most entries in one request. */
     static final int ENTRIES_PER_REQUEST_MAX = 1024;
 
-    private static final long FIRST_PAUSE_MILLIS = 20;
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(20), Duration.ofMinutes(1));
 
     /** An event from another thread, handled in the task's next run. */
     private interface Event {
@@ -474,8 +475,8 @@ public final class PipelinedAppender extends LogAppenderBase {
     private void pause() {
         failures++;
         paused = true;
-        pausedUntilNanos = System.nanoTime()
-                + 1_000_000L * Backoff.pauseMillis(failures, FIRST_PAUSE_MILLIS, context.heartbeatMillis());
+        pausedUntilNanos =
+                System.nanoTime() + 1_000_000L * Math.min(BACKOFF.pauseMillis(failures), context.heartbeatMillis());
     }
 
     private boolean isPaused() {

@@ -1,4 +1,4 @@
-package io.flotilla.manager;
+package io.flotilla.raftlog.background;
 
 import com.google.errorprone.annotations.CheckReturnValue;
 import java.time.Duration;
