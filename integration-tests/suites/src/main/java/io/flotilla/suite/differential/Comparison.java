@@ -1,5 +1,6 @@
 package io.flotilla.suite.differential;
 
+import io.flotilla.suite.differential.wire.Exchange;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -16,7 +17,7 @@ final class Comparison {
     Comparison(List<Exchange> kafka, List<Exchange> flotilla) {
         if (kafka.size() != flotilla.size()) {
             throw new IllegalStateException(
-                    "Kafka was asked " + kafka.size() + " times, and Flotilla " + flotilla.size());
+                    "Kafka got " + kafka.size() + " requests, but Flotilla got " + flotilla.size());
         }
         for (int i = 0; i < kafka.size(); i++) {
             compare(kafka.get(i), flotilla.get(i));
@@ -37,7 +38,7 @@ final class Comparison {
 
     private void compare(Exchange kafka, Exchange flotilla) {
         if (!kafka.request().equals(flotilla.request()) || kafka.version() != flotilla.version()) {
-            throw new IllegalStateException("the clusters were asked for different things: " + kafka + ", " + flotilla);
+            throw new IllegalStateException("the clusters got different requests: " + kafka + ", " + flotilla);
         }
         Set<String> names = new LinkedHashSet<>(kafka.fields().keySet());
         names.addAll(flotilla.fields().keySet());
@@ -46,7 +47,7 @@ final class Comparison {
             fields++;
             String theirs = kafka.fields().getOrDefault(name, Difference.MISSING);
             String ours = flotilla.fields().getOrDefault(name, Difference.MISSING);
-            if (theirs.equals(ours) || missing.stream().anyMatch(name::startsWith)) {
+            if (isSame(theirs, ours) || missing.stream().anyMatch(name::startsWith)) {
                 continue;
             }
             if (theirs.equals(Difference.MISSING) || ours.equals(Difference.MISSING)) {
@@ -56,5 +57,10 @@ final class Comparison {
                             new Difference(kafka.request(), name, theirs, ours, List.of()), key -> new ArrayList<>())
                     .add(kafka.version());
         }
+    }
+
+    /** A list of structures is a field only while it is empty. Otherwise its elements are the fields that differ. */
+    private static boolean isSame(String theirs, String ours) {
+        return theirs.equals(ours) || Set.of(theirs, ours).equals(Set.of("[]", Difference.MISSING));
     }
 }

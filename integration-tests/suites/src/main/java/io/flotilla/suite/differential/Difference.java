@@ -7,10 +7,10 @@ import java.util.List;
  * way.
  */
 record Difference(String request, String field, String kafka, String flotilla, List<Integer> versions) {
-    static final String MISSING = "(no such field)";
+    static final String MISSING = "(missing)";
 
     @Override
     public String toString() {
-        return request + " | " + field + " | Kafka " + kafka + ", Flotilla " + flotilla + " | versions " + versions;
+        return request + " | " + field + " | Kafka " + kafka + " | Flotilla " + flotilla + " | versions " + versions;
     }
 }

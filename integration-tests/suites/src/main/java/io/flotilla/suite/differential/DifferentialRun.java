@@ -1,53 +1,36 @@
 package io.flotilla.suite.differential;
 
-import io.flotilla.cluster.ClusterSettings;
+import io.flotilla.cluster.Brokers;
 import io.flotilla.cluster.ProcessCluster;
 import io.flotilla.protocol.address.HostPort;
+import io.flotilla.suite.differential.scenario.Scenario;
+import io.flotilla.suite.differential.wire.Recording;
+import io.flotilla.suite.differential.wire.RecordingClient;
 import io.flotilla.suite.kafka.KafkaCluster;
 import io.flotilla.thirdparty.kafka.common.message.ApiMessageType;
 import io.flotilla.thirdparty.kafka.common.message.ApiVersionsResponseData.ApiVersion;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Starts one Kafka broker and one Flotilla broker, runs all scenarios against both, and compares the responses. */
+/**
+ * Starts a Kafka cluster and a Flotilla cluster for each setup, and runs the setup's scenarios against both.
+ *
+ * <p>Threading: all clusters run at the same time, because the scenarios spend most of their time waiting.
+ */
 final class DifferentialRun {
-    private static final int HEAP_MIB = 512;
-
-    /** Settings for both brokers that make their defaults equal. */
-    private static final Map<String, String> SETTINGS =
-            Map.of("auto.create.topics.enable", "false", "num.partitions", "1");
-
-    private static final List<RequestScenario> SCENARIOS = List.of(
-            ClusterScenarios::versions,
-            ClusterScenarios::topics,
-            ClusterScenarios::cluster,
-            TopicScenarios::create,
-            TopicScenarios::delete,
-            TopicScenarios::grow,
-            SettingScenarios::describe,
-            SettingScenarios::alter,
-            ProduceScenarios::append,
-            ProduceScenarios::refuse,
-            ProduceScenarios::idempotence,
-            ReadScenarios::fetch,
-            ReadScenarios::findOffsets,
-            ReadScenarios::endOfEpochs,
-            GroupScenarios::findCoordinator,
-            GroupScenarios::join,
-            OffsetScenarios::run,
-            GroupAdminScenarios::administer,
-            GroupAdminScenarios::heartbeat,
-            ReadScenarios::delete,
-            OperatorScenarios::run,
-            AccessScenarios::run);
+    private static final int CONCURRENT_SCENARIOS_MAX = 5;
 
     private final Path directory;
 
@@ -55,75 +38,84 @@ final class DifferentialRun {
         this.directory = directory;
     }
 
-    /**
-     * The result of a run.
-     *
-     * @param requests the number of requests sent to each broker
-     * @param fields the number of response fields compared
-     * @param intended the number of differences that are on the list of intended ones
-     * @param faults messages; empty if the run passed
-     */
-    record Result(int requests, int fields, int intended, List<String> faults) {}
+    /** The recordings of one scenario on both clusters. */
+    record Recorded(Recording kafka, Recording flotilla) {}
 
-    Result run() throws IOException {
-        Map<String, String> kafkaSettings = new HashMap<>(SETTINGS);
-        kafkaSettings.put("group.initial.rebalance.delay.ms", "0");
-        try (KafkaCluster kafka = KafkaCluster.start(new KafkaCluster.Settings(1, directory, HEAP_MIB, kafkaSettings));
-                ProcessCluster flotilla =
-                        ProcessCluster.start(new ClusterSettings(1, directory, HEAP_MIB, SETTINGS, true))) {
-            HostPort address = HostPort.parse(flotilla.bootstrapServers());
-            Map<ApiMessageType, ApiVersion> offered = RecordingClient.offeredAt(address);
-            List<Exchange> theirs = runScenarios(HostPort.parse(kafka.bootstrapServers()), offered);
-            List<Exchange> ours = runScenarios(address, offered);
-            write("kafka-answers.txt", theirs);
-            write("flotilla-answers.txt", ours);
-            return compare(theirs, ours, offered);
+    /** @param offered the APIs and versions that Flotilla supports */
+    record Result(List<Recorded> scenarios, Map<ApiMessageType, ApiVersion> offered) {}
+
+    Result run(List<ClusterSetup> setups) throws IOException {
+        List<Result> results = concurrently(
+                setups.stream().<Callable<Result>>map(setup -> () -> run(setup)).toList());
+        return new Result(
+                results.stream().flatMap(result -> result.scenarios().stream()).toList(),
+                results.get(0).offered());
+    }
+
+    private Result run(ClusterSetup setup) throws IOException {
+        Path home = directory.resolve(setup.name());
+        try (KafkaCluster kafka = setup.prepareKafka(home);
+                ProcessCluster flotilla = setup.prepareFlotilla(home)) {
+            concurrently(List.of(Executors.callable(kafka::startAll), Executors.callable(flotilla::startAll)));
+            Map<ApiMessageType, ApiVersion> offered =
+                    RecordingClient.offeredAt(addresses(flotilla).get(0));
+            List<List<Recording>> both = concurrently(
+                    List.of(() -> runStages(setup, kafka, offered), () -> runStages(setup, flotilla, offered)));
+            return new Result(
+                    IntStream.range(0, setup.scenarios().size())
+                            .mapToObj(i ->
+                                    new Recorded(both.get(0).get(i), both.get(1).get(i)))
+                            .toList(),
+                    offered);
         }
     }
 
-    /** Saves the responses for inspection. A failed run keeps its directory. */
-    private void write(String file, List<Exchange> exchanges) throws IOException {
-        Files.write(
-                directory.resolve(file),
-                exchanges.stream().map(Exchange::toString).toList());
+    private static List<Recording> runStages(
+            ClusterSetup setup, Brokers brokers, Map<ApiMessageType, ApiVersion> offered) throws IOException {
+        List<Recording> recordings = new ArrayList<>();
+        for (List<Scenario> stage : setup.stages()) {
+            recordings.addAll(concurrently(stage.stream()
+                    .<Callable<Recording>>map(scenario -> () -> record(scenario, brokers, offered))
+                    .toList()));
+        }
+        return recordings;
     }
 
-    private static List<Exchange> runScenarios(HostPort address, Map<ApiMessageType, ApiVersion> offered)
-            throws IOException {
-        try (RecordingClient recordingClient = new RecordingClient(address, offered)) {
-            for (RequestScenario requestScenario : SCENARIOS) {
-                requestScenario.run(recordingClient);
+    /** A scenario that breaks off fails the suite, but does not keep the other scenarios from running. */
+    private static Recording record(Scenario scenario, Brokers brokers, Map<ApiMessageType, ApiVersion> offered) {
+        Recording recording = new Recording(scenario.name(), addresses(brokers), offered);
+        try (recording) {
+            scenario.steps().run(recording.connect(1), brokers);
+        } catch (IOException | RuntimeException failure) {
+            StringWriter trace = new StringWriter();
+            failure.printStackTrace(new PrintWriter(trace));
+            recording.fail(trace.toString());
+        }
+        return recording;
+    }
+
+    private static List<HostPort> addresses(Brokers brokers) {
+        return Stream.of(brokers.bootstrapServers().split(","))
+                .map(HostPort::parse)
+                .toList();
+    }
+
+    /** Returns the results in the order of the tasks, after all of them have ended. */
+    private static <T> List<T> concurrently(List<Callable<T>> tasks) throws IOException {
+        ExecutorService workers = Executors.newFixedThreadPool(CONCURRENT_SCENARIOS_MAX);
+        try {
+            List<T> results = new ArrayList<>();
+            for (Future<T> result : workers.invokeAll(tasks)) {
+                results.add(result.get());
             }
-            return recordingClient.exchanges();
+            return results;
+        } catch (ExecutionException failed) {
+            throw new IOException(failed.getMessage(), failed);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while the scenarios ran", interrupted);
+        } finally {
+            workers.shutdownNow();
         }
-    }
-
-    private static Result compare(
-            List<Exchange> kafka, List<Exchange> flotilla, Map<ApiMessageType, ApiVersion> offered) {
-        Comparison comparison = new Comparison(kafka, flotilla);
-        IntendedDifferences intended = IntendedDifferences.read();
-        List<String> faults = new ArrayList<>();
-        int covered = 0;
-        for (Difference difference : comparison.differences()) {
-            if (intended.covers(difference)) {
-                covered++;
-            } else {
-                faults.add("differs: " + difference);
-            }
-        }
-        intended.unused().forEach(line -> faults.add("no such difference any more, take the line out: " + line));
-        untestedApis(kafka, offered).forEach(type -> faults.add("offered, and no scene asks for it: " + type));
-        return new Result(kafka.size(), comparison.fields(), covered, faults);
-    }
-
-    private static Set<String> untestedApis(List<Exchange> exchanges, Map<ApiMessageType, ApiVersion> offered) {
-        Set<String> asked = exchanges.stream()
-                .map(exchange ->
-                        exchange.request().substring(0, exchange.request().indexOf(':')))
-                .collect(Collectors.toSet());
-        Set<String> missing =
-                offered.keySet().stream().map(type -> type.name).collect(Collectors.toCollection(TreeSet::new));
-        missing.removeAll(asked);
-        return missing;
     }
 }

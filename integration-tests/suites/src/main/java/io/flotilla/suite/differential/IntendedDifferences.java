@@ -4,39 +4,54 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * The reviewed list of intended differences. Each line is {@code request | field | reason}, where {@code *} matches any
- * text. A line that starts with a tilde is for a field in which Kafka's own response varies.
- */
+/** The reviewed list of intended differences. The header of its file describes the format. */
 final class IntendedDifferences {
     private static final String FILE = "intended-differences.txt";
-    private static final int COLUMNS = 3;
+    private static final int COLUMNS = 4;
     private static final String INTERMITTENT = "~";
 
-    /** One line of the list. */
-    private record Entry(String line, Pattern request, Pattern field) {
-        static Entry of(String line) {
-            String[] columns = line.split("\\|", -1);
-            if (columns.length != COLUMNS || columns[2].isBlank()) {
-                throw new IllegalStateException(FILE + " has '" + line + "'; write request | field | reason");
-            }
-            return new Entry(line, pattern(columns[0].replace(INTERMITTENT, "")), pattern(columns[1]));
-        }
+    /** The two justifications of a difference. */
+    enum Kind {
+        /** No client behaves differently because of it. */
+        HARMLESS,
+        /** Users can encounter it, and the manual says so. */
+        DOCUMENTED;
 
-        private static Pattern pattern(String text) {
-            return Pattern.compile("\\Q" + text.strip().replace("*", "\\E.*\\Q") + "\\E");
+        boolean isStartedBy(String line) {
+            return line.startsWith(name().toLowerCase(Locale.ROOT) + ": ");
+        }
+    }
+
+    /** One pattern of the list, with the kind of the reason above it. */
+    private record Entry(Kind kind, String line, List<Pattern> columns) {
+        static Entry of(Kind kind, String line) {
+            List<Pattern> columns = Stream.of(
+                            line.replaceFirst("^" + INTERMITTENT, "").split("\\|", -1))
+                    .map(text -> Pattern.compile("\\Q" + text.strip().replace("*", "\\E.*\\Q") + "\\E"))
+                    .toList();
+            if (columns.size() != COLUMNS) {
+                throw new IllegalStateException(
+                        FILE + " has '" + line + "'; write request | field | Kafka's value | Flotilla's value");
+            }
+            return new Entry(kind, line, columns);
         }
 
         boolean covers(Difference difference) {
-            return request.matcher(difference.request()).matches()
-                    && field.matcher(difference.field()).matches();
+            List<String> values =
+                    List.of(difference.request(), difference.field(), difference.kafka(), difference.flotilla());
+            return IntStream.range(0, COLUMNS)
+                    .allMatch(i -> columns.get(i).matcher(values.get(i)).matches());
         }
     }
 
@@ -49,24 +64,41 @@ final class IntendedDifferences {
 
     static IntendedDifferences read() {
         try (InputStream file = Objects.requireNonNull(IntendedDifferences.class.getResourceAsStream(FILE), FILE)) {
-            return of(new String(file.readAllBytes(), StandardCharsets.UTF_8).lines());
+            return of(new String(file.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList());
         } catch (IOException failure) {
             throw new UncheckedIOException("cannot read " + FILE, failure);
         }
     }
 
-    /** @param lines empty lines and lines that start with # are ignored */
-    static IntendedDifferences of(Stream<String> lines) {
-        return new IntendedDifferences(lines.filter(line -> !line.isBlank() && !line.startsWith("#"))
-                .map(Entry::of)
-                .toList());
+    static IntendedDifferences of(List<String> lines) {
+        List<Entry> entries = new ArrayList<>();
+        Optional<Kind> kind = Optional.empty();
+        for (String line : lines) {
+            if (line.isBlank() || line.startsWith("#")) {
+                continue;
+            }
+            if (!line.startsWith(" ")) {
+                kind = Stream.of(Kind.values())
+                        .filter(each -> each.isStartedBy(line))
+                        .findFirst();
+            }
+            Kind current = kind.orElseThrow(() -> new IllegalStateException(
+                    FILE + " has '" + line + "'; start with 'harmless: REASON' or 'documented: REASON'"));
+            if (line.startsWith(" ")) {
+                entries.add(Entry.of(current, line.strip()));
+            }
+        }
+        return new IntendedDifferences(entries);
     }
 
-    boolean covers(Difference difference) {
+    /** Returns empty if the difference is not intended. */
+    Optional<Kind> kindOf(Difference difference) {
         List<Entry> covering =
                 entries.stream().filter(entry -> entry.covers(difference)).toList();
         used.addAll(covering);
-        return !covering.isEmpty();
+        return covering.stream().map(Entry::kind).findFirst();
     }
 
     /** Returns the lines that matched nothing. They are obsolete and could hide a future bug. */

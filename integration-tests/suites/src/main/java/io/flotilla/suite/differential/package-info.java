@@ -1,7 +1,11 @@
 /**
  * The suite {@code kafka-differential} tests Flotilla's Kafka listener against Kafka itself. {@code DifferentialRun}
- * runs each {@code RequestScenario} against a real Kafka broker and a Flotilla broker, and {@code Comparison} compares
- * the responses field by field. {@code intended-differences.txt} lists the intended differences with their reasons.
+ * starts clusters of both, in each {@code ClusterSetup}, and runs the same scenarios against them. {@code Comparison}
+ * compares the responses field by field, and {@code intended-differences.txt} lists the intended differences with their
+ * reasons.
+ *
+ * <p>{@code scenario} has the scenarios, {@code request} builds their requests, and {@code wire} sends them and records
+ * the responses.
  */
 @NullMarked
 package io.flotilla.suite.differential;

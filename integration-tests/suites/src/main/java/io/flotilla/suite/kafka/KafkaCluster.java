@@ -20,6 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A cluster of Apache Kafka brokers on the loopback address, for comparisons. Each broker is a JVM with only the jars
@@ -30,6 +31,9 @@ import java.util.stream.IntStream;
 public final class KafkaCluster implements Brokers, AutoCloseable {
     /** The environment variable that names the directory of Kafka's jars. {@code integration-tests/run} sets it. */
     private static final String LIBRARIES = "FLOTILLA_KAFKA_LIB";
+
+    /** The system property with additional JVM flags for Kafka's brokers, separated by spaces. */
+    private static final String EXTRA_JVM_FLAGS = "flotilla.kafka.jvm.flags";
 
     private static final String CLUSTER_ID = "RmxvdGlsbGEtdG8tYmUtMQ";
     private static final String HOST = "127.0.0.1";
@@ -80,19 +84,30 @@ public final class KafkaCluster implements Brokers, AutoCloseable {
      * @throws IllegalStateException if a broker does not become ready; the message ends with the last lines of its log
      */
     public static KafkaCluster start(Settings settings) throws IOException {
-        KafkaCluster cluster = new KafkaCluster(settings, FreePorts.ofProcess().find(2 * settings.brokers(), Set.of()));
-        Runtime.getRuntime().addShutdownHook(cluster.killer);
+        KafkaCluster cluster = prepare(settings);
         try {
-            for (int id = 1; id <= settings.brokers(); id++) {
-                cluster.prepare(id);
-            }
-            cluster.brokerIds().forEach(cluster::launch);
-            cluster.brokerIds().forEach(cluster::awaitReady);
+            cluster.startAll();
             return cluster;
-        } catch (IOException | RuntimeException failure) {
+        } catch (RuntimeException failure) {
             cluster.close();
             throw failure;
         }
+    }
+
+    /** Creates the directories and configuration files without starting any broker. */
+    public static KafkaCluster prepare(Settings settings) throws IOException {
+        KafkaCluster cluster = new KafkaCluster(settings, FreePorts.ofProcess().find(2 * settings.brokers(), Set.of()));
+        for (int id : cluster.brokerIds()) {
+            cluster.format(id);
+        }
+        Runtime.getRuntime().addShutdownHook(cluster.killer);
+        return cluster;
+    }
+
+    /** Starts all brokers of a prepared cluster, and waits until they are ready. */
+    public void startAll() {
+        brokerIds().forEach(this::launch);
+        brokerIds().forEach(this::awaitReady);
     }
 
     /** {@code host:port} of every broker, separated by commas. */
@@ -118,7 +133,9 @@ public final class KafkaCluster implements Brokers, AutoCloseable {
 
     @Override
     public void launch(int id) {
-        processes.put(id, BrokerProcess.start(id, command("kafka.Kafka", file(id).toString()), log(id)));
+        processes.put(
+                id,
+                BrokerProcess.start(id, command("kafka.Kafka", configFile(id).toString()), log(id)));
     }
 
     private BrokerProcess process(int id) {
@@ -150,12 +167,12 @@ public final class KafkaCluster implements Brokers, AutoCloseable {
         return settings.directory().resolve("kafka-" + id);
     }
 
-    private Path file(int id) {
+    public Path configFile(int id) {
         return directory(id).resolve("server.properties");
     }
 
     /** Writes the configuration file and formats the data directory with Kafka's storage tool. */
-    private void prepare(int id) throws IOException {
+    private void format(int id) throws IOException {
         Map<String, String> lines = new TreeMap<>();
         lines.put("node.id", Integer.toString(id));
         lines.put("process.roles", "broker,controller");
@@ -177,7 +194,7 @@ public final class KafkaCluster implements Brokers, AutoCloseable {
         lines.putAll(settings.overrides());
         Files.createDirectories(directory(id));
         Files.write(
-                file(id),
+                configFile(id),
                 lines.entrySet().stream()
                         .map(line -> line.getKey() + "=" + line.getValue())
                         .toList());
@@ -187,7 +204,7 @@ public final class KafkaCluster implements Brokers, AutoCloseable {
                         "--cluster-id",
                         CLUSTER_ID,
                         "--config",
-                        file(id).toString())
+                        configFile(id).toString())
                 .toArray(String[]::new));
     }
 
@@ -196,6 +213,9 @@ public final class KafkaCluster implements Brokers, AutoCloseable {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("-Xmx" + settings.heapMib() + "m");
         command.addAll(JVM_FLAGS);
+        Stream.of(System.getProperty(EXTRA_JVM_FLAGS, "").split("\\s+"))
+                .filter(flag -> !flag.isEmpty())
+                .forEach(command::add);
         command.addAll(List.of("-cp", libraries().resolve("*").toString(), mainClass));
         command.addAll(List.of(arguments));
         return command;
@@ -207,7 +227,7 @@ public final class KafkaCluster implements Brokers, AutoCloseable {
                 .map(Path::of)
                 .filter(Files::isDirectory)
                 .orElseThrow(() -> new IllegalStateException("there are no jars of Apache Kafka, " + LIBRARIES
-                        + " names no folder; start the suite by integration-tests/run"));
+                        + " names no directory; start the suite with integration-tests/run"));
     }
 
     @Override

@@ -1,5 +1,6 @@
-package io.flotilla.suite.differential;
+package io.flotilla.suite.differential.scenario;
 
+import io.flotilla.suite.differential.wire.RecordingClient;
 import io.flotilla.thirdparty.kafka.common.message.AlterClientQuotasRequestData;
 import io.flotilla.thirdparty.kafka.common.message.AlterClientQuotasRequestData.EntityData;
 import io.flotilla.thirdparty.kafka.common.message.AlterClientQuotasRequestData.EntryData;
@@ -23,50 +24,50 @@ final class AccessScenarios {
 
     private AccessScenarios() {}
 
-    static void run(RecordingClient recordingClient) throws IOException {
-        for (int version : recordingClient.versions(ApiMessageType.SASL_HANDSHAKE)) {
-            recordingClient.call("in plain text", version, new SaslHandshakeRequestData().setMechanism("PLAIN"));
+    static void run(RecordingClient client) throws IOException {
+        for (int version : client.versions(ApiMessageType.SASL_HANDSHAKE)) {
+            client.call("in plain text", version, new SaslHandshakeRequestData().setMechanism("PLAIN"));
         }
-        for (int version : recordingClient.versions(ApiMessageType.SASL_AUTHENTICATE)) {
-            recordingClient.call("without a handshake", version, new SaslAuthenticateRequestData());
+        for (int version : client.versions(ApiMessageType.SASL_AUTHENTICATE)) {
+            client.call("without a handshake", version, new SaslAuthenticateRequestData());
         }
-        quotas(recordingClient);
-        users(recordingClient);
+        quotas(client);
+        users(client);
     }
 
-    private static void quotas(RecordingClient recordingClient) throws IOException {
-        for (int version : recordingClient.versions(ApiMessageType.DESCRIBE_CLIENT_QUOTAS)) {
+    private static void quotas(RecordingClient client) throws IOException {
+        for (int version : client.versions(ApiMessageType.DESCRIBE_CLIENT_QUOTAS)) {
             for (String kind : List.of("user", "ip", "planet")) {
                 var any = new ComponentData()
                         .setEntityType(kind)
                         .setMatchType(ANY_NAME)
                         .setMatch(null);
-                recordingClient.call(
+                client.call(
                         "of any " + kind, version, new DescribeClientQuotasRequestData().setComponents(List.of(any)));
             }
         }
-        for (int version : recordingClient.versions(ApiMessageType.ALTER_CLIENT_QUOTAS)) {
+        for (int version : client.versions(ApiMessageType.ALTER_CLIENT_QUOTAS)) {
             var quota = new EntryData()
                     .setEntity(List.of(new EntityData().setEntityType("user").setEntityName("a")))
                     .setOps(List.of(new OpData().setKey("producer_byte_rate").setValue(1000)));
-            recordingClient.call(
-                    "planned",
+            client.call(
+                    "validate only",
                     version,
                     new AlterClientQuotasRequestData().setValidateOnly(true).setEntries(List.of(quota)));
         }
     }
 
-    private static void users(RecordingClient recordingClient) throws IOException {
-        for (int version : recordingClient.versions(ApiMessageType.DESCRIBE_USER_SCRAM_CREDENTIALS)) {
-            recordingClient.call("all", version, new DescribeUserScramCredentialsRequestData().setUsers(null));
-            recordingClient.call(
+    private static void users(RecordingClient client) throws IOException {
+        for (int version : client.versions(ApiMessageType.DESCRIBE_USER_SCRAM_CREDENTIALS)) {
+            client.call("all", version, new DescribeUserScramCredentialsRequestData().setUsers(null));
+            client.call(
                     "of an unknown user",
                     version,
                     new DescribeUserScramCredentialsRequestData().setUsers(List.of(new UserName().setName("a"))));
         }
-        for (int version : recordingClient.versions(ApiMessageType.ALTER_USER_SCRAM_CREDENTIALS)) {
+        for (int version : client.versions(ApiMessageType.ALTER_USER_SCRAM_CREDENTIALS)) {
             var deletion = new ScramCredentialDeletion().setName("a").setMechanism(SHA_256);
-            recordingClient.call(
+            client.call(
                     "of an unknown user",
                     version,
                     new AlterUserScramCredentialsRequestData().setDeletions(List.of(deletion)));

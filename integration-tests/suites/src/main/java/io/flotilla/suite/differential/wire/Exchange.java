@@ -1,4 +1,4 @@
-package io.flotilla.suite.differential;
+package io.flotilla.suite.differential.wire;
 
 import java.util.Map;
 
@@ -8,7 +8,7 @@ import java.util.Map;
  * @param request the API and the test case, such as {@code Metadata: an unknown topic}
  * @param fields the response, flattened by {@link ResponseFields}; a single entry if there was no response
  */
-record Exchange(String request, int version, Map<String, String> fields) {
+public record Exchange(String request, int version, Map<String, String> fields) {
     @Override
     public String toString() {
         return request + ", version " + version + ": " + fields;

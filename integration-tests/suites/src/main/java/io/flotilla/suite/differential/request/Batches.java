@@ -1,4 +1,4 @@
-package io.flotilla.suite.differential;
+package io.flotilla.suite.differential.request;
 
 import io.flotilla.protocol.record.BatchBuilder;
 import io.flotilla.protocol.record.Compression;
@@ -8,11 +8,12 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /** Builds record batches as a producer would, with identical bytes for both clusters. */
-final class Batches {
+public final class Batches {
     /** The timestamp of the first record. Each following record is one second later. */
-    static final long FIRST_TIMESTAMP = 1_700_000_000_000L;
+    public static final long FIRST_TIMESTAMP = 1_700_000_000_000L;
 
     private static final int BYTES_MAX = 8 << 20;
     private static final int CRC_AT = 17;
@@ -20,16 +21,16 @@ final class Batches {
 
     private Batches() {}
 
-    static ByteBuffer of(Compression compression, int count) {
+    public static ByteBuffer of(Compression compression, int count) {
         return of(compression, count, -1, -1, -1);
     }
 
-    static ByteBuffer of(int count) {
+    public static ByteBuffer of(int count) {
         return of(Compression.NONE, count);
     }
 
     /** Builds a batch of an idempotent producer. */
-    static ByteBuffer of(Compression compression, int count, long producerId, int epoch, int sequence) {
+    public static ByteBuffer of(Compression compression, int count, long producerId, int epoch, int sequence) {
         BatchBuilder builder = new BatchBuilder(compression, BYTES_MAX);
         for (int i = 0; i < count; i++) {
             byte[] text = ("record " + i).getBytes(StandardCharsets.UTF_8);
@@ -40,41 +41,52 @@ final class Batches {
     }
 
     /** Builds a batch of one record whose value has the given size. */
-    static ByteBuffer ofBytes(int bytes) {
+    public static ByteBuffer ofBytes(int bytes) {
         BatchBuilder builder = new BatchBuilder(Compression.NONE, BYTES_MAX);
         boolean unused = builder.tryAppend(FIRST_TIMESTAMP, null, new byte[bytes], List.of());
         return builder.build(-1, (short) -1, -1);
     }
 
     /** Builds a batch of one record with the given timestamp. */
-    static ByteBuffer at(long timestamp) {
+    public static ByteBuffer at(long timestamp) {
         BatchBuilder builder = new BatchBuilder(Compression.NONE, BYTES_MAX);
         boolean unused = builder.tryAppend(timestamp, null, new byte[1], List.of());
         return builder.build(-1, (short) -1, -1);
     }
 
+    /** Builds a batch of one record with a key. A null value makes it a tombstone. */
+    public static ByteBuffer keyed(String key, @Nullable String value, int secondsAfterFirst) {
+        BatchBuilder builder = new BatchBuilder(Compression.NONE, BYTES_MAX);
+        boolean unused = builder.tryAppend(
+                FIRST_TIMESTAMP + 1000L * secondsAfterFirst,
+                key.getBytes(StandardCharsets.UTF_8),
+                value == null ? null : value.getBytes(StandardCharsets.UTF_8),
+                List.of());
+        return builder.build(-1, (short) -1, -1);
+    }
+
     /** Returns a copy with one byte changed. */
-    static ByteBuffer with(ByteBuffer batch, int position, int value) {
+    public static ByteBuffer with(ByteBuffer batch, int position, int value) {
         ByteBuffer changed =
                 ByteBuffer.allocate(batch.remaining()).put(batch.duplicate()).flip();
         return changed.put(position, (byte) value);
     }
 
     /** Recomputes the batch's CRC in place. */
-    static ByteBuffer withValidCrc(ByteBuffer batch) {
+    public static ByteBuffer withValidCrc(ByteBuffer batch) {
         CRC32C crc = new CRC32C();
         crc.update(batch.slice(ATTRIBUTES_AT, batch.remaining() - ATTRIBUTES_AT));
         return batch.putInt(CRC_AT, (int) crc.getValue());
     }
 
-    static ByteBuffer together(ByteBuffer first, ByteBuffer second) {
+    public static ByteBuffer together(ByteBuffer first, ByteBuffer second) {
         return ByteBuffer.allocate(first.remaining() + second.remaining())
                 .put(first.duplicate())
                 .put(second.duplicate())
                 .flip();
     }
 
-    static MemoryRecords records(ByteBuffer batches) {
+    public static MemoryRecords records(ByteBuffer batches) {
         return MemoryRecords.readableRecords(batches);
     }
 }

@@ -1,4 +1,4 @@
-package io.flotilla.suite.differential;
+package io.flotilla.suite.differential.wire;
 
 import io.flotilla.protocol.address.HostPort;
 import io.flotilla.thirdparty.kafka.common.message.RequestHeaderData;
@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /** A connection to a Kafka listener on which arbitrary bytes can be sent as a request. */
 final class RawConnection implements AutoCloseable {
-    private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
 
     private final Socket socket;
     private final DataInputStream in;
@@ -64,7 +64,7 @@ final class RawConnection implements AutoCloseable {
         int correlationId =
                 new ResponseHeaderData(new ByteBufferAccessor(response), (short) headerVersion).correlationId();
         if (correlationId != sent) {
-            throw new IOException("the answer " + correlationId + " is not to the last request, which was " + sent);
+            throw new IOException("expected the response to request " + sent + ", but got " + correlationId);
         }
         return Optional.of(response.slice());
     }

@@ -1,10 +1,11 @@
-package io.flotilla.suite.differential;
+package io.flotilla.suite.differential.scenario;
 
+import static io.flotilla.suite.differential.request.GroupRequests.MANY_KEYS_FROM;
+import static io.flotilla.suite.differential.request.GroupRequests.coordinatorOf;
+
+import io.flotilla.suite.differential.wire.RecordingClient;
 import io.flotilla.thirdparty.kafka.common.message.ApiMessageType;
-import io.flotilla.thirdparty.kafka.common.message.FindCoordinatorRequestData;
-import io.flotilla.thirdparty.kafka.common.message.FindCoordinatorResponseData;
 import io.flotilla.thirdparty.kafka.common.message.HeartbeatRequestData;
-import io.flotilla.thirdparty.kafka.common.message.HeartbeatResponseData;
 import io.flotilla.thirdparty.kafka.common.message.JoinGroupRequestData;
 import io.flotilla.thirdparty.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProtocol;
 import io.flotilla.thirdparty.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProtocolCollection;
@@ -20,144 +21,128 @@ import java.util.List;
 /** The classic group protocol, in which the members assign partitions themselves. */
 final class GroupScenarios {
     private static final int SESSION_MILLIS = 30_000;
-    private static final int UNKNOWN_MEMBER = 25;
 
     /** From this version on, a new member first receives its id and then joins again with it. */
     private static final int JOIN_TWICE_FROM = 4;
 
     private static final int STATIC_FROM = 5;
-    private static final int MANY_KEYS_FROM = 4;
     private static final int MANY_LEAVE_FROM = 3;
 
     private GroupScenarios() {}
 
-    static void findCoordinator(RecordingClient recordingClient) throws IOException {
-        recordingClient.await("groups to be coordinated", () -> isCoordinated(recordingClient));
-        for (int version : recordingClient.versions(ApiMessageType.FIND_COORDINATOR)) {
-            recordingClient.call("of a group", version, coordinator(version, 0, "group"));
-            recordingClient.call("of no group", version, coordinator(version, 0, ""));
+    static void run(RecordingClient client) throws IOException {
+        findCoordinator(client);
+        join(client);
+    }
+
+    private static void findCoordinator(RecordingClient client) throws IOException {
+        Groups.coordinator(client, "group");
+        for (int version : client.versions(ApiMessageType.FIND_COORDINATOR)) {
+            client.call("of a group", version, coordinatorOf(version, 0, "group"));
+            client.call("of no group", version, coordinatorOf(version, 0, ""));
             if (version >= 1) {
-                recordingClient.call("of a kind nobody knows", version, coordinator(version, 9, "group"));
+                client.call("of an unknown kind", version, coordinatorOf(version, 9, "group"));
             }
             if (version >= MANY_KEYS_FROM) {
-                recordingClient.call("of two groups", version, coordinator(version, 0, "group", "other"));
-                recordingClient.call("of nothing", version, coordinator(version, 0));
+                client.call("of two groups", version, coordinatorOf(version, 0, "group", "other"));
+                client.call("of nothing", version, coordinatorOf(version, 0));
             }
         }
     }
 
-    /** Kafka creates its offsets topic on the first request. */
-    private static boolean isCoordinated(RecordingClient recordingClient) throws IOException {
-        return recordingClient
-                                .callUnrecorded(3, coordinator(3, 0, "group"), new FindCoordinatorResponseData())
-                                .errorCode()
-                        == 0
-                && recordingClient
-                                .callUnrecorded(0, heartbeatOf("group", "nobody", 0), new HeartbeatResponseData())
-                                .errorCode()
-                        == UNKNOWN_MEMBER;
-    }
-
-    private static FindCoordinatorRequestData coordinator(int version, int kind, String... keys) {
-        FindCoordinatorRequestData request = new FindCoordinatorRequestData().setKeyType((byte) kind);
-        return version >= MANY_KEYS_FROM ? request.setCoordinatorKeys(List.of(keys)) : request.setKey(keys[0]);
-    }
-
-    static void join(RecordingClient recordingClient) throws IOException {
-        for (int version : recordingClient.versions(ApiMessageType.JOIN_GROUP)) {
+    private static void join(RecordingClient client) throws IOException {
+        for (int version : client.versions(ApiMessageType.JOIN_GROUP)) {
             String group = "joined-" + version;
-            recordingClient.call("without a group", version, joining("", ""));
-            recordingClient.call(
+            client.call("without a group", version, joining("", ""));
+            client.call(
                     "a session that is too short",
                     version,
                     joining("short-" + group, "").setSessionTimeoutMs(1));
-            recordingClient.call(
+            client.call(
                     "a session that is too long",
                     version,
                     joining("long-" + group, "").setSessionTimeoutMs(Integer.MAX_VALUE));
-            recordingClient.call("a member that nobody knows", version, joining("strange-" + group, "nobody"));
-            recordingClient.call(
+            client.call("an unknown member", version, joining("strange-" + group, "nobody"));
+            client.call(
                     "without protocols",
                     version,
                     joining("no-" + group, "").setProtocols(new JoinGroupRequestProtocolCollection()));
-            recordingClient.call(
-                    "without a kind of protocol",
+            client.call(
+                    "without a protocol type",
                     version,
                     joining("un" + group, "").setProtocolType(""));
             JoinGroupResponseData joined =
-                    recordingClient.call("a new member", version, joining(group, ""), new JoinGroupResponseData());
+                    client.call("a new member", version, joining(group, ""), new JoinGroupResponseData());
             if (version >= JOIN_TWICE_FROM) {
-                joined = recordingClient.call(
-                        "with the id it was given", version, joining(group, joined.memberId()), joined);
+                joined = client.call("with the id it was given", version, joining(group, joined.memberId()), joined);
             }
-            syncAndLeave(recordingClient, version, group, joined);
+            syncAndLeave(client, version, group, joined);
             if (version >= STATIC_FROM) {
-                replace(recordingClient, version, "static-" + version);
+                replace(client, version, "static-" + version);
             }
         }
     }
 
     /** Restarts a static member, which fences its previous instance. */
-    private static void replace(RecordingClient recordingClient, int version, String group) throws IOException {
-        JoinGroupResponseData first = recordingClient.call(
+    private static void replace(RecordingClient client, int version, String group) throws IOException {
+        JoinGroupResponseData first = client.call(
                 "a static member", version, joining(group, "").setGroupInstanceId("one"), new JoinGroupResponseData());
-        int sync = atMost(recordingClient.versions(ApiMessageType.SYNC_GROUP), version);
-        recordingClient.call(
+        int sync = atMost(client.versions(ApiMessageType.SYNC_GROUP), version);
+        client.call(
                 "of a static member",
                 sync,
                 syncOf(group, first.memberId(), first.generationId()).setGroupInstanceId("one"));
-        JoinGroupResponseData second = recordingClient.call(
+        JoinGroupResponseData second = client.call(
                 "a static member that starts again",
                 version,
                 joining(group, "").setGroupInstanceId("one"),
                 new JoinGroupResponseData());
-        recordingClient.call(
+        client.call(
                 "a static member with another's id",
                 version,
                 joining(group, "nobody").setGroupInstanceId("one"));
-        int heartbeat = atMost(recordingClient.versions(ApiMessageType.HEARTBEAT), version);
-        recordingClient.call(
-                "of a static member's former life",
+        int heartbeat = atMost(client.versions(ApiMessageType.HEARTBEAT), version);
+        client.call(
+                "of a static member's previous instance",
                 heartbeat,
                 heartbeatOf(group, first.memberId(), first.generationId()).setGroupInstanceId("one"));
-        recordingClient.call(
+        client.call(
                 "of a static member",
                 heartbeat,
                 heartbeatOf(group, second.memberId(), second.generationId()).setGroupInstanceId("one"));
-        int leave = atMost(recordingClient.versions(ApiMessageType.LEAVE_GROUP), version);
+        int leave = atMost(client.versions(ApiMessageType.LEAVE_GROUP), version);
         LeaveGroupRequestData byName = leaving(leave, group, "");
         byName.members().get(0).setGroupInstanceId("one");
-        recordingClient.call("of a static member by its name", leave, byName);
+        client.call("of a static member by its name", leave, byName);
     }
 
     /** Has the only member of a group sync, send heartbeats, commit and leave. */
-    private static void syncAndLeave(
-            RecordingClient recordingClient, int version, String group, JoinGroupResponseData member)
+    private static void syncAndLeave(RecordingClient client, int version, String group, JoinGroupResponseData member)
             throws IOException {
         String id = member.memberId();
         int generation = member.generationId();
-        int sync = atMost(recordingClient.versions(ApiMessageType.SYNC_GROUP), version);
-        recordingClient.call("of another generation", sync, syncOf(group, id, generation + 1));
-        recordingClient.call("of a member that nobody knows", sync, syncOf(group, "nobody", generation));
-        recordingClient.call("of an unknown group", sync, syncOf("missing", id, generation));
-        recordingClient.call("usual", sync, syncOf(group, id, generation));
-        recordingClient.call("once more", sync, syncOf(group, id, generation));
+        int sync = atMost(client.versions(ApiMessageType.SYNC_GROUP), version);
+        client.call("of another generation", sync, syncOf(group, id, generation + 1));
+        client.call("of an unknown member", sync, syncOf(group, "nobody", generation));
+        client.call("of an unknown group", sync, syncOf("missing", id, generation));
+        client.call("usual", sync, syncOf(group, id, generation));
+        client.call("once more", sync, syncOf(group, id, generation));
         if (sync >= 5) {
-            recordingClient.call(
+            client.call(
                     "by another protocol", sync, syncOf(group, id, generation).setProtocolName("other"));
         }
-        int heartbeat = atMost(recordingClient.versions(ApiMessageType.HEARTBEAT), version);
-        recordingClient.call("usual", heartbeat, heartbeatOf(group, id, generation));
-        recordingClient.call("of another generation", heartbeat, heartbeatOf(group, id, generation + 1));
-        recordingClient.call("of a member that nobody knows", heartbeat, heartbeatOf(group, "nobody", generation));
-        recordingClient.call("of an unknown group", heartbeat, heartbeatOf("missing", id, generation));
-        OffsetScenarios.commitAsMember(recordingClient, version, group, id, generation);
-        int leave = atMost(recordingClient.versions(ApiMessageType.LEAVE_GROUP), version);
-        recordingClient.call("of a member that nobody knows", leave, leaving(leave, group, "nobody"));
-        recordingClient.call("of an unknown group", leave, leaving(leave, "missing", id));
-        recordingClient.call("usual", leave, leaving(leave, group, id));
-        recordingClient.call("once more", leave, leaving(leave, group, id));
-        recordingClient.call("of a member that has left", heartbeat, heartbeatOf(group, id, generation));
+        int heartbeat = atMost(client.versions(ApiMessageType.HEARTBEAT), version);
+        client.call("usual", heartbeat, heartbeatOf(group, id, generation));
+        client.call("of another generation", heartbeat, heartbeatOf(group, id, generation + 1));
+        client.call("of an unknown member", heartbeat, heartbeatOf(group, "nobody", generation));
+        client.call("of an unknown group", heartbeat, heartbeatOf("missing", id, generation));
+        OffsetScenarios.commitAsMember(client, version, group, id, generation);
+        int leave = atMost(client.versions(ApiMessageType.LEAVE_GROUP), version);
+        client.call("of an unknown member", leave, leaving(leave, group, "nobody"));
+        client.call("of an unknown group", leave, leaving(leave, "missing", id));
+        client.call("usual", leave, leaving(leave, group, id));
+        client.call("once more", leave, leaving(leave, group, id));
+        client.call("of a member that has left", heartbeat, heartbeatOf(group, id, generation));
     }
 
     private static int atMost(int[] versions, int version) {
