@@ -139,11 +139,13 @@ class KeyedTopicTest {
         awaitOffsets(prices, 4, 2L, 3L);
 
         client.admin().alterTopicConfig("prices", Map.of("delete.retention.ms", "0"), List.of());
-        awaitOffsets(prices, 4, 2L);
+        put("prices", "plum", "4");
+        awaitOffsets(prices, 5, 2L, 4L);
         assertThat(get("prices", "apple")).contains("3");
 
         put("prices", "apple", null);
-        awaitOffsets(prices, 5);
+        put("prices", "plum", null);
+        awaitOffsets(prices, 7, 6L); // the last record stays
         assertThat(get("prices", "apple")).isEmpty();
     }
 

@@ -20,4 +20,13 @@ public record CompactionState(Compaction newest, long agingUpTo, long agingSince
                 ? new CompactionState(next, upTo, atMillis)
                 : new CompactionState(next, agingUpTo, agingSinceMillis);
     }
+
+    /**
+     * Returns the state from which a leader plans the next compaction: the log's last record does not expire, even if
+     * it is a tombstone. Kafka keeps that record in the active segment, and its clients rely on it to reach the end.
+     */
+    public CompactionState keepingLastRecord(long logEndOffset) {
+        long expiringUpTo = Math.max(newest.tombstonesUpTo(), Math.min(agingUpTo, logEndOffset - 1));
+        return new CompactionState(newest, expiringUpTo, agingSinceMillis);
+    }
 }

@@ -54,15 +54,19 @@ final class SegmentReader {
      * Locates the batches that {@link #read} would return, and reads them only if they are small.
      *
      * @param offset from the view's start, below its end
-     * @param maxBytes 1 or more; the first batch is returned whole even if larger
+     * @param maxBytes 1 or more
+     * @param atLeastOneBatch whether a first batch that is larger is returned whole, instead of nothing
      */
-    LogSlice locate(LogView view, long offset, int maxBytes) throws IOException {
+    LogSlice locate(LogView view, long offset, int maxBytes, boolean atLeastOneBatch) throws IOException {
         int number = view.segmentOf(offset);
         SegmentFile file = view.segments().get(number).file();
         file.retain();
         boolean used = false;
         try {
             int position = positionOf(view, number, offset);
+            if (!atLeastOneBatch && !fits(view, number, position, maxBytes)) {
+                return LogSlice.of(new BatchSlice(ByteBuffer.allocate(0), offset));
+            }
             if (Math.min(maxBytes, view.bytesOf(number) - position) <= READ_BYTES_MAX) {
                 return LogSlice.of(read(view, number, position, offset, maxBytes));
             }
@@ -75,6 +79,17 @@ final class SegmentReader {
                 file.release();
             }
         }
+    }
+
+    /** Returns whether the batch at a position has at most this size. Reads no more than its header. */
+    private static boolean fits(LogView view, int number, int position, int maxBytes) throws IOException {
+        if (view.bytesOf(number) - position <= maxBytes) {
+            return true;
+        }
+        Segment segment = view.segments().get(number);
+        ByteBuffer header = ByteBuffer.allocate(RecordBatch.HEADER_BYTES);
+        segment.file().read(header, position);
+        return segment.batchAt(header, 0, position).sizeInBytes() <= maxBytes;
     }
 
     /**

@@ -195,10 +195,19 @@ public final class SegmentedLog implements AutoCloseable {
      * @throws IOException if the files cannot be read or are corrupt
      */
     public LogSlice locate(long offset, int maxBytes) throws IOException {
+        return locate(offset, maxBytes, true);
+    }
+
+    /** Like {@link #locate(long, int)}, but with a hard limit: the slice is empty if the first batch is larger. */
+    public LogSlice locateWithin(long offset, int maxBytes) throws IOException {
+        return locate(offset, maxBytes, false);
+    }
+
+    private LogSlice locate(long offset, int maxBytes, boolean atLeastOneBatch) throws IOException {
         return whileOpen(
                 now -> isAtEnd(now, offset, maxBytes)
                         ? LogSlice.of(new BatchSlice(NOTHING, offset))
-                        : reader.locate(now, reader.skipGaps(now, offset), maxBytes),
+                        : reader.locate(now, reader.skipGaps(now, offset), maxBytes, atLeastOneBatch),
                 LogSlice::close);
     }
 

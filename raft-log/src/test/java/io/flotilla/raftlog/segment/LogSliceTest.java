@@ -89,6 +89,21 @@ class LogSliceTest {
     }
 
     @Test
+    void shouldLocateNothingWithinALimitThatTheFirstBatchExceeds() throws IOException {
+        try (SegmentedLog log = openFull()) {
+            for (long offset = 0; offset < BATCHES; offset++) {
+                int batchBytes = log.read(offset, 1).bytes().remaining();
+                try (LogSlice none = log.locateWithin(offset, batchBytes - 1);
+                        LogSlice one = log.locateWithin(offset, batchBytes)) {
+                    assertThat(none.sizeInBytes()).isZero();
+                    assertThat(none.nextOffset()).isEqualTo(offset);
+                    assertThat(one.sizeInBytes()).isEqualTo(batchBytes);
+                }
+            }
+        }
+    }
+
+    @Test
     void shouldOutliveItsSegmentAndItsLog() throws IOException {
         ByteBuffer content;
         LogSlice span;

@@ -24,6 +24,9 @@ final class CompactionChecker {
     /** When each tombstone went through its first compaction, by offset. */
     private final NavigableMap<Long, Moment> tombstones = new TreeMap<>();
 
+    /** When each tombstone was last seen as the partition's last record, which does not expire. */
+    private final NavigableMap<Long, Moment> lastRecords = new TreeMap<>();
+
     CompactionChecker(LogModel model) {
         this.model = model;
     }
@@ -81,11 +84,13 @@ final class CompactionChecker {
                                 ? Long.MAX_VALUE
                                 : model.records().firstKey())
                 .clear();
+        lastRecords.put(model.endOffset() - 1, now);
+        lastRecords.keySet().retainAll(tombstones.keySet());
         Map.Entry<Long, Moment> oldest = tombstones.firstEntry();
         if (oldest != null) {
             tombstoneLifetime(settings)
                     .requireNotLate(
-                            oldest.getValue(),
+                            lastRecords.getOrDefault(oldest.getKey(), oldest.getValue()),
                             now,
                             () -> "the tombstone at " + model.name(oldest.getKey()) + " is still there");
         }

@@ -154,11 +154,12 @@ final class ReplicaScenario {
 
     /**
      * Writes records and then looks up some keys. Low keys are rare, so that old records must survive many compactions.
+     * The last record is no tombstone, because it would not expire.
      */
     private void write() {
         for (int i = 0; i < ROUND_RECORDS; i++) {
             String key = "key-" + (int) (KEYS * Math.pow(random.nextDouble(), 0.25));
-            String value = random.nextInt(10) == 0 ? null : written + "v".repeat(1_000);
+            String value = random.nextInt(10) == 0 && i + 1 < ROUND_RECORDS ? null : written + "v".repeat(1_000);
             client.send(TOPIC, key, value);
             model.compute(key, (same, before) -> value);
             written++;

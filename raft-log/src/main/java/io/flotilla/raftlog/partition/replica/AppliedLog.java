@@ -130,11 +130,24 @@ final class AppliedLog {
     LocatedBatches locate(long offset, int maxBytes) {
         SegmentedLog open = openSegments();
         try {
-            LogSlice span = open.locate(offset, maxBytes);
-            return new LocatedBatches(span, Math.max(open.end().endOffset(), span.nextOffset()), open.startOffset());
+            return located(open, open.locate(offset, maxBytes));
         } catch (IOException failed) {
             throw readFailed(open, failed);
         }
+    }
+
+    /** As {@code Partition.locateWithin}. */
+    LocatedBatches locateWithin(long offset, int maxBytes) {
+        SegmentedLog open = openSegments();
+        try {
+            return located(open, open.locateWithin(offset, maxBytes));
+        } catch (IOException failed) {
+            throw readFailed(open, failed);
+        }
+    }
+
+    private static LocatedBatches located(SegmentedLog open, LogSlice span) {
+        return new LocatedBatches(span, Math.max(open.end().endOffset(), span.nextOffset()), open.startOffset());
     }
 
     Optional<TimestampedOffset> firstAtOrAfter(long timestampMillis) {
@@ -221,7 +234,7 @@ final class AppliedLog {
     Optional<CompactionDue> compactionDue(CleanupSettings settings, long nowMillis) {
         CompactionState known = compactions;
         return settings.compacted() && cleaned().number() == known.newest().number()
-                ? CompactionDue.of(closedSegments(), known, appendTimes, settings, nowMillis)
+                ? CompactionDue.of(closedSegments(), known.keepingLastRecord(highWatermark), appendTimes, settings, nowMillis)
                 : Optional.empty();
     }
 
