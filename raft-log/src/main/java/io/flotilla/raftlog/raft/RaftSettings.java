@@ -223,6 +223,8 @@ public record RaftSettings(
      * @param links notified of each connection, for fault injection; {@link LinkObserver#NONE} has no cost
      * @param plaintextAllowed whether peers without TLS are accepted despite {@code tls}, during a rolling switch to
      *     TLS
+     * @param announcesCommits whether a leader sends an idle follower each new commit index at once, instead of on the
+     *     next tick of the heartbeat scheduler; for followers that serve reads
      */
     public record Transport(
             @With Kind kind,
@@ -234,7 +236,8 @@ public record RaftSettings(
             int threads,
             Optional<TlsFiles> tls,
             @With LinkObserver links,
-            boolean plaintextAllowed) {
+            boolean plaintextAllowed,
+            @With boolean announcesCommits) {
         private static final int REALM_BYTES_MAX = 255;
 
         public static final Transport DEFAULT = new Transport(
@@ -284,6 +287,7 @@ public record RaftSettings(
                     threads,
                     tls,
                     links,
+                    false,
                     false);
         }
 
@@ -302,7 +306,8 @@ public record RaftSettings(
                     threads,
                     Optional.of(changed),
                     links,
-                    plainTextToo);
+                    plainTextToo,
+                    announcesCommits);
         }
     }
 

@@ -33,6 +33,9 @@ public interface AppenderContext {
 
     long bytesInFlightMax();
 
+    /** Returns whether an idle follower gets each new commit index at once, instead of on the next tick. */
+    boolean announcesCommits();
+
     /** Returns the interval of the heartbeat scheduler's ticks. */
     long tickMillis();
 

@@ -73,6 +73,7 @@ public final class PipelinedAppender extends LogAppenderBase {
     private int failures;
     private long pausedUntilNanos;
     private boolean paused;
+    private long announcedCommit = RaftLog.INVALID_LOG_INDEX;
 
     public PipelinedAppender(
             RaftServer.Division server, LeaderState leaderState, FollowerInfo follower, AppenderContext context) {
@@ -231,7 +232,7 @@ public final class PipelinedAppender extends LogAppenderBase {
             return;
         }
         try {
-            if (heartbeatRequested) {
+            if (announceCommit() || heartbeatRequested) {
                 heartbeatRequested = false;
                 heartbeat().ifPresent(request -> context.sendHeartbeats(getFollowerId(), List.of(request)));
             }
@@ -250,6 +251,22 @@ public final class PipelinedAppender extends LogAppenderBase {
                 pause();
             }
         }
+    }
+
+    /**
+     * Returns whether a heartbeat must carry a new commit index now. Ratis schedules the appenders whenever it commits.
+     * Each index is announced once; if that heartbeat is lost, the next tick repeats it.
+     */
+    private boolean announceCommit() {
+        if (!context.announcesCommits()) {
+            return false;
+        }
+        long committed = getRaftLog().getLastCommittedIndex();
+        if (committed <= announcedCommit || !lacksCommit()) {
+            return false;
+        }
+        announcedCommit = committed;
+        return true;
     }
 
     /**

@@ -372,6 +372,11 @@ final class TransportRpc
     }
 
     @Override
+    public boolean announcesCommits() {
+        return settings.announcesCommits();
+    }
+
+    @Override
     public long tickMillis() {
         return HeartbeatScheduler.tickMillis(heartbeatMillis);
     }
