@@ -234,7 +234,8 @@ final class AppliedLog {
     Optional<CompactionDue> compactionDue(CleanupSettings settings, long nowMillis) {
         CompactionState known = compactions;
         return settings.compacted() && cleaned().number() == known.newest().number()
-                ? CompactionDue.of(closedSegments(), known.keepingLastRecord(highWatermark), appendTimes, settings, nowMillis)
+                ? CompactionDue.of(
+                        closedSegments(), known.keepingLastRecord(highWatermark), appendTimes, settings, nowMillis)
                 : Optional.empty();
     }
 

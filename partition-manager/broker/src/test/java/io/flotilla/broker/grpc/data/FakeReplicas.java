@@ -7,6 +7,7 @@ import io.flotilla.metadata.Outcome;
 import io.flotilla.metadata.PartitionAssignment;
 import io.flotilla.metadata.Topic;
 import io.flotilla.protocol.record.LogRecord;
+import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.partition.AppendResult;
 import io.flotilla.raftlog.partition.FetchedBatches;
 import io.flotilla.raftlog.partition.LocatedBatches;
@@ -19,6 +20,8 @@ import io.flotilla.raftlog.partition.rules.LeaderEpochs;
 import io.flotilla.raftlog.raft.Leadership;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerId;
+import io.flotilla.raftlog.segment.BatchSlice;
+import io.flotilla.raftlog.segment.LogSlice;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -96,6 +99,7 @@ public final class FakeReplicas implements ClusterMetadata {
 
         private CompletableFuture<Void> barrier = CompletableFuture.completedFuture(null);
         private long highWatermark;
+        private ByteBuffer stored = ByteBuffer.allocate(0);
 
         Replica(PartitionId id) {
             this.id = id;
@@ -109,6 +113,12 @@ public final class FakeReplicas implements ClusterMetadata {
 
         public void endAt(long offset) {
             highWatermark = offset;
+        }
+
+        /** From now on the log is this batch, which {@link #locate} returns for any offset. */
+        public void store(RecordBatch batch) {
+            stored = batch.buffer();
+            endAt(batch.lastOffset() + 1);
         }
 
         /** From now on appends end by themselves, on another thread. */
@@ -197,7 +207,11 @@ public final class FakeReplicas implements ClusterMetadata {
 
         @Override
         public LocatedBatches locate(long offset, int maxBytes) {
-            throw new UnsupportedOperationException();
+            return new LocatedBatches(LogSlice.of(new BatchSlice(stored, highWatermark)), highWatermark, 0);
+        }
+
+        public LocatedBatches locateWithin(long offset, int maxBytes) {
+            return locate(offset, maxBytes);
         }
 
         @Override
