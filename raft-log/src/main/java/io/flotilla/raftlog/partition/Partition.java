@@ -100,6 +100,9 @@ public interface Partition {
     /** Locates the batches that {@link #read} would return, for zero-copy transfer to a socket. */
     LocatedBatches locate(long offset, int maxBytes);
 
+    /** Like {@link #locate}, but with a hard limit: the result is empty if the first batch is larger. */
+    LocatedBatches locateWithin(long offset, int maxBytes);
+
     /**
      * Finds the latest committed record of a key, or none if that is a tombstone.
      *

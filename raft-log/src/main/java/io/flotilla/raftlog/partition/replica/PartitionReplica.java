@@ -211,6 +211,11 @@ final class PartitionReplica implements Partition, PartitionStateMachine.Owner, 
     }
 
     @Override
+    public LocatedBatches locateWithin(long offset, int maxBytes) {
+        return applied.locateWithin(offset, maxBytes);
+    }
+
+    @Override
     public Optional<TimestampedOffset> firstAtOrAfter(long timestampMillis) {
         return applied.firstAtOrAfter(timestampMillis);
     }
