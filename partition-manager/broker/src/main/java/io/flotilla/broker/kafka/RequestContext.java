@@ -14,6 +14,7 @@ import io.flotilla.metadata.group.GroupLimits;
  * @param authorizer checks the client's permissions
  * @param throttle of its connection
  * @param order of the batches that its connection has sent
+ * @param listener that accepted its connection
  */
 public record RequestContext(
         String clientId,
@@ -21,16 +22,18 @@ public record RequestContext(
         short version,
         RequestAuthorizer authorizer,
         ConnectionThrottle throttle,
-        ProduceOrder order) {
+        ProduceOrder order,
+        ListenerName listener) {
     /** Creates the context of an anonymous client without ACLs or quotas, as with {@code security=off}. */
-    public RequestContext(String clientId, String host, short version, ProduceOrder order) {
+    public RequestContext(String clientId, String host, short version, ProduceOrder order, ListenerName listener) {
         this(
                 clientId,
                 host,
                 version,
                 RequestAuthorizer.unchecked(new Requester(Principal.ANONYMOUS, host, clientId)),
                 ConnectionThrottle.UNLIMITED,
-                order);
+                order,
+                listener);
     }
 
     /** Returns the client id, truncated to the length that a consumer group stores for a member. */

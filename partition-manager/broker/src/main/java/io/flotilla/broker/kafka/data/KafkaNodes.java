@@ -1,5 +1,6 @@
 package io.flotilla.broker.kafka.data;
 
+import io.flotilla.broker.kafka.ListenerName;
 import io.flotilla.metadata.BrokerRegistration;
 import io.flotilla.metadata.Endpoint;
 import io.flotilla.metadata.MetadataImage;
@@ -21,19 +22,29 @@ public final class KafkaNodes {
 
     /** Returns the brokers that are not fenced. A client would wait a long time for one that is down. */
     static List<Node> in(MetadataImage image) {
+        return in(image, ListenerName.DEFAULT);
+    }
+
+    /** Returns the brokers with this listener that are not fenced. A client would wait a long time for one that is down. */
+    static List<Node> in(MetadataImage image, ListenerName listener) {
         return image.brokers().values().stream()
                 .filter(broker -> !broker.status().isFenced())
-                .flatMap(broker -> of(broker).stream())
+                .flatMap(broker -> of(broker, listener).stream())
                 .toList();
     }
 
     /** Empty for a broker that Kafka's clients cannot reach. */
     public static Optional<Node> node(MetadataImage image, int id) {
-        return image.broker(id).flatMap(KafkaNodes::of);
+        return node(image, id, ListenerName.DEFAULT);
     }
 
-    private static Optional<Node> of(BrokerRegistration broker) {
-        return broker.kafka().map(address -> node(broker, address));
+    /** Returns empty for an unknown broker, and for one without this listener. The broker may be fenced. */
+    public static Optional<Node> node(MetadataImage image, int id, ListenerName listener) {
+        return image.broker(id).flatMap(broker -> of(broker, listener));
+    }
+
+    private static Optional<Node> of(BrokerRegistration broker, ListenerName listener) {
+        return broker.kafka().filter(address -> listener.first()).map(address -> node(broker, address));
     }
 
     private static Node node(BrokerRegistration broker, Endpoint address) {

@@ -4,6 +4,7 @@ import io.flotilla.broker.access.ClientConnection;
 import io.flotilla.broker.access.Security;
 import io.flotilla.broker.kafka.ConnectionThrottle;
 import io.flotilla.broker.kafka.Handlers;
+import io.flotilla.broker.kafka.ListenerName;
 import io.flotilla.broker.kafka.ProduceOrder;
 import io.flotilla.broker.kafka.RefusalLog;
 import io.flotilla.broker.kafka.RequestAuthorizer;
@@ -66,7 +67,7 @@ final class PipelineInitializer {
         String host = Connection.hostOf(channel);
         if (security.isEmpty()) {
             Function<KafkaRequest, RequestContext> callers =
-                    request -> new RequestContext(request.clientId(), host, request.version(), order);
+                    request -> new RequestContext(request.clientId(), host, request.version(), order, ListenerName.DEFAULT);
             channel.pipeline()
                     .addLast(decoder, connection(channel, decoder, handlers, callers, ConnectionThrottle.UNLIMITED));
             return;
@@ -85,7 +86,8 @@ final class PipelineInitializer {
                         request.version(),
                         RequestAuthorizer.of(client.requester(principal, request.clientId()), checks.authorizer()),
                         throttle,
-                        order),
+                        order,
+                        ListenerName.DEFAULT),
                 throttle);
         channel.pipeline()
                 .addLast(tlsIfSpoken(checks.tls().orElseThrow().forKafka()))

@@ -5,6 +5,7 @@ import io.flotilla.broker.access.Requester;
 import io.flotilla.broker.access.Security;
 import io.flotilla.broker.access.SecurityMode;
 import io.flotilla.broker.kafka.Handlers;
+import io.flotilla.broker.kafka.ListenerName;
 import io.flotilla.broker.kafka.ProduceOrder;
 import io.flotilla.broker.kafka.RefusalLog;
 import io.flotilla.broker.kafka.RequestContext;
@@ -152,7 +153,7 @@ final class ServerAuthenticator {
         return handlers.handle(
                         request,
                         new RequestContext(
-                                request.clientId(), host, request.version(), new ProduceOrder(System::nanoTime)))
+                                request.clientId(), host, request.version(), new ProduceOrder(System::nanoTime), ListenerName.DEFAULT))
                 .thenApply(response -> Reply.of(
                         ResponseEncoder.write(request, response.message().orElseThrow())));
     }
