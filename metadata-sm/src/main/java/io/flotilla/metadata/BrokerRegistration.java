@@ -2,7 +2,10 @@ package io.flotilla.metadata;
 
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerId;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * A broker's latest registration.
@@ -16,7 +19,8 @@ import java.util.Optional;
  * @param replicasMax its replica capacity; 0, for no limit, if it reported none
  * @param levels the feature levels that its release supports
  * @param status whether it accepts leaderships and replicas
- * @param kafka the address for Kafka clients; empty if it has no Kafka listener
+ * @param kafka the address of its first Kafka listener; empty if it has none
+ * @param kafkaListeners the addresses of its Kafka listeners by name; empty below feature level 5, and if the only one is KAFKA
  */
 public record BrokerRegistration(
         int id,
@@ -28,7 +32,27 @@ public record BrokerRegistration(
         int replicasMax,
         FeatureLevels levels,
         BrokerStatus status,
-        Optional<Endpoint> kafka) {
+        Optional<Endpoint> kafka,
+        Map<String, Endpoint> kafkaListeners) {
+    public BrokerRegistration {
+        kafkaListeners = Collections.unmodifiableMap(new TreeMap<>(kafkaListeners));
+    }
+
+    /** Creates the registration of a broker without named Kafka listeners. */
+    public BrokerRegistration(
+            int id,
+            String directoryId,
+            Endpoint grpc,
+            Endpoint raft,
+            String rack,
+            long registeredAtMillis,
+            int replicasMax,
+            FeatureLevels levels,
+            BrokerStatus status,
+            Optional<Endpoint> kafka) {
+        this(id, directoryId, grpc, raft, rack, registeredAtMillis, replicasMax, levels, status, kafka, Map.of());
+    }
+
     /** Creates the registration of a broker without a Kafka listener. */
     public BrokerRegistration(
             int id,
@@ -57,6 +81,16 @@ public record BrokerRegistration(
 
     public BrokerRegistration with(BrokerStatus changed) {
         return new BrokerRegistration(
-                id, directoryId, grpc, raft, rack, registeredAtMillis, replicasMax, levels, changed, kafka);
+                id,
+                directoryId,
+                grpc,
+                raft,
+                rack,
+                registeredAtMillis,
+                replicasMax,
+                levels,
+                changed,
+                kafka,
+                kafkaListeners);
     }
 }

@@ -66,8 +66,8 @@ final class PipelineInitializer {
                         true, 0, WRITE_STALL_MAX.toMillis(), limits.idleMax().toMillis(), TimeUnit.MILLISECONDS));
         String host = Connection.hostOf(channel);
         if (security.isEmpty()) {
-            Function<KafkaRequest, RequestContext> callers =
-                    request -> new RequestContext(request.clientId(), host, request.version(), order, ListenerName.DEFAULT);
+            Function<KafkaRequest, RequestContext> callers = request ->
+                    new RequestContext(request.clientId(), host, request.version(), order, ListenerName.DEFAULT);
             channel.pipeline()
                     .addLast(decoder, connection(channel, decoder, handlers, callers, ConnectionThrottle.UNLIMITED));
             return;

@@ -153,7 +153,11 @@ final class ServerAuthenticator {
         return handlers.handle(
                         request,
                         new RequestContext(
-                                request.clientId(), host, request.version(), new ProduceOrder(System::nanoTime), ListenerName.DEFAULT))
+                                request.clientId(),
+                                host,
+                                request.version(),
+                                new ProduceOrder(System::nanoTime),
+                                ListenerName.DEFAULT))
                 .thenApply(response -> Reply.of(
                         ResponseEncoder.write(request, response.message().orElseThrow())));
     }
