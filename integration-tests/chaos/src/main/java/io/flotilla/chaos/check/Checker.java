@@ -25,6 +25,7 @@ import io.flotilla.chaos.check.log.ReadCheck;
 import io.flotilla.chaos.check.log.RetentionCheck;
 import io.flotilla.chaos.check.log.SendCheck;
 import io.flotilla.chaos.check.log.SpillFile;
+import io.flotilla.chaos.check.recreation.RecreationCheck;
 import io.flotilla.chaos.check.register.RegisterCheck;
 import io.flotilla.chaos.history.Event;
 import io.flotilla.chaos.history.Event.FaultStep;
@@ -54,6 +55,7 @@ public final class Checker {
     private final ReadCheck readCheck;
     private final SendCheck sendCheck;
     private final VacuityCheck vacuity;
+    private final RecreationCheck recreation;
     private final List<Check> checks;
 
     private Checker(Path history, CheckerSettings settings, SpillFile spillFile) {
@@ -64,8 +66,10 @@ public final class Checker {
         var liveness = new LivenessCheck(faultTimeline, settings, violations);
         var retention = new RetentionCheck(partitionHistories, faultTimeline, settings, violations);
         this.sendCheck = new SendCheck(partitionHistories, producers, retention, liveness, vacuity, violations);
+        this.recreation = new RecreationCheck(producers, faultTimeline, settings, violations);
         this.checks = List.of(
                 vacuity,
+                recreation,
                 liveness,
                 retention, // looks at what a read of bounds removes before it is known
                 new BoundsCheck(partitionHistories, violations),
@@ -114,7 +118,9 @@ public final class Checker {
 
     private void accept(Event event) {
         // Sends and final reads make up most of a history, and only one check needs each.
-        if (event instanceof SendInvoked send) {
+        if (recreation.owns(event)) {
+            recreation.accept(event);
+        } else if (event instanceof SendInvoked send) {
             sendCheck.accept(send);
         } else if (event instanceof SendCompleted sent) {
             sendCheck.accept(sent);

@@ -12,8 +12,9 @@ final class WorkloadOptions {
     @Option(
             names = "--client",
             paramLabel = "KIND",
-            description = "The client library: flotilla, or kafka for Kafka's Java clients, which leaves out W7"
-                    + " (default: flotilla, or that of the replayed run).")
+            description =
+                    "The client library: flotilla, or kafka for Kafka's Java clients, which runs W10 instead of W7"
+                            + " (default: flotilla, or that of the replayed run).")
     private @Nullable ClientKind client;
 
     @Option(
@@ -22,7 +23,7 @@ final class WorkloadOptions {
             split = ",",
             description =
                     "The workloads to run: W1 appends, W2 idempotent appends, W3 groups, W5 compaction, W6 retention, W7"
-                            + " topics, W9 metrics, reads (default: all).")
+                            + " topics, W9 metrics, W10 recreated topics, reads (default: all).")
     private List<String> workloads = List.of();
 
     @Option(

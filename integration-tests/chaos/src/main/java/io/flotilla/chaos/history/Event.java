@@ -35,6 +35,19 @@ public sealed interface Event {
     record TopicUsed(long nanos, String topic, int partitions, int replicas, SortedMap<String, String> settings)
             implements Event {}
 
+    /**
+     * A topic that is recreated during the run exists with a new id. The history has at most one such topic, and no
+     * {@link TopicUsed} for it.
+     */
+    record TopicCreated(long nanos, String topic, String topicId) implements Event {}
+
+    /** The first request to delete the recreated topic is about to be sent. */
+    record TopicDeleting(long nanos, String topic) implements Event {}
+
+    /** All records of the recreated topic below {@code logEnd}, a high watermark that was read after {@code startNanos}. */
+    record Scanned(long nanos, long startNanos, PartitionName partition, long logEnd, Records records)
+            implements Event {}
+
     /** A new producer. No value of an idempotent producer may be stored twice. */
     record ProducerOpened(long nanos, int process, int producer, boolean idempotent) implements Event {}
 

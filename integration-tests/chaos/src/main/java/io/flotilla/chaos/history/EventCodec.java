@@ -24,8 +24,11 @@ import io.flotilla.chaos.history.Event.ProducerOpened;
 import io.flotilla.chaos.history.Event.ResourcesRead;
 import io.flotilla.chaos.history.Event.Revoked;
 import io.flotilla.chaos.history.Event.RunStarted;
+import io.flotilla.chaos.history.Event.Scanned;
 import io.flotilla.chaos.history.Event.SendCompleted;
 import io.flotilla.chaos.history.Event.SendInvoked;
+import io.flotilla.chaos.history.Event.TopicCreated;
+import io.flotilla.chaos.history.Event.TopicDeleting;
 import io.flotilla.chaos.history.Event.TopicUsed;
 import io.flotilla.chaos.history.Event.TrimCompleted;
 import io.flotilla.chaos.history.Event.TrimInvoked;
@@ -102,6 +105,13 @@ final class EventCodec {
         } else if (event instanceof TopicUsed e) {
             out.begin("topic", e.nanos()).text('y', e.topic()).number('N', e.partitions());
             out.number('R', e.replicas()).map('m', e.settings());
+        } else if (event instanceof TopicCreated e) {
+            out.begin("created", e.nanos()).text('y', e.topic()).text('V', e.topicId());
+        } else if (event instanceof TopicDeleting e) {
+            out.begin("deleting", e.nanos()).text('y', e.topic());
+        } else if (event instanceof Scanned e) {
+            out.begin("scan", e.nanos()).number('s', e.startNanos()).partition('k', e.partition());
+            out.number('E', e.logEnd()).records('v', e.records());
         } else if (event instanceof ProducerOpened e) {
             out.begin("producer", e.nanos()).number('p', e.process()).number('w', e.producer());
             out.flag('d', e.idempotent());
@@ -216,6 +226,9 @@ final class EventCodec {
             case "run" -> new RunStarted(t, format(), f.number('S'), f.text('P'), f.smallNumber('B'), f.map('m'));
             case "phase" -> new PhaseBegan(t, f.text('h'));
             case "topic" -> new TopicUsed(t, f.text('y'), f.smallNumber('N'), f.smallNumber('R'), f.map('m'));
+            case "created" -> new TopicCreated(t, f.text('y'), f.text('V'));
+            case "deleting" -> new TopicDeleting(t, f.text('y'));
+            case "scan" -> new Scanned(t, f.number('s'), partition(), f.number('E'), f.records('v'));
             case "producer" -> new ProducerOpened(t, process(), f.smallNumber('w'), f.flag('d'));
             case "key" ->
                 new KeyChosen(t, partition(), f.smallNumber('w'), f.number('q'), f.smallNumber('I'), f.flag('J'));

@@ -16,6 +16,9 @@
  * <tr><td>run</td><td>RunStarted</td><td>f format, S seed, P profile, B brokers, m settings (object of texts)</td></tr>
  * <tr><td>phase</td><td>PhaseBegan</td><td>h phase</td></tr>
  * <tr><td>topic</td><td>TopicUsed</td><td>y topic, N partitions, R replicas, m settings</td></tr>
+ * <tr><td>created</td><td>TopicCreated</td><td>y, V topic id</td></tr>
+ * <tr><td>deleting</td><td>TopicDeleting</td><td>y</td></tr>
+ * <tr><td>scan</td><td>Scanned</td><td>s, k, E, v</td></tr>
  * <tr><td>producer</td><td>ProducerOpened</td><td>p process, w producer, d idempotent (0, 1)</td></tr>
  * <tr><td>send</td><td>SendInvoked</td><td>i op, p, k partition ("topic-partition"), w, q sequence, b bytes</td></tr>
  * <tr><td>key</td><td>KeyChosen</td><td>k, w, q, I key, J tombstone (0, 1)</td></tr>

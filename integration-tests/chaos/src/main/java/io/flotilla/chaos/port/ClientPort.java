@@ -1,5 +1,7 @@
 package io.flotilla.chaos.port;
 
+import java.util.Optional;
+
 /**
  * A client of the cluster with its own connections. The caller closes it, which ends everything that it created as if
  * the client's process had died.
@@ -15,6 +17,11 @@ public interface ClientPort extends AutoCloseable {
     MemberPort member(MemberOptions options, MemberListener listener);
 
     AdminPort admin();
+
+    /** Returns nothing if this protocol's clients are not expected to continue after their topic is recreated. */
+    default Optional<RecreationPort> recreation() {
+        return Optional.empty();
+    }
 
     @Override
     void close();

@@ -44,11 +44,14 @@ public record RunSettings(
     public static final String FILE = "run.properties";
 
     /** Names of all workloads. */
-    public static final Set<String> ALL_WORKLOADS =
-            Collections.unmodifiableSet(new TreeSet<>(Set.of("W1", "W2", "W3", "W5", "W6", "W7", "W9", "reads")));
+    public static final Set<String> ALL_WORKLOADS = Collections.unmodifiableSet(
+            new TreeSet<>(Set.of("W1", "W2", "W3", "W5", "W6", "W7", "W9", "W10", "reads")));
 
     /** W7 needs linearizable reads of a topic's settings, which Kafka's protocol does not offer. */
     private static final String NOT_FOR_KAFKA = "W7";
+
+    /** W10 requires that clients continue after their topic is recreated, which only Kafka's are expected to do. */
+    private static final String ONLY_FOR_KAFKA = "W10";
 
     public RunSettings {
         workloads = Collections.unmodifiableSet(new TreeSet<>(workloads));
@@ -61,16 +64,22 @@ public record RunSettings(
             throw new IllegalArgumentException(
                     "workload " + NOT_FOR_KAFKA + " does not work with Kafka's clients; leave it out");
         }
+        if (client != ClientKind.KAFKA && workloads.contains(ONLY_FOR_KAFKA)) {
+            throw new IllegalArgumentException(
+                    "workload " + ONLY_FOR_KAFKA + " works only with Kafka's clients; add --client kafka");
+        }
     }
 
-    /** All workloads at their default rates, 20 s of them after the last fault, and a restart at the end. */
+    /** All workloads for the SDK at their default rates, 20 s of them after the last fault, and a restart at the end. */
     public static RunSettings of(String profile, Plan plan) {
+        Set<String> workloads = new TreeSet<>(ALL_WORKLOADS);
+        workloads.remove(ONLY_FOR_KAFKA);
         return new RunSettings(
                 profile,
                 plan,
                 WorkloadSettings.defaults(plan.seed()),
                 ClientKind.FLOTILLA,
-                ALL_WORKLOADS,
+                workloads,
                 Duration.ofSeconds(20),
                 true,
                 Duration.ofMinutes(3));
@@ -87,11 +96,13 @@ public record RunSettings(
         return new RunSettings(profile, plan, other, client, workloads, healed, restart, finalTimeout);
     }
 
-    /** Returns these settings with another client library, and without the workloads that it cannot run. */
+    /** Returns these settings with another client library, and without the workloads that it cannot run. For Kafka's, W10 replaces W7. */
     public RunSettings with(ClientKind other) {
         Set<String> possible = new TreeSet<>(workloads);
-        if (other == ClientKind.KAFKA) {
-            possible.remove(NOT_FOR_KAFKA);
+        if (other != ClientKind.KAFKA) {
+            possible.remove(ONLY_FOR_KAFKA);
+        } else if (possible.remove(NOT_FOR_KAFKA)) {
+            possible.add(ONLY_FOR_KAFKA);
         }
         return new RunSettings(profile, plan, workload, other, possible, healed, restart, finalTimeout);
     }

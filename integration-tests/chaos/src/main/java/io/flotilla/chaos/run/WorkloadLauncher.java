@@ -8,6 +8,7 @@ import io.flotilla.chaos.workload.CompactionWorkload;
 import io.flotilla.chaos.workload.GroupWorkload;
 import io.flotilla.chaos.workload.MetricsWorkload;
 import io.flotilla.chaos.workload.ReadWorkload;
+import io.flotilla.chaos.workload.RecreationWorkload;
 import io.flotilla.chaos.workload.RetentionWorkload;
 import io.flotilla.chaos.workload.Workload;
 import io.flotilla.chaos.workload.WorkloadContext;
@@ -68,6 +69,9 @@ final class WorkloadLauncher {
             Map<Integer, String> addresses = new TreeMap<>();
             backend.nodes().forEach(node -> addresses.put(node, backend.httpAddress(node)));
             started.add(MetricsWorkload.start(context, addresses, topics.usedBy(names)));
+        }
+        if (names.contains("W10")) {
+            started.add(RecreationWorkload.start(context, topics.plain().replicas()));
         }
         if (names.contains("reads")) {
             List<PartitionName> read = new ArrayList<>();

@@ -45,7 +45,10 @@ final class EveryEvent {
                 new Event.ResourcesRead(30, 1, 120, 60, 50_000_000, 9_000_000_000L),
                 new Event.MetricRead(32, 31, 1, "flotilla_high_watermark", ORDERS, 419.5),
                 new Event.ClientStuck(33, 4, "W2-0", 61),
-                new Event.KeyChosen(34, ORDERS, 7, 6992, 12, true));
+                new Event.KeyChosen(34, ORDERS, 7, 6992, 12, true),
+                new Event.TopicCreated(35, "orders-eu", "q0bFw1bDQ0y"),
+                new Event.Scanned(37, 36, ORDERS, 419, records),
+                new Event.TopicDeleting(38, "orders-eu"));
     }
 
     private static SortedMap<String, String> map(String... pairs) {

@@ -57,7 +57,7 @@ class ChaosRunTest {
                 plan,
                 usual.workload().withRecordsPerSecond(200),
                 client,
-                usual.workloads(),
+                client == ClientKind.KAFKA ? Set.of("W2", "W3", "W5", "W10", "reads") : usual.workloads(),
                 Duration.ofSeconds(5),
                 true,
                 usual.finalTimeout());

@@ -61,8 +61,27 @@ class RunSettingsTest {
     void shouldLeaveOutWhatKafkasClientsCannotDo() {
         RunSettings settings = RunSettings.of("test", PLAN).with(ClientKind.KAFKA);
 
-        assertThat(settings.workloads()).containsExactly("W1", "W2", "W3", "W5", "W6", "W9", "reads");
+        assertThat(settings.workloads()).containsExactly("W1", "W10", "W2", "W3", "W5", "W6", "W9", "reads");
         assertThatThrownBy(() -> settings.withWorkloads(Set.of("W7"))).hasMessageContaining("W7");
+    }
+
+    @Test
+    void shouldRecreateTopicsOnlyWithKafkasClients() {
+        RunSettings settings = RunSettings.of("test", PLAN);
+
+        assertThat(settings.workloads()).doesNotContain("W10");
+        assertThat(settings.with(ClientKind.KAFKA).with(ClientKind.FLOTILLA).workloads())
+                .doesNotContain("W10");
+        assertThatThrownBy(() -> settings.withWorkloads(Set.of("W10"))).hasMessageContaining("--client kafka");
+    }
+
+    @Test
+    void shouldNotAddTheRecreationWorkloadToARunThatHadNone(@TempDir Path directory) throws IOException {
+        PlanFile.write(PLAN, directory);
+        Files.writeString(directory.resolve(RunSettings.FILE), "client=kafka\nworkloads=W1 W2\n");
+
+        assertThat(RunSettings.replaying(directory).with(ClientKind.KAFKA).workloads())
+                .containsExactly("W1", "W2");
     }
 
     @Test

@@ -13,7 +13,7 @@ public final class Producers {
         idempotent.set(opened.producer(), opened.idempotent());
     }
 
-    boolean isIdempotent(int producer) {
+    public boolean isIdempotent(int producer) {
         return idempotent.get(producer);
     }
 

@@ -75,6 +75,16 @@ record ClientConfig(String bootstrap, Duration timeout, GroupProtocol groups, Ma
         return settings;
     }
 
+    /** Of a group member that commits and resets its offsets by itself, as most applications let it. */
+    Map<String, Object> subscriber(String group) {
+        Map<String, Object> settings = consumer();
+        settings.put(ConsumerConfig.GROUP_ID_CONFIG, group);
+        settings.put(ConsumerConfig.GROUP_PROTOCOL_CONFIG, groups.name());
+        settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, true);
+        settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
+        return settings;
+    }
+
     Map<String, Object> admin() {
         Map<String, Object> settings = common();
         settings.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, millis(timeout));

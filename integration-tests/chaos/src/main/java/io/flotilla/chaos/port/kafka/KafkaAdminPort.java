@@ -119,11 +119,11 @@ final class KafkaAdminPort implements AdminPort {
         return new ConfigResource(ConfigResource.Type.TOPIC, topic);
     }
 
-    private static CallResult<Boolean> done(KafkaFuture<Void> future) {
+    static CallResult<Boolean> done(KafkaFuture<Void> future) {
         return answer(future.thenApply(nothing -> true));
     }
 
-    private static <T> CallResult<T> answer(KafkaFuture<T> future) {
+    static <T> CallResult<T> answer(KafkaFuture<T> future) {
         try {
             return CallResult.ok(future.get());
         } catch (ExecutionException failure) {

@@ -8,8 +8,10 @@ import io.flotilla.chaos.port.MemberPort;
 import io.flotilla.chaos.port.ProducerOptions;
 import io.flotilla.chaos.port.ProducerPort;
 import io.flotilla.chaos.port.ReaderPort;
+import io.flotilla.chaos.port.RecreationPort;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.kafka.clients.admin.Admin;
@@ -52,9 +54,19 @@ final class KafkaClientPort implements ClientPort {
 
     @Override
     public AdminPort admin() {
+        return new KafkaAdminPort(openAdmin());
+    }
+
+    @Override
+    public Optional<RecreationPort> recreation() {
+        return Optional.of(new KafkaRecreationPort(
+                openAdmin(), group -> consumer(CrashableConsumer.open(config.subscriber(group)))));
+    }
+
+    private Admin openAdmin() {
         Admin admin = Admin.create(config.admin());
         endings.add(() -> admin.close(Duration.ZERO));
-        return new KafkaAdminPort(admin);
+        return admin;
     }
 
     @Override
