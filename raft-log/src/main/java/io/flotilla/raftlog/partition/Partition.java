@@ -2,6 +2,7 @@ package io.flotilla.raftlog.partition;
 
 import io.flotilla.protocol.record.LogRecord;
 import io.flotilla.raftlog.partition.rules.LeaderEpochs;
+import io.flotilla.raftlog.partition.rules.ProducerStateEntry;
 import io.flotilla.raftlog.raft.Leadership;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerId;
@@ -73,6 +74,15 @@ public interface Partition {
      * OUT_OF_ORDER_SEQUENCE, PRODUCER_FENCED, UNKNOWN_PRODUCER, TIMEOUT (outcome unknown) or STORAGE_FAILURE.
      */
     CompletableFuture<AppendResult> append(ValidBatch batch);
+
+    /**
+     * Returns the idempotent producers that this replica knows from the entries it has applied, the longest idle first.
+     *
+     * @throws io.flotilla.protocol.error.Refused with STORAGE_FAILURE if the replica has failed
+     */
+    default List<ProducerStateEntry> producers() {
+        return List.of();
+    }
 
     /**
      * Deletes all records before an offset on every replica; their files are removed in the background.

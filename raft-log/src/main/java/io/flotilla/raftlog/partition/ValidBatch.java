@@ -1,8 +1,11 @@
 package io.flotilla.raftlog.partition;
 
+import io.flotilla.protocol.record.BatchRules;
 import io.flotilla.protocol.record.BatchValidator;
 import io.flotilla.protocol.record.RecordBatch;
 import java.nio.ByteBuffer;
+import java.time.InstantSource;
+import java.util.Optional;
 
 /**
  * A batch that has passed {@link BatchValidator}. A partition accepts no other, since a corrupt batch in the Raft log
@@ -12,10 +15,15 @@ import java.nio.ByteBuffer;
 public final class ValidBatch {
     private final RecordBatch batch;
     private final AppendChain chain;
+    private final boolean anySequence;
+    private final Optional<InstantSource> logAppendClock;
 
-    private ValidBatch(RecordBatch batch, AppendChain chain) {
+    private ValidBatch(
+            RecordBatch batch, AppendChain chain, boolean anySequence, Optional<InstantSource> logAppendClock) {
         this.batch = batch;
         this.chain = chain;
+        this.anySequence = anySequence;
+        this.logAppendClock = logAppendClock;
     }
 
     /**
@@ -27,12 +35,38 @@ public final class ValidBatch {
      * @throws io.flotilla.protocol.error.Refused as {@link BatchValidator#validate(ByteBuffer, int)} does
      */
     public static ValidBatch check(ByteBuffer batch, int bytesMax, boolean compacted) {
-        return new ValidBatch(BatchValidator.validate(batch, bytesMax, compacted), new AppendChain());
+        return check(batch, BatchRules.strict(bytesMax, compacted));
+    }
+
+    /** Validates a batch as {@link BatchValidator#validate(ByteBuffer, BatchRules)} does. */
+    public static ValidBatch check(ByteBuffer batch, BatchRules rules) {
+        return new ValidBatch(BatchValidator.validate(batch, rules), new AppendChain(), false, Optional.empty());
     }
 
     /** Returns the same batch as the next one of a chain. Without this call a batch depends on no other. */
     public ValidBatch in(AppendChain earlier) {
-        return new ValidBatch(batch, earlier);
+        return new ValidBatch(batch, earlier, anySequence, logAppendClock);
+    }
+
+    /**
+     * Returns the same batch, with which a producer that the partition does not know may begin at any sequence number. The
+     * caller must know that the producer has no earlier batch to send: that one could not be stored afterward.
+     */
+    public ValidBatch atAnySequence() {
+        return new ValidBatch(batch, chain, true, logAppendClock);
+    }
+
+    /** Returns the same batch, whose records all get this wall clock's time when the leader proposes it. */
+    public ValidBatch withLogAppendTime(InstantSource clock) {
+        return new ValidBatch(batch, chain, anySequence, Optional.of(clock));
+    }
+
+    public boolean anySequence() {
+        return anySequence;
+    }
+
+    public Optional<InstantSource> logAppendClock() {
+        return logAppendClock;
     }
 
     public AppendChain chain() {

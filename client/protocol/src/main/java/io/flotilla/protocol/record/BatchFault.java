@@ -34,6 +34,14 @@ final class BatchFault {
                 Map.of("magic", Byte.toString(magic)));
     }
 
+    static Refused tooLargeIn(Compression codec, long sizeBytes, long maxBytes) {
+        return new Refused(
+                ErrorCode.RECORD_TOO_LARGE,
+                "batch of " + sizeBytes + " bytes exceeds the limit of " + maxBytes + " bytes with the topic's codec, "
+                        + codec + "; send smaller batches, or raise max.message.bytes",
+                Map.of("codec", codec.toString(), "max_bytes", Long.toString(maxBytes)));
+    }
+
     static Refused tooLarge(String what, long sizeBytes, long maxBytes) {
         return new Refused(
                 ErrorCode.RECORD_TOO_LARGE,

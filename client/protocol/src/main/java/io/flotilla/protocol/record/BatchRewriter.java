@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.IntPredicate;
 
 /**
- * Removes records from a stored batch. The result keeps the base timestamp, and the base offset unless the beginning is
+ * Removes records from a stored batch. The result keeps the timestamps and their type, and the base offset unless the beginning is
  * cut off, so no record takes more bytes than before. It has no producer id, and a new CRC. Its bytes depend on the
  * compression libraries.
  */
@@ -56,7 +56,8 @@ public final class BatchRewriter {
         int inflatedBytesMax = source.compression() == Compression.NONE
                 ? source.sizeInBytes()
                 : RecordBatch.HEADER_BYTES + BatchValidator.INFLATED_BYTES_MAX;
-        SparseBatchBuilder builder = new SparseBatchBuilder(baseOffset, source.baseTimestamp(), inflatedBytesMax);
+        long baseTimestamp = source.isLogAppendTime() ? source.maxTimestamp() : source.baseTimestamp();
+        SparseBatchBuilder builder = new SparseBatchBuilder(baseOffset, baseTimestamp, inflatedBytesMax);
         index = 0;
         StoredRecord.forEachIn(source, record -> {
             boolean stays = isKept.test(index++) && record.offset() >= baseOffset && record.offset() <= lastOffset;
@@ -64,7 +65,8 @@ public final class BatchRewriter {
                 throw new IllegalStateException("record " + record.offset() + " does not fit a copy of " + source);
             }
         });
-        return builder.build(lastOffset, source.partitionLeaderEpoch());
+        RecordBatch rest = builder.build(lastOffset, source.partitionLeaderEpoch());
+        return source.isLogAppendTime() ? rest.withLogAppendTime(source.maxTimestamp()) : rest;
     }
 
     /** Returns a copy that also covers the offsets up to {@code lastOffset}, which have no records. It is not decompressed. */

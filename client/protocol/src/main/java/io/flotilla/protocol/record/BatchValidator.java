@@ -2,6 +2,8 @@ package io.flotilla.protocol.record;
 
 import io.flotilla.protocol.error.Refused;
 import java.nio.ByteBuffer;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Validates a client's batch once, when it arrives. After that, batches are trusted and opaque. It makes one pass over
@@ -48,6 +50,17 @@ public final class BatchValidator {
      * Checks a batch as {@link #validate(ByteBuffer, int)} does; for a compacted topic every record also needs a key.
      */
     public static RecordBatch validate(ByteBuffer batch, int maxBytes, boolean compacted) {
+        return validate(batch, BatchRules.strict(maxBytes, compacted));
+    }
+
+    /**
+     * Checks a batch as {@link #validate(ByteBuffer, int)} does, and by a topic's rules. If records lack a key or have a wrong
+     * timestamp, the error's cause is {@link RecordErrors}.
+     *
+     * @return the batch to store, in the topic's encoding
+     */
+    public static RecordBatch validate(ByteBuffer batch, BatchRules rules) {
+        int maxBytes = rules.bytesMax();
         int size = batch.remaining();
         if (size > maxBytes) {
             throw BatchFault.tooLarge("batch", size, maxBytes);
@@ -60,28 +73,67 @@ public final class BatchValidator {
                     size);
         }
         view.checkCrc();
-        checkAttributes(view);
+        checkAttributes(view, rules.asKafka());
         checkCounts(view);
-        checkProducer(view);
-        long maxTimestamp = checkRecords(view, inflatedBytesMax(maxBytes), compacted);
-        return view.maxTimestamp() == maxTimestamp ? view : view.withMaxTimestamp(maxTimestamp);
+        checkProducer(view, rules.asKafka());
+        RecordsSummary records = checkRecords(view, rules);
+        return encode(correctHeader(view, records.maxTimestamp()), records, rules);
     }
 
-    private static long inflatedBytesMax(int maxBytes) {
-        return Math.min(INFLATED_BYTES_MAX, (long) maxBytes * INFLATED_TO_MAX_BYTES);
+    /** @param irregular whether records have attributes or wrong offset deltas */
+    private record RecordsSummary(long maxTimestamp, long inflatedBytes, boolean irregular) {}
+
+    private static RecordBatch correctHeader(RecordBatch batch, long maxTimestamp) {
+        int attributes = batch.compression().id();
+        long producerId = Math.max(RecordBatch.NO_PRODUCER, batch.producerId());
+        return batch.attributes() == attributes
+                        && batch.maxTimestamp() == maxTimestamp
+                        && batch.producerId() == producerId
+                ? batch
+                : batch.withHeader(attributes, maxTimestamp, producerId);
     }
 
-    private static void checkAttributes(RecordBatch batch) {
+    private static RecordBatch encode(RecordBatch batch, RecordsSummary records, BatchRules rules) {
+        boolean otherCodec =
+                rules.encoding().isPresent() && rules.encoding().get().codec() != batch.compression();
+        if (!otherCodec && !records.irregular()) {
+            return batch;
+        }
+        BatchRules.Encoding encoding =
+                rules.encoding().orElseGet(() -> RecordCodec.defaultEncoding(batch.compression()));
+        // Corrected offset deltas can be longer, and readers must be able to decompress the result.
+        if (records.irregular()
+                && records.inflatedBytes() + (long) Integer.BYTES * batch.recordCount() > INFLATED_BYTES_MAX) {
+            throw BatchFault.tooLarge("batch with corrected records", records.inflatedBytes(), INFLATED_BYTES_MAX);
+        }
+        Optional<RecordBatch> encoded =
+                BatchTranscoder.transcode(batch, encoding, records.inflatedBytes(), rules.bytesMax());
+        if (encoded.isEmpty() && rules.asKafka()) {
+            throw BatchFault.tooLargeIn(encoding.codec(), batch.sizeInBytes(), rules.bytesMax());
+        }
+        return encoded.orElse(batch);
+    }
+
+    private static long inflatedBytesMax(BatchRules rules) {
+        return rules.asKafka()
+                ? INFLATED_BYTES_MAX
+                : Math.min(INFLATED_BYTES_MAX, (long) rules.bytesMax() * INFLATED_TO_MAX_BYTES);
+    }
+
+    private static void checkAttributes(RecordBatch batch, boolean asKafka) {
         short attributes = batch.attributes();
         Compression unused = batch.compression(); // rejects an unknown codec
-        require((attributes & ~KNOWN_ATTRIBUTES) == 0, "reserved bits are set in attributes ", attributes);
+        require(asKafka || (attributes & ~KNOWN_ATTRIBUTES) == 0, "reserved bits are set in attributes ", attributes);
         require(!batch.isControl(), "control batches come from brokers only: attributes ", attributes);
         require(!batch.isTransactional(), "transactions are not offered: attributes ", attributes);
         require(
-                (attributes & RecordBatch.DELETE_HORIZON_BIT) == 0,
+                asKafka || (attributes & RecordBatch.DELETE_HORIZON_BIT) == 0,
                 "a delete horizon comes from compaction only: attributes ",
                 attributes);
-        require(!batch.isLogAppendTime(), "log append time comes from brokers only: attributes ", attributes);
+        require(
+                asKafka || !batch.isLogAppendTime(),
+                "log append time comes from brokers only: attributes ",
+                attributes);
     }
 
     private static void require(boolean rule, String broken, short attributes) {
@@ -105,12 +157,15 @@ public final class BatchValidator {
     }
 
     /** Without a producer, epoch and sequence mean nothing, and clients differ in what they put there. */
-    private static void checkProducer(RecordBatch batch) {
+    private static void checkProducer(RecordBatch batch, boolean asKafka) {
+        if (asKafka && batch.producerId() < 0) {
+            return;
+        }
         if (batch.producerId() < RecordBatch.NO_PRODUCER) {
             throw BatchFault.invalid(
                     "producer id " + batch.producerId() + " is below -1", "producer_id", batch.producerId());
         }
-        if (batch.hasProducer() && batch.producerEpoch() < 0) {
+        if (batch.hasProducer() && batch.producerEpoch() < (asKafka ? RecordBatch.NO_PRODUCER : 0)) {
             throw BatchFault.invalid(
                     "producer epoch " + batch.producerEpoch() + " of producer " + batch.producerId() + " is negative",
                     "producer_epoch",
@@ -124,36 +179,59 @@ public final class BatchValidator {
         }
     }
 
-    /** Returns the largest timestamp. */
-    private static long checkRecords(RecordBatch batch, long inflatedBytesMax, boolean compacted) {
+    private static RecordsSummary checkRecords(RecordBatch batch, BatchRules rules) {
         long maxTimestamp = RecordBatch.NO_TIMESTAMP;
-        try (RecordCursor cursor = RecordCursor.open(batch, inflatedBytesMax, true)) {
-            for (int expected = 0; cursor.advance(); expected++) {
-                if (cursor.offsetDelta() != expected) {
-                    throw BatchFault.invalid(
-                            "record " + expected + " has offset delta " + cursor.offsetDelta(),
-                            "offset_delta",
-                            cursor.offsetDelta());
+        boolean irregular = false;
+        RecordErrors errors = null;
+        try (RecordCursor opened = RecordCursor.open(batch, inflatedBytesMax(rules), true)) {
+            RecordCursor cursor = rules.asKafka() ? opened.ignoringAttributes() : opened;
+            for (int index = 0; cursor.advance(); index++) {
+                if (!rules.asKafka()) {
+                    checkDeltas(cursor, index);
                 }
-                if (cursor.timestampMillis() < RecordBatch.NO_TIMESTAMP) {
-                    throw BatchFault.invalid(
-                            "record " + expected + " has timestamp " + cursor.timestampMillis() + ", below -1",
-                            "timestamp_millis",
-                            cursor.timestampMillis());
-                }
+                irregular |= cursor.offsetDelta() != index;
                 maxTimestamp = Math.max(maxTimestamp, cursor.timestampMillis());
-                if (compacted && cursor.bytesLeft() > COMPACTED_RECORD_BYTES_MAX) {
+                if (rules.compacted() && cursor.bytesLeft() > COMPACTED_RECORD_BYTES_MAX) {
                     throw BatchFault.tooLarge(
                             "uncompressed record of a compacted topic", cursor.bytesLeft(), COMPACTED_RECORD_BYTES_MAX);
                 }
-                if (!cursor.skip() && compacted) {
-                    throw BatchFault.invalid(
-                            "record " + expected + " has no key, and the topic is compacted; give every record a key",
-                            "offset_delta",
-                            expected);
+                long timestamp = cursor.effectiveTimestamp();
+                BatchRules.Timestamps allowed = rules.timestamps();
+                boolean hasTimestamp = timestamp != RecordBatch.NO_TIMESTAMP;
+                if (!cursor.skip() && rules.compacted()) {
+                    errors = orNew(errors);
+                    errors.addMissingKey(index);
+                } else if (batch.isLogAppendTime() && (allowed.replaced() || !hasTimestamp)) {
+                    errors = orNew(errors);
+                    errors.addLogAppendTime(index);
+                } else if (hasTimestamp && (timestamp < allowed.min() || timestamp > allowed.max())) {
+                    errors = orNew(errors);
+                    errors.addOutOfRange(index, timestamp, allowed);
                 }
             }
+            if (errors != null) {
+                throw errors.toFailure();
+            }
+            return new RecordsSummary(maxTimestamp, cursor.position(), irregular || cursor.sawAttributes());
         }
-        return maxTimestamp;
+    }
+
+    private static RecordErrors orNew(@Nullable RecordErrors errors) {
+        return errors == null ? new RecordErrors() : errors;
+    }
+
+    private static void checkDeltas(RecordCursor cursor, int index) {
+        if (cursor.offsetDelta() != index) {
+            throw BatchFault.invalid(
+                    "record " + index + " has offset delta " + cursor.offsetDelta(),
+                    "offset_delta",
+                    cursor.offsetDelta());
+        }
+        if (cursor.timestampMillis() < RecordBatch.NO_TIMESTAMP) {
+            throw BatchFault.invalid(
+                    "record " + index + " has timestamp " + cursor.timestampMillis() + ", below -1",
+                    "timestamp_millis",
+                    cursor.timestampMillis());
+        }
     }
 }

@@ -8,7 +8,6 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
-import java.util.zip.GZIPOutputStream;
 import net.jpountz.lz4.LZ4Compressor;
 import net.jpountz.lz4.LZ4Factory;
 import net.jpountz.lz4.LZ4FrameOutputStream;
@@ -82,18 +81,12 @@ final class Recompressor {
     private static Setting gzip(int level) {
         return new Setting(Compression.GZIP, records -> {
             ByteArrayOutputStream output = new ByteArrayOutputStream();
-            try (OutputStream compressing = new LeveledGzip(output, level)) {
+            try (OutputStream compressing =
+                    RecordCodec.compressing(new BatchRules.Encoding(Compression.GZIP, level), records.length, output)) {
                 compressing.write(records);
             }
             return output.toByteArray();
         });
-    }
-
-    private static final class LeveledGzip extends GZIPOutputStream {
-        LeveledGzip(OutputStream output, int level) throws IOException {
-            super(output);
-            def.setLevel(level);
-        }
     }
 
     private static byte[] lz4Fast(byte[] records) throws IOException {
@@ -137,7 +130,7 @@ final class Recompressor {
                 .put(compressed)
                 .flip()
                 .putInt(RecordBatch.LENGTH_AT, batch.limit() - RecordBatch.LENGTH_OVERHEAD_BYTES)
-                .putShort(RecordBatch.ATTRIBUTES_AT, (short) codec.id())
+                .putShort(RecordBatch.ATTRIBUTES_AT, (short) (plain.attributes() | codec.id()))
                 .putInt(RecordBatch.CRC_AT, RecordBatch.crcOf(batch));
         return RecordBatch.at(batch, 0);
     }

@@ -268,11 +268,18 @@ public final class RecordBatch {
         return bytes.slice(HEADER_BYTES, bytes.limit() - HEADER_BYTES);
     }
 
-    /** Returns a copy with a different max timestamp and a recomputed CRC. */
-    RecordBatch withMaxTimestamp(long maxTimestamp) {
+    /** Returns a copy in which every record has this timestamp, of the type LogAppendTime. Only its header differs. */
+    public RecordBatch withLogAppendTime(long timestampMillis) {
+        return withHeader(attributes() | LOG_APPEND_TIME_BIT, timestampMillis, producerId());
+    }
+
+    /** Returns a copy with these header fields and a recomputed CRC. */
+    RecordBatch withHeader(int attributes, long maxTimestamp, long producerId) {
         ByteBuffer copy = ByteBuffer.allocate(bytes.limit()).put(0, bytes, 0, bytes.limit());
-        copy.putLong(MAX_TIMESTAMP_AT, maxTimestamp);
-        copy.putInt(CRC_AT, crcOf(copy));
+        copy.putShort(ATTRIBUTES_AT, (short) attributes)
+                .putLong(MAX_TIMESTAMP_AT, maxTimestamp)
+                .putLong(PRODUCER_ID_AT, producerId)
+                .putInt(CRC_AT, crcOf(copy));
         return new RecordBatch(copy);
     }
 

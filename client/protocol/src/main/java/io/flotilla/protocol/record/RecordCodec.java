@@ -5,10 +5,13 @@ import com.github.luben.zstd.ZstdOutputStreamNoFinalizer;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
+import net.jpountz.lz4.LZ4Factory;
 import net.jpountz.lz4.LZ4FrameOutputStream;
 import net.jpountz.lz4.LZ4FrameOutputStream.BLOCKSIZE;
 import net.jpountz.lz4.LZ4FrameOutputStream.FLG;
+import net.jpountz.xxhash.XXHashFactory;
 import org.jspecify.annotations.Nullable;
 import org.xerial.snappy.SnappyOutputStream;
 
@@ -20,7 +23,67 @@ final class RecordCodec {
 
     private static final int ZSTD_LEVEL = 3;
 
+    /** Kafka's default level, for which it uses the fast compressor. */
+    private static final int LZ4_FAST_LEVEL = 9;
+
+    private static final int ZSTD_TABLE_LOG_MIN = 10;
+    private static final int ZSTD_TABLE_LOG_MAX = 22;
+
     private RecordCodec() {}
+
+    /** Returns the encoding that {@link #compressing(Compression, OutputStream)} uses. */
+    static BatchRules.Encoding defaultEncoding(Compression codec) {
+        int level =
+                switch (codec) {
+                    case NONE, SNAPPY, GZIP -> Deflater.DEFAULT_COMPRESSION;
+                    case LZ4 -> LZ4_FAST_LEVEL;
+                    case ZSTD -> ZSTD_LEVEL;
+                };
+        return new BatchRules.Encoding(codec, level);
+    }
+
+    /**
+     * As {@link #compressing(Compression, OutputStream)}, at a chosen level.
+     *
+     * @param inputBytes about how many bytes will be written
+     */
+    static OutputStream compressing(BatchRules.Encoding encoding, long inputBytes, OutputStream output)
+            throws IOException {
+        int level = encoding.level();
+        return switch (encoding.codec()) {
+            case NONE, SNAPPY -> compressing(encoding.codec(), output);
+            case GZIP -> new LeveledGzip(output, level);
+            case LZ4 ->
+                level == LZ4_FAST_LEVEL
+                        ? compressing(Compression.LZ4, output)
+                        : new LZ4FrameOutputStream(
+                                output,
+                                BLOCKSIZE.SIZE_64KB,
+                                -1,
+                                LZ4Factory.fastestInstance().highCompressor(level),
+                                XXHashFactory.fastestInstance().hash32(),
+                                FLG.Bits.BLOCK_INDEPENDENCE);
+            case ZSTD -> zstd(level, inputBytes, output);
+        };
+    }
+
+    /** A stream of unknown size takes 700 MiB at the highest level. Tables that fit the input take 37 MiB at most. */
+    private static OutputStream zstd(int level, long inputBytes, OutputStream output) throws IOException {
+        var zstd = new ZstdOutputStreamNoFinalizer(output, RecyclingBufferPool.INSTANCE, level);
+        if (level > ZSTD_LEVEL) {
+            int inputLog = Long.SIZE - Long.numberOfLeadingZeros(inputBytes);
+            int log = Math.max(ZSTD_TABLE_LOG_MIN, Math.min(ZSTD_TABLE_LOG_MAX, inputLog));
+            zstd.setWindowLog(log).setHashLog(log).setChainLog(log);
+        }
+        return zstd;
+    }
+
+    private static final class LeveledGzip extends GZIPOutputStream {
+        LeveledGzip(OutputStream output, int level) throws IOException {
+            super(output, GZIP_BUFFER_BYTES);
+            def.setLevel(level);
+        }
+    }
 
     /**
      * @param output gets the compressed bytes and is closed with the result

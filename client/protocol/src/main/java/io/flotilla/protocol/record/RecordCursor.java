@@ -1,6 +1,8 @@
 package io.flotilla.protocol.record;
 
 import io.flotilla.protocol.error.Refused;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +23,8 @@ final class RecordCursor implements AutoCloseable {
     private final RecordBatch batch;
     private final RecordsInput input;
     private final int recordCount;
+    private boolean ignoresAttributes;
+    private boolean sawAttributes;
     private int advanced;
     private long recordEnd;
     private int offsetDelta;
@@ -40,6 +44,22 @@ final class RecordCursor implements AutoCloseable {
     static RecordCursor open(RecordBatch batch, long inflatedBytesMax, boolean strict) {
         return new RecordCursor(
                 batch, RecordsInput.open(batch.compression(), batch.recordsSection(), inflatedBytesMax, strict));
+    }
+
+    /** Makes the cursor accept records whose reserved attributes are set, as Kafka does. */
+    RecordCursor ignoringAttributes() {
+        ignoresAttributes = true;
+        return this;
+    }
+
+    /** Tells whether a record so far had reserved attributes set. */
+    boolean sawAttributes() {
+        return sawAttributes;
+    }
+
+    /** Returns how many bytes of the decompressed records have been read. */
+    long position() {
+        return input.position();
     }
 
     /**
@@ -71,7 +91,11 @@ final class RecordCursor implements AutoCloseable {
         recordEnd = input.position() + length;
         byte attributes = input.readByte();
         if (attributes != 0) {
-            throw corrupt("attributes " + attributes + " are reserved and must be 0", "record_attributes", attributes);
+            if (!ignoresAttributes) {
+                throw corrupt(
+                        "attributes " + attributes + " are reserved and must be 0", "record_attributes", attributes);
+            }
+            sawAttributes = true;
         }
         timestampMillis = timestampOf(input.readVarlong());
         offsetDelta = input.readVarint();
@@ -99,6 +123,18 @@ final class RecordCursor implements AutoCloseable {
         return timestampMillis;
     }
 
+    /** The timestamp that readers see, which is the batch's if the broker has set that. */
+    long effectiveTimestamp() {
+        return batch.isLogAppendTime() ? batch.maxTimestamp() : timestampMillis;
+    }
+
+    /** Copies the rest of the record through a buffer, without checking it. */
+    void copyRest(OutputStream output, byte[] buffer) throws IOException {
+        while (bytesLeft() > 0) {
+            output.write(buffer, 0, input.read(buffer, (int) Math.min(buffer.length, bytesLeft())));
+        }
+    }
+
     /** Checks the rest of the record, and returns whether it has a key. */
     boolean skip() {
         int keyLength = lengthOf("key");
@@ -122,20 +158,16 @@ final class RecordCursor implements AutoCloseable {
         byte[] value = readSized("value");
         List<RecordHeader> headers = readHeaders();
         requireRecordEnd();
-        return new LogRecord(
-                batch.baseOffset() + offsetDelta,
-                batch.isLogAppendTime() ? batch.maxTimestamp() : timestampMillis,
-                key,
-                value,
-                headers);
+        return new LogRecord(batch.baseOffset() + offsetDelta, effectiveTimestamp(), key, value, headers);
     }
 
     /** Takes the rest of the record, and decodes its key only. */
     StoredRecord readStored() {
         byte[] key = readSized("key");
         int valueLength = lengthOf("value");
-        return new StoredRecord(batch.baseOffset() + offsetDelta, timestampMillis, key, valueLength, input.take((int)
-                (recordEnd - input.position())));
+        return new StoredRecord(
+                batch.baseOffset() + offsetDelta, effectiveTimestamp(), key, valueLength, input.take((int)
+                        (recordEnd - input.position())));
     }
 
     /** Returns how many bytes of the record are not read yet. */

@@ -96,6 +96,14 @@ final class RecordsInput implements AutoCloseable {
         block.position(block.position() + left);
     }
 
+    /** Reads 1 to {@code countMax} bytes into the beginning of the array, and returns their number. */
+    int read(byte[] target, int countMax) {
+        requireMore();
+        int count = Math.min(countMax, block.remaining());
+        block.get(target, 0, count);
+        return count;
+    }
+
     byte[] take(int count) {
         byte[] taken = new byte[count <= block.remaining() ? count : Math.min(count, UNSEEN_BYTES_MAX)];
         int filled = 0;

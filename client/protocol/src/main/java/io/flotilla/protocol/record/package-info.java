@@ -7,8 +7,9 @@
  * {@link io.flotilla.protocol.record.KeyHash} chooses a key's partition as Kafka's clients do.
  *
  * <p>The broker {@linkplain io.flotilla.protocol.record.RecordBatch#place sets} a batch's base offset and leader epoch,
- * which the CRC does not cover. It keeps the producer's CRC except in two cases: the validator corrects a wrong or unset
- * max timestamp, and compaction rewrites a batch.
+ * which the CRC does not cover. It keeps the producer's CRC unless the validator corrects the batch or converts it
+ * to the topic's codec ({@link io.flotilla.protocol.record.BatchRules}), the leader sets the log append time, or compaction
+ * rewrites the batch.
  *
  * <h2>A batch</h2>
  * Integers are big-endian; {@code varint} is a zigzag-encoded varint of up to 5 bytes,

@@ -61,8 +61,15 @@ final class CompactedLogModel {
             int lost = whole ? -1 : random.nextInt(3);
             IntStream.range(0, 3)
                     .filter(part -> part != lost)
-                    .forEach(part ->
-                            entries.add(PARTITION.entries().batchPart(MILLIS, batch, part * partBytes, partBytes)));
+                    .forEach(part -> entries.add(PARTITION
+                            .entries()
+                            .batchPart(
+                                    EntryFormat.LEVEL_COUNTING_TIME,
+                                    MILLIS,
+                                    batch,
+                                    false,
+                                    part * partBytes,
+                                    partBytes)));
         } else if (action < 15) {
             entries.add(PARTITION.entries().rollSegment(MILLIS, activeBase));
         } else if (action < 19 && activeBase > start) {

@@ -5,6 +5,7 @@ import io.flotilla.protocol.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -15,28 +16,36 @@ import java.util.List;
  * <caption>Body, after the {@link EntryHeader} that counts the batches, 1 or more; integers big-endian</caption>
  * <tr><th>At</th><th>Bytes</th><th>Field</th></tr>
  * <tr><td>48</td><td></td>
- *     <td>for each batch its size in bytes (4) and the batch, a RecordBatch v2 with its own CRC</td></tr>
+ *     <td>for each batch its size in bytes (4) and the batch, a RecordBatch v2 with its own CRC; in version 3
+ *     the highest bit of the size is set if an unknown producer may begin with the batch at any sequence number</td></tr>
  * </table>
  *
  * @param countsTime whether time tracking is enabled from this entry on
+ * @param keepsTimestamps whether producers' states retain the timestamps of these batches, as from version 3 on
  * @param proposedAtMillis the proposer's cluster time, in milliseconds since the epoch
  * @param batches views of the entry's bytes
+ * @param anySequence the indexes of the batches with which an unknown producer may begin at any sequence number
  */
-public record AppendEntry(boolean countsTime, long proposedAtMillis, List<RecordBatch> batches)
+public record AppendEntry(
+        boolean countsTime,
+        boolean keepsTimestamps,
+        long proposedAtMillis,
+        List<RecordBatch> batches,
+        BitSet anySequence)
         implements PartitionEntry {
+    static final int ANY_SEQUENCE_BIT = Integer.MIN_VALUE;
     /** Returns views of the batches in the body, which starts at the buffer's position. */
     static AppendEntry decode(EntryHeader header, ByteBuffer body) throws IOException {
-        return new AppendEntry(
-                header.version() >= EntryHeader.COUNTING_TIME,
-                header.proposedAtMillis(),
-                batchesOf(body, header.batchCount()));
-    }
-
-    private static List<RecordBatch> batchesOf(ByteBuffer body, int count) throws IOException {
+        boolean hasBits = header.version() >= EntryHeader.ANY_SEQUENCE;
+        BitSet anySequence = new BitSet(0);
         List<RecordBatch> batches = new ArrayList<>();
         try {
             while (body.hasRemaining()) {
-                int size = body.remaining() < Integer.BYTES ? -1 : body.getInt();
+                int size = body.remaining() < Integer.BYTES ? 0 : body.getInt();
+                if (hasBits && (size & ANY_SEQUENCE_BIT) != 0) {
+                    anySequence.set(batches.size());
+                    size &= ~ANY_SEQUENCE_BIT;
+                }
                 if (size < RecordBatch.HEADER_BYTES || size > body.remaining()) {
                     throw new IOException("entry has a batch of " + size + " bytes in the last " + body.remaining());
                 }
@@ -53,10 +62,15 @@ public record AppendEntry(boolean countsTime, long proposedAtMillis, List<Record
             throw new IOException(
                     "batch " + batches.size() + " of the entry is corrupt: " + corrupt.getMessage(), corrupt);
         }
-        if (batches.size() != count) {
-            throw new IOException("entry has " + batches.size() + " batches, expected " + count);
+        if (batches.size() != header.batchCount()) {
+            throw new IOException("entry has " + batches.size() + " batches, expected " + header.batchCount());
         }
-        return batches;
+        return new AppendEntry(
+                header.version() >= EntryHeader.COUNTING_TIME,
+                hasBits,
+                header.proposedAtMillis(),
+                batches,
+                anySequence);
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.IntPredicate;
 import java.util.zip.CRC32C;
 
 /**
@@ -25,6 +26,9 @@ public final class EntryFormat {
     /** From this feature level on, an append enables time tracking. */
     public static final int LEVEL_COUNTING_TIME = 2;
 
+    /** From this feature level on, an unknown producer can begin at any sequence number. */
+    public static final int LEVEL_ANY_SEQUENCE = 5;
+
     private final UUID topicId;
     private final int partition;
 
@@ -35,25 +39,56 @@ public final class EntryFormat {
 
     /** Copies batches, each from position to limit, into an {@link AppendEntry} that the cluster's feature level allows. */
     public ByteBuffer append(int featureLevel, long proposedAtMillis, List<ByteBuffer> batches) {
+        return append(featureLevel, proposedAtMillis, batches, index -> false);
+    }
+
+    /**
+     * As {@link #append(int, long, List)}.
+     *
+     * @param anySequence tells by a batch's index whether an unknown producer may begin with it at any sequence number; ignored
+     *     below {@link #LEVEL_ANY_SEQUENCE}
+     */
+    public ByteBuffer append(
+            int featureLevel, long proposedAtMillis, List<ByteBuffer> batches, IntPredicate anySequence) {
         int bodyBytes = 0;
         for (ByteBuffer batch : batches) {
             bodyBytes = Math.addExact(bodyBytes, BATCH_OVERHEAD_BYTES + batch.remaining());
         }
-        byte version = featureLevel < LEVEL_COUNTING_TIME ? EntryHeader.FIRST : EntryHeader.COUNTING_TIME;
+        boolean hasBits = featureLevel >= LEVEL_ANY_SEQUENCE;
+        byte version = hasBits
+                ? EntryHeader.ANY_SEQUENCE
+                : featureLevel < LEVEL_COUNTING_TIME ? EntryHeader.FIRST : EntryHeader.COUNTING_TIME;
         ByteBuffer entry = new EntryHeader(
                         version, Kind.APPEND, topicId, partition, proposedAtMillis, batches.size(), bodyBytes)
                 .encode();
-        for (ByteBuffer batch : batches) {
-            entry.putInt(batch.remaining()).put(batch.duplicate());
+        for (int i = 0; i < batches.size(); i++) {
+            ByteBuffer batch = batches.get(i);
+            int bit = hasBits && anySequence.test(i) ? AppendEntry.ANY_SEQUENCE_BIT : 0;
+            entry.putInt(batch.remaining() | bit).put(batch.duplicate());
         }
         return entry.flip();
     }
 
-    /** Encodes the {@link BatchPart} that starts at a position of a batch. */
-    public ByteBuffer batchPart(long proposedAtMillis, RecordBatch batch, int position, int bytesMax) {
+    /**
+     * Encodes the {@link BatchPart} that starts at a position of a batch.
+     *
+     * @param anySequence ignored below {@link #LEVEL_ANY_SEQUENCE}
+     */
+    public ByteBuffer batchPart(
+            int featureLevel,
+            long proposedAtMillis,
+            RecordBatch batch,
+            boolean anySequence,
+            int position,
+            int bytesMax) {
         ByteBuffer bytes = batch.buffer().slice(position, Math.min(bytesMax, batch.sizeInBytes() - position));
-        BatchPart part = new BatchPart(proposedAtMillis, batch.crc(), position, bytes);
-        return withChecksum(Kind.BATCH_PART, proposedAtMillis, part.fields());
+        boolean hasBit = featureLevel >= LEVEL_ANY_SEQUENCE;
+        BatchPart part = new BatchPart(proposedAtMillis, batch.crc(), position, bytes, hasBit, hasBit && anySequence);
+        return withChecksum(
+                hasBit ? EntryHeader.ANY_SEQUENCE : EntryHeader.FIRST,
+                Kind.BATCH_PART,
+                proposedAtMillis,
+                part.fields());
     }
 
     /** Encodes an {@link AdvanceLogStart}. */
@@ -74,12 +109,16 @@ public final class EntryFormat {
                 Kind.COMPACT, proposedAtMillis, new Compact(proposedAtMillis, upTo, tombstonesUpTo).fields());
     }
 
-    /** Encodes an entry whose body is some fields and their CRC-32C. */
     private ByteBuffer withChecksum(Kind kind, long proposedAtMillis, ByteBuffer fields) {
+        return withChecksum(EntryHeader.FIRST, kind, proposedAtMillis, fields);
+    }
+
+    /** Encodes an entry whose body is some fields and their CRC-32C. */
+    private ByteBuffer withChecksum(byte version, Kind kind, long proposedAtMillis, ByteBuffer fields) {
         CRC32C crc = new CRC32C();
         crc.update(fields.duplicate());
         int bodyBytes = fields.remaining() + Integer.BYTES;
-        return new EntryHeader(EntryHeader.FIRST, kind, topicId, partition, proposedAtMillis, 0, bodyBytes)
+        return new EntryHeader(version, kind, topicId, partition, proposedAtMillis, 0, bodyBytes)
                 .encode()
                 .put(fields)
                 .putInt((int) crc.getValue())

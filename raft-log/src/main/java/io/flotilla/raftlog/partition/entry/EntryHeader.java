@@ -9,11 +9,12 @@ import java.util.zip.CRC32C;
  * The first bytes of every entry in a partition's Raft log.
  *
  * <table>
- * <caption>Entry, version 1 or 2; integers big-endian</caption>
+ * <caption>Entry, version 1 to 3; integers big-endian</caption>
  * <tr><th>At</th><th>Bytes</th><th>Field</th></tr>
  * <tr><td>0</td><td>4</td><td>magic, "FLPE"</td></tr>
- * <tr><td>4</td><td>1</td><td>version; 2 from feature level 2 on, and only of kind 1: from the first such entry on
- *     their times count, see {@code PartitionRules.countTime}</td></tr>
+ * <tr><td>4</td><td>1</td><td>version; 2 from feature level 2 on, for kind 1: from the first such entry on
+ *     their times count, see {@code PartitionRules.enableTimeTracking}; 3 from feature level 5 on, for kinds 1 and
+ *     5, whose classes give its meaning</td></tr>
  * <tr><td>5</td><td>1</td><td>kind, 1: {@link AppendEntry}, 2: {@link AdvanceLogStart}; from feature level 3 on
  *     3: {@link RollSegment}, 4: {@link Compact}, 5: {@link BatchPart}</td></tr>
  * <tr><td>6</td><td>2</td><td>bytes of this header, 48</td></tr>
@@ -33,6 +34,9 @@ record EntryHeader(
 
     /** The version of an append that enables time tracking. */
     static final byte COUNTING_TIME = 2;
+
+    /** The version that can let an unknown producer begin at any sequence number. */
+    static final byte ANY_SEQUENCE = 3;
 
     static final int BYTES = 48;
 
@@ -86,9 +90,9 @@ record EntryHeader(
         byte version = entry.get();
         byte kind = entry.get();
         short headerBytes = entry.getShort();
-        if (version < FIRST || version > COUNTING_TIME || headerBytes != BYTES) {
+        if (version < FIRST || version > ANY_SEQUENCE || headerBytes != BYTES) {
             throw new IOException("entry of version " + version + " and " + headerBytes
-                    + " header bytes; this release knows versions 1 and 2, 48 bytes: run a newer one");
+                    + " header bytes; this release knows versions 1 to 3, 48 bytes: run a newer one");
         }
         int expectedCrc = crcOf(entry);
         if (entry.getInt(CRC_AT) != expectedCrc) {

@@ -9,7 +9,6 @@ import io.flotilla.raftlog.partition.ProposalErrors;
 import io.flotilla.raftlog.partition.StorageSettings;
 import io.flotilla.raftlog.partition.entry.EntryFormat;
 import io.flotilla.raftlog.partition.state.AppendOutcomes;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +34,7 @@ final class BatchCoalescer {
 
     private final StorageSettings settings;
     private final int entryBytesMax;
-    private final Function<List<ByteBuffer>, CompletableFuture<AppendOutcomes>> proposer;
+    private final Function<List<ProposedBatch>, CompletableFuture<AppendOutcomes>> proposer;
     private final Object lock = new Object();
 
     @GuardedBy("lock")
@@ -51,20 +50,21 @@ final class BatchCoalescer {
     /**
      * @param proposer as {@link EntryProposer#append}
      */
-    BatchCoalescer(StorageSettings settings, Function<List<ByteBuffer>, CompletableFuture<AppendOutcomes>> proposer) {
+    BatchCoalescer(
+            StorageSettings settings, Function<List<ProposedBatch>, CompletableFuture<AppendOutcomes>> proposer) {
         this.settings = settings;
         this.entryBytesMax = settings.entryBytesMax() - EntryFormat.HEADER_BYTES;
         this.proposer = proposer;
         this.queue = new BatchQueue<>(entryBytesMax, ENTRY_BATCHES_MAX, settings.entriesInFlightMax());
     }
 
-    private record Pending(ByteBuffer batch, AppendChain chain, CompletableFuture<AppendResult> result) {}
+    private record Pending(ProposedBatch batch, AppendChain chain, CompletableFuture<AppendResult> result) {}
 
     /** Completes with the batch's location in the log, or fails with a {@link LogException}. */
-    CompletableFuture<AppendResult> append(ByteBuffer batch, AppendChain chain) {
+    CompletableFuture<AppendResult> append(ProposedBatch batch, AppendChain chain) {
         // A larger batch counts as one full entry, since its parts are proposed one at a time.
-        int bytes = Math.min(entryBytesMax, batch.remaining() + EntryFormat.BATCH_OVERHEAD_BYTES);
-        Pending pending = new Pending(batch.slice(), chain, new CompletableFuture<>());
+        int bytes = Math.min(entryBytesMax, batch.bytes().remaining() + EntryFormat.BATCH_OVERHEAD_BYTES);
+        Pending pending = new Pending(batch, chain, new CompletableFuture<>());
         synchronized (lock) {
             Optional<Refused> refusal = chain.refusal();
             if (refusal.isPresent()) {
@@ -77,7 +77,7 @@ final class BatchCoalescer {
     }
 
     private boolean isSplit(BatchQueue.Entry<Pending> entry) {
-        return EntryProposer.needsParts(entry.batches().get(0).batch(), settings);
+        return EntryProposer.needsParts(entry.batches().get(0).batch().bytes(), settings);
     }
 
     private void proposeWhilePossible() {
@@ -89,8 +89,9 @@ final class BatchCoalescer {
         }
         for (Optional<BatchQueue.Entry<Pending>> next = next(); next.isPresent(); next = next()) {
             BatchQueue.Entry<Pending> entry = next.get();
-            CompletableFuture<Void> unused =
-                    propose(entry).handle((outcome, failure) -> onCompletion(entry, outcome, failure));
+            List<ProposedBatch> stamped = new ArrayList<>(entry.batches().size());
+            CompletableFuture<Void> unused = propose(entry, stamped)
+                    .handle((outcome, failure) -> onCompletion(entry, stamped, outcome, failure));
         }
     }
 
@@ -103,19 +104,24 @@ final class BatchCoalescer {
         }
     }
 
-    private CompletableFuture<AppendOutcomes> propose(BatchQueue.Entry<Pending> entry) {
+    /** @param stamped receives the batches as they are proposed */
+    private CompletableFuture<AppendOutcomes> propose(BatchQueue.Entry<Pending> entry, List<ProposedBatch> stamped) {
         try {
-            return proposer.apply(entry.batches().stream().map(Pending::batch).toList());
+            entry.batches().forEach(pending -> stamped.add(pending.batch().stamped()));
+            return proposer.apply(stamped);
         } catch (RuntimeException | Error bug) {
             return CompletableFuture.failedFuture(bug); // otherwise the later batches would wait forever
         }
     }
 
     private @Nullable Void onCompletion(
-            BatchQueue.Entry<Pending> entry, @Nullable AppendOutcomes outcome, @Nullable Throwable failure) {
+            BatchQueue.Entry<Pending> entry,
+            List<ProposedBatch> stamped,
+            @Nullable AppendOutcomes outcome,
+            @Nullable Throwable failure) {
         if (outcome != null) {
             release(entry);
-            complete(entry.batches(), outcome);
+            complete(entry.batches(), stamped, outcome);
         } else {
             LogException cause = ProposalErrors.asLogException(failure);
             List<Pending> failed;
@@ -152,7 +158,7 @@ final class BatchCoalescer {
         return all;
     }
 
-    private static void complete(List<Pending> batches, AppendOutcomes outcome) {
+    private static void complete(List<Pending> batches, List<ProposedBatch> stamped, AppendOutcomes outcome) {
         int count = outcome.ofBatches().size();
         if (count != batches.size()) {
             String bug = count + " verdicts are not an answer to " + batches.size() + " batches";
@@ -162,7 +168,7 @@ final class BatchCoalescer {
         for (int i = 0; i < count; i++) {
             CompletableFuture<AppendResult> result = batches.get(i).result();
             try {
-                result.complete(outcome.resultOf(i));
+                result.complete(stamped.get(i).complete(outcome.resultOf(i)));
             } catch (LogException refused) {
                 result.completeExceptionally(refused);
             }

@@ -54,25 +54,33 @@ final class EntryProposer {
     }
 
     /** Proposes batches that fit one entry together, or a single one that {@link #needsParts}. */
-    CompletableFuture<AppendOutcomes> append(List<ByteBuffer> batches) {
-        CompletableFuture<AppendOutcomes> outcomes = needsParts(batches.get(0), storage)
-                ? proposeParts(RecordBatch.at(batches.get(0), 0), 0)
-                : propose(entries.append(featureLevel.getAsInt(), clock.millis(), batches), AppendOutcomes.class);
+    CompletableFuture<AppendOutcomes> append(List<ProposedBatch> batches) {
+        ProposedBatch first = batches.get(0);
+        CompletableFuture<AppendOutcomes> outcomes = needsParts(first.bytes(), storage)
+                ? proposeParts(RecordBatch.at(first.bytes(), 0), first.anySequence(), 0)
+                : propose(entryOf(batches), AppendOutcomes.class);
         return outcomes.thenApply(reply -> reply.inWallTime(clock));
     }
 
+    private ByteBuffer entryOf(List<ProposedBatch> batches) {
+        List<ByteBuffer> bytes = batches.stream().map(ProposedBatch::bytes).toList();
+        return entries.append(featureLevel.getAsInt(), clock.millis(), bytes, index -> batches.get(index)
+                .anySequence());
+    }
+
     /** Proposes the parts from a position on, each after the previous one has been applied. */
-    private CompletableFuture<AppendOutcomes> proposeParts(RecordBatch batch, int position) {
+    private CompletableFuture<AppendOutcomes> proposeParts(RecordBatch batch, boolean anySequence, int position) {
         int partBytesMax = storage.entryBytesMax() - EntryFormat.PART_OVERHEAD_BYTES;
-        return propose(entries.batchPart(clock.millis(), batch, position, partBytesMax), AppendOutcomes.class)
-                .thenCompose(reply -> {
-                    if (position + partBytesMax < batch.sizeInBytes()) {
-                        return proposeParts(batch, position + partBytesMax);
-                    }
-                    return reply.ofBatches().isEmpty()
-                            ? CompletableFuture.failedFuture(partsDropped())
-                            : CompletableFuture.completedFuture(reply);
-                });
+        ByteBuffer part =
+                entries.batchPart(featureLevel.getAsInt(), clock.millis(), batch, anySequence, position, partBytesMax);
+        return propose(part, AppendOutcomes.class).thenCompose(reply -> {
+            if (position + partBytesMax < batch.sizeInBytes()) {
+                return proposeParts(batch, anySequence, position + partBytesMax);
+            }
+            return reply.ofBatches().isEmpty()
+                    ? CompletableFuture.failedFuture(partsDropped())
+                    : CompletableFuture.completedFuture(reply);
+        });
     }
 
     private Refused partsDropped() {

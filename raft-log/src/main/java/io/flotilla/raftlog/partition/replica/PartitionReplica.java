@@ -17,6 +17,7 @@ import io.flotilla.raftlog.partition.TimestampedOffset;
 import io.flotilla.raftlog.partition.ValidBatch;
 import io.flotilla.raftlog.partition.rules.AppendTimes;
 import io.flotilla.raftlog.partition.rules.LeaderEpochs;
+import io.flotilla.raftlog.partition.rules.ProducerStateEntry;
 import io.flotilla.raftlog.partition.state.PartitionStateMachine;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.Leadership;
@@ -33,6 +34,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,6 +57,7 @@ final class PartitionReplica implements Partition, PartitionStateMachine.Owner, 
     private final EntryProposer proposer;
     private final BatchCoalescer batchCoalescer;
     private volatile PartitionSettings settings;
+    private volatile Supplier<List<ProducerStateEntry>> producers = List::of;
     private volatile boolean listed;
     private volatile boolean abandoned;
 
@@ -182,7 +185,20 @@ final class PartitionReplica implements Partition, PartitionStateMachine.Owner, 
         Optional<LogException> refused = group.refusal();
         return refused.isPresent()
                 ? CompletableFuture.failedFuture(refused.get())
-                : batchCoalescer.append(valid.batch().buffer(), valid.chain());
+                : batchCoalescer.append(ProposedBatch.of(valid), valid.chain());
+    }
+
+    @Override
+    public List<ProducerStateEntry> producers() {
+        if (hasFailed()) {
+            throw storageFailure();
+        }
+        return producers.get();
+    }
+
+    @Override
+    public void producersFrom(Supplier<List<ProducerStateEntry>> current) {
+        producers = current;
     }
 
     @Override

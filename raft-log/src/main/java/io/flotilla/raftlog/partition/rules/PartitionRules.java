@@ -121,7 +121,12 @@ public final class PartitionRules {
             producers.update(
                     batch,
                     new BatchMetadata(
-                            batch.baseSequence(), batch.offsetCount(), baseOffset, leaderEpoch, appendTimeMillis));
+                            batch.baseSequence(),
+                            batch.offsetCount(),
+                            baseOffset,
+                            leaderEpoch,
+                            appendTimeMillis,
+                            batch.maxTimestamp()));
         }
         return new AppendOutcome.Accepted(baseOffset, logEndOffset - 1);
     }

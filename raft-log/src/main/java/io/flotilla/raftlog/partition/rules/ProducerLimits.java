@@ -10,8 +10,8 @@ package io.flotilla.raftlog.partition.rules;
  */
 record ProducerLimits(int countKept, int countMax, long keptMillis) {
     /**
-     * Fixed, because replicas with different limits would decide differently. A producer takes 200 to 400 bytes of
-     * memory and 48 to 160 bytes of a checkpoint, which has at most 10.5 MB.
+     * Fixed, because replicas with different limits would decide differently. A producer takes 200 to 450 bytes of
+     * memory and 48 to 200 bytes of a checkpoint, which has at most 13.2 MB.
      */
     static final ProducerLimits FIXED = new ProducerLimits(4_096, 65_536, 60 * 60 * 1_000);
 }

@@ -34,9 +34,8 @@ public record ProducerStateEntry(long producerId, short epoch, List<BatchMetadat
         }
     }
 
-    /** Time of the entry with its last batch, milliseconds since the epoch. */
-    long lastAppendMillis() {
-        return batches.get(batches.size() - 1).appendTimeMillis();
+    public BatchMetadata lastBatch() {
+        return batches.get(batches.size() - 1);
     }
 
     /** Returns empty if the batch has the next sequence number, and otherwise the reason why it is not appended. */
@@ -52,7 +51,7 @@ public record ProducerStateEntry(long producerId, short epoch, List<BatchMetadat
                 return Optional.of(new AppendOutcome.Duplicate(appended));
             }
         }
-        int expected = batches.get(batches.size() - 1).nextSequence();
+        int expected = lastBatch().nextSequence();
         return batch.baseSequence() == expected ? Optional.empty() : Optional.of(outOfOrder(expected, batch));
     }
 

@@ -7,8 +7,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The idempotent producers of a partition, ordered by their last append. An expired producer is rejected with
- * UNKNOWN_PRODUCER unless its next batch starts at sequence 0, and continues under a new producer id.
+ * The idempotent producers of a partition, ordered by their last append. A producer that is unknown or has expired
+ * is rejected with UNKNOWN_PRODUCER, unless its batch starts at sequence 0 or has {@link BatchInfo#anySequence}.
  *
  * <p>Initially producers expire only by count, which all releases support: as soon as there are more than
  * {@link ProducerLimits#countKept}. Once an entry has enabled time tracking, producers beyond that count are retained
@@ -46,7 +46,7 @@ final class ProducerStateManager {
         if (producer != null) {
             return producer.checkSequence(batch);
         }
-        if (batch.baseSequence() != 0) {
+        if (batch.baseSequence() != 0 && !batch.anySequence()) {
             int expected = producers.size() < limits.countKept() ? 0 : AppendOutcome.Refusal.FORGOTTEN;
             return Optional.of(new AppendOutcome.Refusal(ErrorCode.UNKNOWN_PRODUCER, expected, batch.baseSequence()));
         }
@@ -73,7 +73,7 @@ final class ProducerStateManager {
     }
 
     private boolean canEvictOldest() {
-        long seenMillis = producers.values().iterator().next().lastAppendMillis();
+        long seenMillis = producers.values().iterator().next().lastBatch().appendTimeMillis();
         long nowMillis = age.map(PartitionAge::stampMillis).orElse(seenMillis);
         long silentMillis = nowMillis - seenMillis; // negative on overflow
         return nowMillis > seenMillis && (silentMillis < 0 || silentMillis >= limits.keptMillis());

@@ -55,7 +55,13 @@ public record AppendOutcomes(List<AppendOutcome> ofBatches, int leaderEpoch, lon
             public AppendResult duplicate(AppendOutcome.Duplicate duplicate) {
                 BatchMetadata first = duplicate.original();
                 return new AppendResult(
-                        first.baseOffset(), first.lastOffset(), first.leaderEpoch(), true, first.appendTimeMillis());
+                        first.baseOffset(),
+                        first.lastOffset(),
+                        first.leaderEpoch(),
+                        true,
+                        first.appendTimeMillis(),
+                        first.maxTimestamp(),
+                        false);
             }
 
             @Override

@@ -33,11 +33,12 @@ import java.util.zip.CRC32C;
  * The file {@code checkpoint} in a replica's directory, which is replaced atomically.
  *
  * <table>
- * <caption>Checkpoint, version 1 to 3; integers big-endian</caption>
+ * <caption>Checkpoint, version 1 to 4; integers big-endian</caption>
  * <tr><th>Bytes</th><th>Field</th></tr>
  * <tr><td>4</td><td>magic, "FLCP"</td></tr>
  * <tr><td>4</td>
- *     <td>version: 3, which has all fields of 2, if the partition is compacted or has a partial batch; 2 if it has an
+ *     <td>version: 4, which has all fields of 3, if a producer's batch has a timestamp, from feature level 5 on;
+ *     3, which has all fields of 2, if the partition is compacted or has a partial batch; 2 if it has an
  *     age ({@code PartitionAge}); else 1</td></tr>
  * <tr><td>4</td><td>bytes of the body</td></tr>
  * <tr><td colspan="2">body:</td></tr>
@@ -51,7 +52,8 @@ import java.util.zip.CRC32C;
  * <tr><td>4</td>
  *     <td>number of producers, least recently used first, then for each: producer id (8), epoch (2), number of batches
  *     (2), then for each batch, oldest first: base sequence (4), offsets (4), base offset (8), leader epoch (4), append
- *     time in milliseconds since the epoch (8); in version 2 then the partition's age at the last one (8)</td></tr>
+ *     time in milliseconds since the epoch (8), in version 4 the largest timestamp (8); in version 2 then
+ * the partition's age at the last one (8)</td></tr>
  * <tr><td>8, 8</td><td>in version 2: time of the newest entry, in milliseconds since the epoch, and age</td></tr>
  * <tr><td>4</td>
  *     <td>in version 2: number of append times, then for each, the end of the log last: offset (8), milliseconds since
@@ -73,6 +75,7 @@ public final class CheckpointFile {
     private static final int FIRST_VERSION = 1;
     private static final int VERSION_WITH_AGE = 2;
     private static final int VERSION_WITH_COMPACTION = 3;
+    private static final int VERSION_WITH_TIMESTAMPS = 4;
     private static final int COMPACTION_BYTES = 68;
     private static final int FILE_BYTES = 12;
     private static final int HEADER_BYTES = 12;
@@ -119,13 +122,17 @@ public final class CheckpointFile {
         if (age.isPresent()) {
             bodyBytes += AGE_BYTES + producers.size() * SEEN_BYTES + Integer.BYTES + appended.size() * MARK_BYTES;
         }
+        boolean hasTimestamps = producers.stream()
+                .flatMap(producer -> producer.batches().stream())
+                .anyMatch(batch -> batch.maxTimestamp() != BatchMetadata.NO_TIMESTAMP);
         for (ProducerStateEntry producer : producers) {
-            bodyBytes += PRODUCER_BYTES + producer.batches().size() * BATCH_BYTES;
+            bodyBytes += PRODUCER_BYTES + producer.batches().size() * (BATCH_BYTES + (hasTimestamps ? Long.BYTES : 0));
         }
         int version = age.isPresent() ? VERSION_WITH_AGE : FIRST_VERSION;
-        if (checkpoint.isCompacted()
-                || checkpoint.partialBatch().hasRemaining()) { // either entry gives the partition an age
-            version = VERSION_WITH_COMPACTION;
+        if (hasTimestamps
+                || checkpoint.isCompacted()
+                || checkpoint.partialBatch().hasRemaining()) { // each entry gives the partition an age
+            version = hasTimestamps ? VERSION_WITH_TIMESTAMPS : VERSION_WITH_COMPACTION;
             bodyBytes += COMPACTION_BYTES
                     + checkpoint.cleaned().fileBytes().size() * FILE_BYTES
                     + checkpoint.partialBatch().remaining();
@@ -147,7 +154,7 @@ public final class CheckpointFile {
         }
         file.putInt(producers.size());
         for (ProducerStateEntry producer : producers) {
-            encode(file, producer);
+            encode(file, producer, hasTimestamps);
             if (age.isPresent()) {
                 file.putLong(producer.seenMillis());
             }
@@ -157,7 +164,7 @@ public final class CheckpointFile {
             file.putInt(appended.size());
             appended.forEach(mark -> file.putLong(mark.endOffset()).putLong(mark.millis()));
         }
-        if (version == VERSION_WITH_COMPACTION) {
+        if (version >= VERSION_WITH_COMPACTION) {
             encodeCompaction(file, checkpoint.compactions(), checkpoint.cleaned());
             file.put(checkpoint.partialBatch().duplicate());
         }
@@ -208,12 +215,15 @@ public final class CheckpointFile {
         return new AppendTimes(marks, new AppendTimes.Mark(file.getLong(), file.getLong()));
     }
 
-    private static void encode(ByteBuffer file, ProducerStateEntry producer) {
+    private static void encode(ByteBuffer file, ProducerStateEntry producer, boolean hasTimestamps) {
         file.putLong(producer.producerId()).putShort(producer.epoch());
         file.putShort((short) producer.batches().size());
         for (BatchMetadata batch : producer.batches()) {
             file.putInt(batch.baseSequence()).putInt(batch.offsetCount());
             file.putLong(batch.baseOffset()).putInt(batch.leaderEpoch()).putLong(batch.appendTimeMillis());
+            if (hasTimestamps) {
+                file.putLong(batch.maxTimestamp());
+            }
         }
     }
 
@@ -231,7 +241,7 @@ public final class CheckpointFile {
         }
         List<ProducerStateEntry> producers = new ArrayList<>();
         for (int left = file.getInt(); left > 0; left--) {
-            producers.add(decodeProducer(file, hasAge));
+            producers.add(decodeProducer(file, hasAge, version >= VERSION_WITH_TIMESTAMPS));
         }
         Optional<PartitionAge> age =
                 hasAge ? Optional.of(new PartitionAge(file.getLong(), file.getLong())) : Optional.empty();
@@ -256,9 +266,9 @@ public final class CheckpointFile {
         int magic = file.getInt();
         int version = file.getInt();
         int bodyBytes = file.getInt();
-        if (magic != MAGIC || version < FIRST_VERSION || version > VERSION_WITH_COMPACTION) {
+        if (magic != MAGIC || version < FIRST_VERSION || version > VERSION_WITH_TIMESTAMPS) {
             throw new IllegalArgumentException("magic " + Integer.toHexString(magic) + " and version " + version
-                    + "; this release knows magic 464c4350 and versions 1 to 3");
+                    + "; this release knows magic 464c4350 and versions 1 to 4");
         }
         if (bodyBytes != file.remaining() - CRC_BYTES) {
             throw new IllegalArgumentException(
@@ -271,12 +281,18 @@ public final class CheckpointFile {
         return version;
     }
 
-    private static ProducerStateEntry decodeProducer(ByteBuffer file, boolean hasAge) {
+    private static ProducerStateEntry decodeProducer(ByteBuffer file, boolean hasAge, boolean hasTimestamps) {
         long producerId = file.getLong();
         short epoch = file.getShort();
         List<BatchMetadata> batches = new ArrayList<>();
         for (int left = file.getShort(); left > 0; left--) {
-            batches.add(new BatchMetadata(file.getInt(), file.getInt(), file.getLong(), file.getInt(), file.getLong()));
+            batches.add(new BatchMetadata(
+                    file.getInt(),
+                    file.getInt(),
+                    file.getLong(),
+                    file.getInt(),
+                    file.getLong(),
+                    hasTimestamps ? file.getLong() : BatchMetadata.NO_TIMESTAMP));
         }
         return new ProducerStateEntry(producerId, epoch, batches, hasAge ? file.getLong() : 0);
     }

@@ -13,13 +13,16 @@ import io.flotilla.raftlog.partition.entry.PartitionEntry;
 import io.flotilla.raftlog.partition.entry.RollSegment;
 import io.flotilla.raftlog.partition.rules.AppendOutcome;
 import io.flotilla.raftlog.partition.rules.BatchInfo;
+import io.flotilla.raftlog.partition.rules.BatchMetadata;
 import io.flotilla.raftlog.partition.rules.PartitionRules;
+import io.flotilla.raftlog.partition.rules.ProducerStateEntry;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.segment.SegmentedLog;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 
 /**
  * Applies each kind of entry to one open replica.
@@ -67,6 +70,10 @@ final class EntryApplier implements PartitionEntry.Cases<Object> {
         return compactions;
     }
 
+    List<ProducerStateEntry> producers() {
+        return rules.state().producers();
+    }
+
     Checkpoint capture(LogPosition applied) {
         return new Checkpoint(
                 partition,
@@ -85,14 +92,17 @@ final class EntryApplier implements PartitionEntry.Cases<Object> {
         if (entry.countsTime()) {
             rules.enableTimeTracking(entry.proposedAtMillis());
         }
-        return appendAll(entry.batches(), entry.proposedAtMillis());
+        return appendAll(entry.batches(), entry.proposedAtMillis(), entry.keepsTimestamps(), entry.anySequence()::get);
     }
 
-    private AppendOutcomes appendAll(List<RecordBatch> batches, long atMillis) throws IOException {
+    private AppendOutcomes appendAll(
+            List<RecordBatch> batches, long atMillis, boolean keepsTimestamps, IntPredicate anySequence)
+            throws IOException {
         List<AppendOutcome> outcomes = new ArrayList<>(batches.size());
         boolean appended = false;
         for (RecordBatch batch : batches) {
-            AppendOutcome appendOutcome = rules.apply(infoOf(batch), leaderEpoch, atMillis);
+            BatchInfo info = infoOf(batch, keepsTimestamps, anySequence.test(outcomes.size()));
+            AppendOutcome appendOutcome = rules.apply(info, leaderEpoch, atMillis);
             if (appendOutcome instanceof AppendOutcome.Accepted) {
                 log.append(batch, leaderEpoch);
                 appended = true;
@@ -106,16 +116,27 @@ final class EntryApplier implements PartitionEntry.Cases<Object> {
         return new AppendOutcomes(outcomes, leaderEpoch, atMillis);
     }
 
-    private static BatchInfo infoOf(RecordBatch batch) {
+    private static BatchInfo infoOf(RecordBatch batch, boolean keepsTimestamps, boolean anySequence) {
         return new BatchInfo(
-                batch.producerId(), batch.producerEpoch(), batch.baseSequence(), batch.lastOffsetDelta() + 1);
+                batch.producerId(),
+                batch.producerEpoch(),
+                batch.baseSequence(),
+                batch.lastOffsetDelta() + 1,
+                keepsTimestamps ? batch.maxTimestamp() : BatchMetadata.NO_TIMESTAMP,
+                anySequence);
     }
 
     @Override
     public AppendOutcomes batchPart(BatchPart entry) throws IOException {
         rules.enableTimeTracking(entry.proposedAtMillis());
         Optional<RecordBatch> whole = partialBatch.add(entry);
-        return whole.isPresent() ? appendAll(List.of(whole.get()), entry.proposedAtMillis()) : AppendOutcomes.NONE;
+        return whole.isPresent()
+                ? appendAll(
+                        List.of(whole.get()),
+                        entry.proposedAtMillis(),
+                        entry.keepsTimestamps(),
+                        index -> entry.anySequence())
+                : AppendOutcomes.NONE;
     }
 
     @Override

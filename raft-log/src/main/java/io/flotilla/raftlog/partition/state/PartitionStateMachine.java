@@ -11,6 +11,7 @@ import io.flotilla.raftlog.partition.StorageSettings;
 import io.flotilla.raftlog.partition.entry.PartitionEntry;
 import io.flotilla.raftlog.partition.rules.AppendTimes;
 import io.flotilla.raftlog.partition.rules.LeaderEpochs;
+import io.flotilla.raftlog.partition.rules.ProducerStateEntry;
 import io.flotilla.raftlog.raft.CatchUp;
 import io.flotilla.raftlog.raft.DamagedState;
 import io.flotilla.raftlog.raft.GroupId;
@@ -25,10 +26,12 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,6 +64,9 @@ public final class PartitionStateMachine implements ReplicatedState {
 
         /** Reports the log's compaction commands, at the same points as the epochs. */
         default void compactions(CompactionState compactions) {}
+
+        /** Provides the idempotent producers on demand, before {@link #opened}. Any thread may call the supplier. */
+        default void producersFrom(Supplier<List<ProducerStateEntry>> current) {}
 
         void leadershipChanged(Leadership leadership);
 
@@ -200,6 +206,7 @@ public final class PartitionStateMachine implements ReplicatedState {
                     logCleaner,
                     flushScheduler.schedulePeriodic(() -> background(repeated), partition.hashCode()));
             applier.notifyOwner();
+            owner.producersFrom(() -> producersOf(applier));
             owner.opened(log, base.position());
             return base.position();
         } catch (CorruptLog | EOFException | NoSuchFileException damage) {
@@ -214,6 +221,12 @@ public final class PartitionStateMachine implements ReplicatedState {
         } catch (Throwable failure) {
             owner.failed(failure);
             throw failure;
+        }
+    }
+
+    private List<ProducerStateEntry> producersOf(EntryApplier applier) {
+        synchronized (lock) {
+            return applier.producers();
         }
     }
 

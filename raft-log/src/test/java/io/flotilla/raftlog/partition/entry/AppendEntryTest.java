@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AppendEntryTest {
     private static final EntryFormat FORMAT = new EntryFormat(new UUID(0x0102030405060708L, 0x090a0b0c0d0e0f10L), 17);
@@ -53,7 +55,33 @@ class AppendEntryTest {
         ByteBuffer second = entry(2);
         assertThat(((AppendEntry) FORMAT.decode(second)).countsTime()).isTrue();
         assertThat(second.get(4)).isEqualTo((byte) 2);
-        assertThatThrownBy(() -> FORMAT.decode(second.put(4, (byte) 3))).hasMessageContaining("run a newer one");
+        assertThatThrownBy(() -> FORMAT.decode(second.put(4, (byte) 4))).hasMessageContaining("run a newer one");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, 2, '{}'", "5, 3, '{1}'"})
+    void shouldMarkBatchesForAnySequenceFromLevelFiveOn(int level, byte version, String marked) throws IOException {
+        List<ByteBuffer> batches = List.of(TestBatches.of(1_000, "a"), TestBatches.of(2_000, "b"));
+        ByteBuffer entry = FORMAT.append(level, 1_234, batches, index -> index == 1);
+
+        AppendEntry decoded = (AppendEntry) FORMAT.decode(entry);
+
+        assertThat(entry.get(4)).isEqualTo(version);
+        assertThat(decoded.anySequence()).hasToString(marked);
+        assertThat(decoded.keepsTimestamps()).isEqualTo(level == 5);
+        assertThat(decoded.batches()).extracting(RecordBatch::buffer).containsExactlyElementsOf(batches);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, 1, false", "5, 3, true"})
+    void shouldMarkAPartForAnySequenceFromLevelFiveOn(int level, byte version, boolean marked) throws IOException {
+        ByteBuffer entry = FORMAT.batchPart(level, 1_234, RecordBatch.at(TestBatches.of(1_000, "a"), 0), true, 30, 20);
+
+        BatchPart decoded = (BatchPart) FORMAT.decode(entry);
+
+        assertThat(entry.get(4)).isEqualTo(version);
+        assertThat(decoded.anySequence()).isEqualTo(marked);
+        assertThat(decoded.position()).isEqualTo(30);
     }
 
     @Test

@@ -6,17 +6,22 @@ import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.NotLeader;
 import io.flotilla.protocol.error.Refused;
+import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.partition.AppendChain;
 import io.flotilla.raftlog.partition.AppendResult;
 import io.flotilla.raftlog.partition.StorageSettings;
+import io.flotilla.raftlog.partition.TestBatches;
 import io.flotilla.raftlog.partition.rules.AppendOutcome;
 import io.flotilla.raftlog.partition.state.AppendOutcomes;
 import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -24,9 +29,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class BatchCoalescerTest {
-    private record Proposal(List<ByteBuffer> batches, CompletableFuture<AppendOutcomes> answer) {
+    private record Proposal(List<ProposedBatch> proposed, CompletableFuture<AppendOutcomes> answer) {
+        List<ByteBuffer> batches() {
+            return proposed.stream().map(ProposedBatch::bytes).toList();
+        }
+
         void accept() {
-            List<AppendOutcome> verdicts = batches.stream()
+            List<AppendOutcome> verdicts = batches().stream()
                     .<AppendOutcome>map(batch -> new AppendOutcome.Accepted(batch.get(0), 0))
                     .toList();
             assertThat(answer.complete(new AppendOutcomes(verdicts, 1, 2))).isTrue();
@@ -46,7 +55,11 @@ class BatchCoalescerTest {
             });
 
     private CompletableFuture<AppendResult> append(ByteBuffer batch) {
-        return batchCoalescer.append(batch, new AppendChain());
+        return batchCoalescer.append(plain(batch), new AppendChain());
+    }
+
+    private static ProposedBatch plain(ByteBuffer batch) {
+        return new ProposedBatch(batch, false, Optional.empty());
     }
 
     /** A stand-in for a batch; the coalescer does not look inside. */
@@ -77,10 +90,10 @@ class BatchCoalescerTest {
     @EnumSource(names = {"TIMEOUT", "LEADER_NOT_READY", "OVERLOADED"})
     void shouldLetNoBatchOvertakeAFailedOneOfItsChain(ErrorCode code) {
         AppendChain chain = new AppendChain();
-        CompletableFuture<AppendResult> first = batchCoalescer.append(batch(1), chain);
-        CompletableFuture<AppendResult> waiting = batchCoalescer.append(batch(2), chain);
+        CompletableFuture<AppendResult> first = batchCoalescer.append(plain(batch(1)), chain);
+        CompletableFuture<AppendResult> waiting = batchCoalescer.append(plain(batch(2)), chain);
         CompletableFuture<AppendResult> meanwhile =
-                first.exceptionallyCompose(failure -> batchCoalescer.append(batch(3), chain));
+                first.exceptionallyCompose(failure -> batchCoalescer.append(plain(batch(3)), chain));
 
         proposals.get(0).fail(new Refused(code, "not now"));
 
@@ -89,6 +102,25 @@ class BatchCoalescerTest {
         assertThat(meanwhile).isCompletedExceptionally();
         assertThat(append(batch(4))).as("a batch of another chain").isNotDone();
         assertThat(proposals).hasSize(2);
+    }
+
+    @Test
+    void shouldReadTheLogAppendTimeWhenABatchIsProposed() {
+        AtomicLong millis = new AtomicLong(5_000);
+        InstantSource clock = () -> Instant.ofEpochMilli(millis.get());
+        var unused = append(batch(1));
+        CompletableFuture<AppendResult> result = batchCoalescer.append(
+                new ProposedBatch(TestBatches.of(1_000, "a"), false, Optional.of(clock)), new AppendChain());
+
+        millis.set(6_000);
+        proposals.get(0).accept();
+        millis.set(7_000);
+        proposals.get(1).accept();
+
+        assertThat(RecordBatch.at(proposals.get(1).batches().get(0), 0).maxTimestamp())
+                .isEqualTo(6_000);
+        assertThat(result.join().maxTimestamp()).isEqualTo(6_000);
+        assertThat(result.join().logAppendTime()).isTrue();
     }
 
     @Test
@@ -172,7 +204,7 @@ class BatchCoalescerTest {
             return proposals.get(proposals.size() - 1).answer();
         });
         Stream.of(10, 16 << 20, 1 << 20)
-                .forEach(bytes -> assertThat(pipelining.append(ByteBuffer.allocate(bytes), new AppendChain()))
+                .forEach(bytes -> assertThat(pipelining.append(plain(ByteBuffer.allocate(bytes)), new AppendChain()))
                         .isNotDone());
 
         proposals.get(0).accept();

@@ -67,6 +67,31 @@ class ProducerRulesTest {
     }
 
     @Test
+    void shouldLetAnUnknownProducerBeginAtAnySequenceIfItsBatchIsMarked() {
+        assertThat(appendMarked(0, 40)).isEqualTo(new AppendOutcome.Accepted(0, 1));
+
+        assertThat(append(0, 42, 1)).isEqualTo(new AppendOutcome.Accepted(2, 2));
+        assertThat(appendMarked(0, 40))
+                .isEqualTo(new AppendOutcome.Duplicate(new BatchMetadata(40, 2, 0, LEADER_EPOCH, MILLIS, 77)));
+        assertThat(appendMarked(0, 38)).as("never stored").isEqualTo(refused(ErrorCode.OUT_OF_ORDER_SEQUENCE, 43, 38));
+        assertThat(appendMarked(0, 44)).isEqualTo(refused(ErrorCode.OUT_OF_ORDER_SEQUENCE, 43, 44));
+        assertThat(appendMarked(1, 43)).isEqualTo(refused(ErrorCode.OUT_OF_ORDER_SEQUENCE, 0, 43));
+    }
+
+    @Test
+    void shouldLetAnEvictedProducerContinueIfItsBatchIsMarked() {
+        rules = PartitionRules.from(PartitionRules.State.EMPTY, new ProducerLimits(1, 1, 0));
+        assertThat(append(0, 0, 2)).isEqualTo(new AppendOutcome.Accepted(0, 1));
+        assertThat(append(PRODUCER + 1, 0, 0, 1)).isEqualTo(new AppendOutcome.Accepted(2, 2));
+
+        assertThat(appendMarked(0, 2)).isEqualTo(new AppendOutcome.Accepted(3, 4));
+    }
+
+    private AppendOutcome appendMarked(int epoch, int sequence) {
+        return rules.apply(new BatchInfo(PRODUCER, (short) epoch, sequence, 2, 77, true), LEADER_EPOCH, MILLIS);
+    }
+
+    @Test
     void shouldRefuseAnUnknownProducerInMidSequence() {
         assertThat(append(0, 4, 1)).isEqualTo(refused(ErrorCode.UNKNOWN_PRODUCER, 0, 4));
         assertThat(rules.logEndOffset()).isZero();

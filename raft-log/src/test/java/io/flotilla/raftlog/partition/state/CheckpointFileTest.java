@@ -7,6 +7,7 @@ import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.PartitionSettings;
 import io.flotilla.raftlog.partition.StoredExample;
 import io.flotilla.raftlog.partition.rules.AppendTimes;
+import io.flotilla.raftlog.partition.rules.BatchInfo;
 import io.flotilla.raftlog.partition.rules.BatchMetadata;
 import io.flotilla.raftlog.partition.rules.EpochEntry;
 import io.flotilla.raftlog.partition.rules.LeaderEpochs;
@@ -65,6 +66,21 @@ class CheckpointFileTest {
 
         assertThat(CheckpointFile.read(directory, ID)).isEqualTo(FULL);
         assertThat(CheckpointFile.encode(FULL)).isEqualTo(stored);
+    }
+
+    @Test
+    void shouldKeepTheTimestampsOfProducersInVersionFour() {
+        PartitionRules rules = PartitionRules.from(PartitionRules.State.EMPTY);
+        rules.enableTimeTracking(1_000);
+        var unusedOld = rules.apply(new BatchInfo(7, (short) 0, 0, 1), 1, 1_000);
+        var unusedNew = rules.apply(new BatchInfo(7, (short) 0, 1, 1, 555, false), 1, 1_000);
+        Checkpoint checkpoint =
+                new Checkpoint(ID, FULL.settings(), FULL.position(), new LogEnd(2, 0, 140, 555), rules.state());
+
+        ByteBuffer file = CheckpointFile.encode(checkpoint);
+
+        assertThat(file.getInt(4)).isEqualTo(4);
+        assertThat(CheckpointFile.decode(file)).isEqualTo(checkpoint);
     }
 
     @Test

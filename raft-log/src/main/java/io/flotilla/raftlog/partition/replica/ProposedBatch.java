@@ -1,0 +1,38 @@
+package io.flotilla.raftlog.partition.replica;
+
+import io.flotilla.protocol.record.RecordBatch;
+import io.flotilla.raftlog.partition.AppendResult;
+import io.flotilla.raftlog.partition.ValidBatch;
+import java.nio.ByteBuffer;
+import java.time.InstantSource;
+import java.util.Optional;
+
+/**
+ * A batch on its way into a Raft entry.
+ *
+ * @param bytes exactly the batch, from position 0
+ * @param anySequence see {@link ValidBatch#atAnySequence}
+ * @param logAppendClock see {@link ValidBatch#withLogAppendTime}
+ */
+record ProposedBatch(ByteBuffer bytes, boolean anySequence, Optional<InstantSource> logAppendClock) {
+    static ProposedBatch of(ValidBatch valid) {
+        return new ProposedBatch(valid.batch().buffer(), valid.anySequence(), valid.logAppendClock());
+    }
+
+    /** Sets the log append time, if the batch needs one. Called in the order of the log, so that these times ascend. */
+    ProposedBatch stamped() {
+        if (logAppendClock.isEmpty()) {
+            return this;
+        }
+        RecordBatch copy =
+                RecordBatch.at(bytes, 0).withLogAppendTime(logAppendClock.get().millis());
+        return new ProposedBatch(copy.buffer(), anySequence, logAppendClock);
+    }
+
+    /** Adds the log append time of a {@link #stamped} batch to its result. */
+    AppendResult complete(AppendResult result) {
+        return logAppendClock.isEmpty()
+                ? result
+                : result.withLogAppendTime(RecordBatch.at(bytes, 0).maxTimestamp());
+    }
+}
