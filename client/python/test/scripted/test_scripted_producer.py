@@ -150,6 +150,17 @@ async def test_a_partition_that_forgot_the_producer_gets_everything_under_anothe
     assert cluster.producer_ids == 2
 
 
+async def test_the_log_append_time_replaces_the_timestamps_of_the_records(cluster: Cluster, producer: Producer) -> None:
+    def stamp(append: Append) -> None:
+        append.store()
+        assert append.answer is not None
+        append.answer.ack.log_append_time_millis = 1234
+
+    cluster.appends.append(stamp)
+
+    assert [at.timestamp_millis for at in await stored(await send(producer, 1))] == [1234]
+
+
 async def test_what_waits_goes_to_a_topic_that_was_created_again(cluster: Cluster, producer: Producer) -> None:
     await stored(await send(producer, 2))
 

@@ -94,12 +94,14 @@ class Outbox:
                 deadlines.append(oldest.created_at + self._delivery_timeout)
         return min(deadlines, default=None)
 
-    def acknowledged(self, correlation_id: int, base_offset: int, leader_epoch: int, duplicate: bool) -> None:
+    def acknowledged(
+        self, correlation_id: int, base_offset: int, leader_epoch: int, duplicate: bool, log_append_time: int | None
+    ) -> None:
         self._last_refusal = None
         batch = self.window.acknowledged(correlation_id)
         if batch is not None:
             self._settled(batch, True)
-            batch.acknowledge(self._partition, base_offset, leader_epoch, duplicate)
+            batch.acknowledge(self._partition, base_offset, leader_epoch, duplicate, log_append_time)
 
     def rejected(self, correlation_id: int, cause: LogException) -> None:
         self._last_refusal = cause

@@ -114,10 +114,13 @@ class PendingBatch:
         """Encodes the batch; the same bytes then go out with each attempt under this identity."""
         self.bytes = self._builder.build(identity.producer_id, identity.producer_epoch, base_sequence)
 
-    def acknowledge(self, partition: TopicPartition, base_offset: int, leader_epoch: int, duplicate: bool) -> None:
+    def acknowledge(
+        self, partition: TopicPartition, base_offset: int, leader_epoch: int, duplicate: bool, log_append_time: int | None
+    ) -> None:
         for offset, (delivery, timestamp, _) in enumerate(self._senders, base_offset):
             if not delivery.done():  # its sender may have given up waiting
-                delivery.set_result(RecordMetadata(partition, offset, timestamp, leader_epoch, duplicate))
+                stored = timestamp if log_append_time is None else log_append_time
+                delivery.set_result(RecordMetadata(partition, offset, stored, leader_epoch, duplicate))
         self._settle()
 
     def fail(self, failure: LogException) -> None:

@@ -240,7 +240,8 @@ class PartitionSender:
         elif kind == "ack":
             ack = response.ack
             self._retries.succeeded()
-            self._outbox.acknowledged(ack.correlation_id, ack.base_offset, ack.leader_epoch, ack.duplicate)
+            stamp = ack.log_append_time_millis if ack.HasField("log_append_time_millis") else None
+            self._outbox.acknowledged(ack.correlation_id, ack.base_offset, ack.leader_epoch, ack.duplicate, stamp)
         elif kind == "reject":
             self._rejected(response.reject.correlation_id, failures.of_status(response.reject.status, broker), broker)
         elif kind == "go_away":

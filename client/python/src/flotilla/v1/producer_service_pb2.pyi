@@ -8,7 +8,7 @@ from typing import ClassVar as _ClassVar, Mapping as _Mapping, Optional as _Opti
 DESCRIPTOR: _descriptor.FileDescriptor
 
 class AppendAck(_message.Message):
-    __slots__ = ["append_time", "base_offset", "correlation_id", "duplicate", "durability", "last_offset", "leader_epoch"]
+    __slots__ = ["append_time", "base_offset", "correlation_id", "duplicate", "durability", "last_offset", "leader_epoch", "log_append_time_millis"]
     APPEND_TIME_FIELD_NUMBER: _ClassVar[int]
     BASE_OFFSET_FIELD_NUMBER: _ClassVar[int]
     CORRELATION_ID_FIELD_NUMBER: _ClassVar[int]
@@ -16,6 +16,7 @@ class AppendAck(_message.Message):
     DURABILITY_FIELD_NUMBER: _ClassVar[int]
     LAST_OFFSET_FIELD_NUMBER: _ClassVar[int]
     LEADER_EPOCH_FIELD_NUMBER: _ClassVar[int]
+    LOG_APPEND_TIME_MILLIS_FIELD_NUMBER: _ClassVar[int]
     append_time: _timestamp_pb2.Timestamp
     base_offset: int
     correlation_id: int
@@ -23,7 +24,8 @@ class AppendAck(_message.Message):
     durability: _common_pb2.DurabilityLevel
     last_offset: int
     leader_epoch: int
-    def __init__(self, correlation_id: _Optional[int] = ..., base_offset: _Optional[int] = ..., last_offset: _Optional[int] = ..., duplicate: bool = ..., leader_epoch: _Optional[int] = ..., durability: _Optional[_Union[_common_pb2.DurabilityLevel, str]] = ..., append_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ...) -> None: ...
+    log_append_time_millis: int
+    def __init__(self, correlation_id: _Optional[int] = ..., base_offset: _Optional[int] = ..., last_offset: _Optional[int] = ..., duplicate: bool = ..., leader_epoch: _Optional[int] = ..., durability: _Optional[_Union[_common_pb2.DurabilityLevel, str]] = ..., append_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., log_append_time_millis: _Optional[int] = ...) -> None: ...
 
 class AppendBatch(_message.Message):
     __slots__ = ["correlation_id", "record_batch", "records"]

@@ -17,6 +17,7 @@ import io.flotilla.protocol.v1.AppendAck;
 import io.flotilla.protocol.v1.AppendOpened;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
@@ -279,7 +280,14 @@ final class PartitionSender {
         public void acknowledged(AppendAck ack) {
             backoff.succeeded();
             topic.confirmed();
-            queue.acknowledged(ack.getCorrelationId(), ack.getBaseOffset(), ack.getLeaderEpoch(), ack.getDuplicate());
+            queue.acknowledged(
+                    ack.getCorrelationId(),
+                    ack.getBaseOffset(),
+                    ack.getLeaderEpoch(),
+                    ack.getDuplicate(),
+                    ack.hasLogAppendTimeMillis()
+                            ? OptionalLong.of(ack.getLogAppendTimeMillis())
+                            : OptionalLong.empty());
         }
 
         @Override

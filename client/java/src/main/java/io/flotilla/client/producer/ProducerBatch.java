@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -192,10 +193,13 @@ final class ProducerBatch {
         return completion;
     }
 
-    void acknowledge(TopicPartition partition, long baseOffset, int leaderEpoch, boolean duplicate) {
+    /** @param logAppendTime the timestamp of all records, if the broker has replaced theirs */
+    void acknowledge(
+            TopicPartition partition, long baseOffset, int leaderEpoch, boolean duplicate, OptionalLong logAppendTime) {
         for (int i = 0; i < futures.size(); i++) {
             futures.get(i)
-                    .complete(new RecordMetadata(partition, baseOffset + i, timestamps[i], leaderEpoch, duplicate));
+                    .complete(new RecordMetadata(
+                            partition, baseOffset + i, logAppendTime.orElse(timestamps[i]), leaderEpoch, duplicate));
         }
         completion.complete(null);
     }

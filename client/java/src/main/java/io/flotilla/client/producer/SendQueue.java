@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -151,11 +152,12 @@ final class SendQueue {
         return Math.max(0, createdNanos + deliveryNanos - nowNanos);
     }
 
-    void acknowledged(long correlationId, long baseOffset, int leaderEpoch, boolean duplicate) {
+    void acknowledged(
+            long correlationId, long baseOffset, int leaderEpoch, boolean duplicate, OptionalLong logAppendTime) {
         lastError = null;
         window.acknowledged(correlationId).ifPresent(batch -> {
             events.acknowledged(batch);
-            batch.acknowledge(partition, baseOffset, leaderEpoch, duplicate);
+            batch.acknowledge(partition, baseOffset, leaderEpoch, duplicate, logAppendTime);
         });
     }
 

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -200,7 +201,12 @@ class SendQueueTest {
         }
         LogException refusal = partition.apply(sent.batch());
         if (refusal == null) {
-            sendQueue.acknowledged(sent.correlationId(), partition.offsetOf(RecordBatch.at(sent.batch(), 0)), 1, false);
+            sendQueue.acknowledged(
+                    sent.correlationId(),
+                    partition.offsetOf(RecordBatch.at(sent.batch(), 0)),
+                    1,
+                    false,
+                    OptionalLong.empty());
         } else {
             sendQueue.rejected(sent.correlationId(), refusal);
         }

@@ -9,6 +9,7 @@ import io.flotilla.thirdparty.kafka.common.message.ApiVersionsResponseData.ApiVe
 import io.flotilla.thirdparty.kafka.common.protocol.ApiMessage;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
@@ -26,7 +27,8 @@ public final class Handlers {
         with(
                 Api.API_VERSIONS,
                 ApiVersionsRequestData.class,
-                (request, context) -> CompletableFuture.completedFuture(Response.of(versions(Errors.NONE))));
+                (request, context) ->
+                        CompletableFuture.completedFuture(Response.of(versions(List.copyOf(handlers.keySet())))));
     }
 
     /** @param request the class of {@code api}'s requests */
@@ -38,7 +40,8 @@ public final class Handlers {
     /** Authorizes and handles a request. The future fails only because of a bug. */
     public CompletableFuture<Response> handle(KafkaRequest request, RequestContext context) {
         if (!request.readable()) {
-            return CompletableFuture.completedFuture(Response.of(versions(Errors.UNSUPPORTED_VERSION)));
+            return CompletableFuture.completedFuture(
+                    Response.of(versions(List.of(Api.API_VERSIONS)).setErrorCode(Errors.UNSUPPORTED_VERSION.code())));
         }
         Handler<ApiMessage> handler = handlers.get(request.api());
         if (handler == null) { // ApiVersions did not advertise it
@@ -56,9 +59,9 @@ public final class Handlers {
         }
     }
 
-    private ApiVersionsResponseData versions(Errors error) {
-        ApiVersionsResponseData response = new ApiVersionsResponseData().setErrorCode(error.code());
-        for (Api api : handlers.keySet()) {
+    private static ApiVersionsResponseData versions(List<Api> apis) {
+        ApiVersionsResponseData response = new ApiVersionsResponseData();
+        for (Api api : apis) {
             response.apiKeys()
                     .add(new ApiVersion()
                             .setApiKey(api.key())

@@ -28,6 +28,7 @@ public final class ProduceOrder {
     private static final Duration DRAIN_TIME = Duration.ofSeconds(1);
 
     private final LongSupplier readingNanos;
+    private final SequenceOrder sequences = new SequenceOrder();
 
     @GuardedBy("this")
     private final Map<PartitionName, Pipeline> pipelines = new HashMap<>();
@@ -41,6 +42,11 @@ public final class ProduceOrder {
     /** @param readingNanos a clock that stands still while the connection is not read, since requests then wait in the socket */
     public ProduceOrder(LongSupplier readingNanos) {
         this.readingNanos = readingNanos;
+    }
+
+    /** Returns the order of the connection's batches that have sequence numbers. */
+    public SequenceOrder sequences() {
+        return sequences;
     }
 
     /** Places a batch after the connection's earlier ones. The caller reports to the ticket what becomes of it. */

@@ -58,6 +58,7 @@ final class RequiredPermissions {
                     OFFSET_FOR_LEADER_EPOCH,
                     METADATA,
                     DESCRIBE_TOPIC_PARTITIONS,
+                    DESCRIBE_PRODUCERS,
                     CREATE_TOPICS,
                     DELETE_TOPICS,
                     DELETE_RECORDS,

@@ -2,31 +2,65 @@ package io.flotilla.broker.produce;
 
 import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.broker.replica.ReplicaLookup;
+import io.flotilla.manager.ClusterMetadata;
+import io.flotilla.metadata.FeatureLevels;
+import io.flotilla.metadata.MetadataImage;
+import io.flotilla.metadata.Topic;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.Refused;
+import io.flotilla.protocol.record.BatchRules;
 import io.flotilla.raftlog.partition.AppendChain;
 import io.flotilla.raftlog.partition.AppendResult;
 import io.flotilla.raftlog.partition.Partition;
+import io.flotilla.raftlog.partition.PartitionSettings;
 import io.flotilla.raftlog.partition.ValidBatch;
+import io.flotilla.raftlog.partition.rules.ProducerStateEntry;
 import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Appends to the partitions that this broker leads. A batch is validated here, once, and is opaque afterward.
+ * Appends to the partitions that this broker leads. A batch is validated and converted to its topic's codec here, once, and is opaque afterward.
  *
- * <p>Threading: every method may be called by any thread; validation runs on the caller and takes time in proportion to the
- * batch.
+ * <p>Threading: every method may be called by any thread; validation and compression run on the caller and take time in
+ * proportion to the batch, so no event loop may append.
  */
 public final class ProduceService {
+    private final ClusterMetadata metadata;
     private final ReplicaLookup replicas;
     private final Supplier<Optional<Refused>> refusal;
+    private final InstantSource clock;
+    private final GrowthBudget growth =
+            new GrowthBudget(4 * PartitionSettings.BATCH_BYTES_LIMIT, Duration.ofSeconds(2));
 
-    /** @param refusal returns why this broker refuses appends at the moment, if it does */
-    public ProduceService(ReplicaLookup replicas, Supplier<Optional<Refused>> refusal) {
+    /** The rules by which a batch is appended. Below feature level 5 all are those of {@link #STRICT}. */
+    public enum Mode {
+        /** For the gRPC listener. */
+        STRICT,
+        /** Tolerates what Kafka does, but an unknown producer must begin at sequence number 0. */
+        KAFKA,
+        /** As {@link #KAFKA}, for a batch that is known to be its producer's oldest: see {@link ValidBatch#atAnySequence}. */
+        KAFKA_ANY_SEQUENCE
+    }
+
+    /**
+     * @param refusal returns why this broker refuses appends at the moment, if it does
+     * @param clock the wall clock, for log append times and timestamp limits
+     */
+    public ProduceService(
+            ClusterMetadata metadata,
+            ReplicaLookup replicas,
+            Supplier<Optional<Refused>> refusal,
+            InstantSource clock) {
+        this.metadata = metadata;
         this.replicas = replicas;
         this.refusal = refusal;
+        this.clock = clock;
     }
 
     /**
@@ -47,17 +81,44 @@ public final class ProduceService {
      * @param chain   of the sender's earlier batches; the caller reports this batch's failure to it
      */
     public CompletableFuture<AppendResult> append(
-            PartitionName name, Partition leading, ByteBuffer batch, AppendChain chain) {
+            PartitionName name, Partition leading, ByteBuffer batch, AppendChain chain, Mode mode) {
         try {
             Optional<Refused> refused = refusal.get().or(chain::refusal);
             if (refused.isPresent()) {
                 return CompletableFuture.failedFuture(refused.get());
             }
-            int bytesMax = leading.settings().batchBytesMax();
-            return leading.append(ValidBatch.check(batch, bytesMax, replicas.isCompacted(name))
-                    .in(chain));
+            BatchRules rules = rulesOf(name, leading, mode);
+            ValidBatch checked = ValidBatch.check(batch, rules).in(chain);
+            ValidBatch timed = rules.timestamps().replaced() ? checked.withLogAppendTime(clock) : checked;
+            ValidBatch valid = mode == Mode.KAFKA_ANY_SEQUENCE ? timed.atAnySequence() : timed;
+            return growth.holding(valid.batch().sizeInBytes() - batch.remaining(), () -> leading.append(valid));
         } catch (RuntimeException failure) { // the caller relies on the future, also for bugs
             return CompletableFuture.failedFuture(failure);
         }
+    }
+
+    private BatchRules rulesOf(PartitionName name, Partition leading, Mode mode) {
+        MetadataImage image = metadata.image();
+        Topic topic = name.topicIn(image);
+        int bytesMax = leading.settings().batchBytesMax();
+        if (image.featureLevel() < FeatureLevels.FIFTH) {
+            return BatchRules.strict(bytesMax, topic.isCompacted());
+        }
+        Map<String, String> config = topic.config();
+        return new BatchRules(
+                bytesMax,
+                topic.isCompacted(),
+                mode != Mode.STRICT,
+                BatchSettings.timestampsOf(config, clock),
+                BatchSettings.encodingOf(config));
+    }
+
+    /**
+     * Returns the idempotent producers that this broker's replica knows, whether or not it leads.
+     *
+     * @throws LogException as {@link ReplicaLookup#replica} and {@link Partition#producers}
+     */
+    public List<ProducerStateEntry> producersOf(PartitionName name) {
+        return replicas.replica(name).producers();
     }
 }

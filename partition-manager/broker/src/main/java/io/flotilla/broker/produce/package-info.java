@@ -1,4 +1,4 @@
-/** The write path that both protocols share: batch validation, the byte budget and producer ids. */
+/** The write path that both protocols share: batch validation by a topic's rules, the byte budgets and producer ids. */
 @NullMarked
 package io.flotilla.broker.produce;
 

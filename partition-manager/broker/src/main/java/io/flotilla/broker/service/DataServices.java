@@ -9,6 +9,7 @@ import io.flotilla.broker.replica.ReplicaLookup;
 import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.raftlog.partition.replica.PartitionHost;
+import java.time.Clock;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
@@ -39,7 +40,7 @@ public record DataServices(
         ReplicaLookup replicas = new ReplicaLookup(metadata, partitions::find);
         return new DataServices(
                 replicas,
-                new ProduceService(replicas, appendRefusal),
+                new ProduceService(metadata, replicas, appendRefusal, Clock.systemUTC()),
                 new ProducerIds(metadata),
                 new FetchService(replicas, metrics, timer, executor, readWaitingMax),
                 new OffsetFinder(replicas, executor));

@@ -103,7 +103,7 @@ class KafkaPermissionsTest {
         return switch (api) {
             case API_VERSIONS, SASL_HANDSHAKE, SASL_AUTHENTICATE, DESCRIBE_CLUSTER, LIST_GROUPS -> List.of();
             case PRODUCE -> List.of(may(WRITE, TOPIC));
-            case FETCH -> List.of(may(READ, TOPIC));
+            case FETCH, DESCRIBE_PRODUCERS -> List.of(may(READ, TOPIC));
             case LIST_OFFSETS, METADATA, OFFSET_FOR_LEADER_EPOCH, DESCRIBE_TOPIC_PARTITIONS ->
                 List.of(may(DESCRIBE, TOPIC));
             case CREATE_TOPICS -> List.of(may(CREATE, ABSENT_TOPIC));

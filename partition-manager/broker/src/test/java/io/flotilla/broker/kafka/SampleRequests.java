@@ -28,6 +28,7 @@ import io.flotilla.thirdparty.kafka.common.message.DescribeAclsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.DescribeConfigsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import io.flotilla.thirdparty.kafka.common.message.DescribeGroupsRequestData;
+import io.flotilla.thirdparty.kafka.common.message.DescribeProducersRequestData;
 import io.flotilla.thirdparty.kafka.common.message.DescribeTopicPartitionsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.DescribeTopicPartitionsRequestData.TopicRequest;
 import io.flotilla.thirdparty.kafka.common.message.ElectLeadersRequestData;
@@ -142,6 +143,11 @@ final class SampleRequests {
                         new CreatePartitionsTopic().setName(TOPIC).setCount(2).setAssignments(null));
             case DESCRIBE_TOPIC_PARTITIONS ->
                 new DescribeTopicPartitionsRequestData().setTopics(List.of(new TopicRequest().setName(TOPIC)));
+            case DESCRIBE_PRODUCERS ->
+                new DescribeProducersRequestData()
+                        .setTopics(List.of(new DescribeProducersRequestData.TopicRequest()
+                                .setName(TOPIC)
+                                .setPartitionIndexes(List.of(0))));
             case DESCRIBE_CONFIGS -> settingsOf(OF_TOPIC, TOPIC);
             case DELETE_GROUPS -> new DeleteGroupsRequestData().setGroupsNames(List.of(ABSENT));
             case INCREMENTAL_ALTER_CONFIGS ->

@@ -13,6 +13,7 @@ import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.partition.AppendChain;
 import io.flotilla.raftlog.partition.AppendResult;
 import java.nio.ByteBuffer;
+import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -28,8 +29,8 @@ class ProduceServiceTest {
     private static final int MAX_TIMESTAMP_AT = 35;
 
     private final FakeReplicas replicas = new FakeReplicas("a");
-    private final ProduceService service =
-            new ProduceService(new ReplicaLookup(replicas, replicas::find), Optional::empty);
+    private final ProduceService service = new ProduceService(
+            replicas, new ReplicaLookup(replicas, replicas::find), Optional::empty, Clock.systemUTC());
 
     /** Retention and the search by time go by the batch's largest timestamp. */
     @ParameterizedTest
@@ -60,7 +61,7 @@ class ProduceServiceTest {
 
     private CompletableFuture<AppendResult> append(ByteBuffer batch) {
         PartitionName name = new PartitionName("a", 0);
-        return service.append(name, service.leading(name), batch, new AppendChain());
+        return service.append(name, service.leading(name), batch, new AppendChain(), ProduceService.Mode.STRICT);
     }
 
     private @Nullable ErrorCode refusalOf(ByteBuffer batch) {

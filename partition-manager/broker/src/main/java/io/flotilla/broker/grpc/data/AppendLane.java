@@ -217,14 +217,17 @@ final class AppendLane {
     }
 
     static AppendAck ack(long correlationId, AppendResult result) {
-        return AppendAck.newBuilder()
+        AppendAck.Builder ack = AppendAck.newBuilder()
                 .setCorrelationId(correlationId)
                 .setBaseOffset(result.baseOffset())
                 .setLastOffset(result.lastOffset())
                 .setDuplicate(result.duplicate())
                 .setLeaderEpoch(result.leaderEpoch())
                 .setDurability(DurabilityLevel.DURABILITY_LEVEL_FSYNCED_QUORUM)
-                .setAppendTime(WireTimes.timestamp(result.appendTimeMillis()))
-                .build();
+                .setAppendTime(WireTimes.timestamp(result.appendTimeMillis()));
+        if (result.logAppendTime()) {
+            ack.setLogAppendTimeMillis(result.maxTimestamp());
+        }
+        return ack.build();
     }
 }

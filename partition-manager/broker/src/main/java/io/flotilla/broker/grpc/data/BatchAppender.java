@@ -63,7 +63,10 @@ public final class BatchAppender {
             throw overloaded;
         }
         // A copy, so that a disconnecting client cancels only its response, not the append or the accounting.
-        return counted(service.append(name, leading, batch, new AppendChain()), beganNanos, bytes)
+        return counted(
+                        service.append(name, leading, batch, new AppendChain(), ProduceService.Mode.STRICT),
+                        beganNanos,
+                        bytes)
                 .copy();
     }
 
@@ -84,7 +87,7 @@ public final class BatchAppender {
         try {
             ByteBuffer batch = payloads.batchOf(request, opened.settings().batchBytesMax());
             chain = AppendChain.isNeededBy(batch) ? lane : chain;
-            result = service.append(name, service.leading(name), batch, chain);
+            result = service.append(name, service.leading(name), batch, chain, ProduceService.Mode.STRICT);
         } catch (RuntimeException failure) { // the caller relies on the future, also for bugs
             result = CompletableFuture.failedFuture(failure);
         }

@@ -5,13 +5,14 @@ import io.flotilla.broker.kafka.RequestContext;
 import io.flotilla.broker.kafka.Response;
 import io.flotilla.broker.produce.ProducerIds;
 import io.flotilla.protocol.error.LogException;
+import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.thirdparty.kafka.common.message.InitProducerIdRequestData;
 import io.flotilla.thirdparty.kafka.common.message.InitProducerIdResponseData;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Handles InitProducerId for idempotent producers. Any broker can assign an id. */
+/** Handles InitProducerId for idempotent producers. Any broker can assign an id. As in Kafka, a producer that has an id gets a new one. */
 public final class InitProducerIdHandler implements Handler<InitProducerIdRequestData> {
     private final ProducerIds ids;
 
@@ -22,6 +23,9 @@ public final class InitProducerIdHandler implements Handler<InitProducerIdReques
     @Override
     public CompletableFuture<Response> handle(InitProducerIdRequestData request, RequestContext context) {
         if (request.transactionalId() != null) { // no transactions; all clients treat this error as fatal
+            return CompletableFuture.completedFuture(Response.of(refusal(Errors.INVALID_REQUEST)));
+        }
+        if ((request.producerId() == RecordBatch.NO_PRODUCER) != (request.producerEpoch() == RecordBatch.NO_PRODUCER)) {
             return CompletableFuture.completedFuture(Response.of(refusal(Errors.INVALID_REQUEST)));
         }
         return ids.next().handle(InitProducerIdHandler::handle);

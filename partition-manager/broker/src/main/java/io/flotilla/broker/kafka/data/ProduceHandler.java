@@ -4,8 +4,10 @@ import io.flotilla.broker.kafka.Handler;
 import io.flotilla.broker.kafka.ProduceOrder.Ticket;
 import io.flotilla.broker.kafka.RequestContext;
 import io.flotilla.broker.kafka.Response;
+import io.flotilla.broker.kafka.SequenceOrder;
 import io.flotilla.broker.metrics.ClientMetrics;
 import io.flotilla.broker.produce.ProduceService;
+import io.flotilla.broker.produce.ProduceService.Mode;
 import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.metadata.MetadataImage;
@@ -15,7 +17,6 @@ import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.NotLeader;
 import io.flotilla.protocol.error.Refused;
-import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.partition.AppendResult;
 import io.flotilla.raftlog.partition.Partition;
 import io.flotilla.thirdparty.kafka.common.message.ProduceRequestData;
@@ -27,14 +28,12 @@ import io.flotilla.thirdparty.kafka.common.message.ProduceResponseData.NodeEndpo
 import io.flotilla.thirdparty.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 import io.flotilla.thirdparty.kafka.common.message.ProduceResponseData.TopicProduceResponse;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
-import io.flotilla.thirdparty.kafka.common.record.internal.MemoryRecords;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Handles Produce, which has one batch for each partition. An acknowledged batch is fsynced on a majority regardless of
@@ -50,6 +49,12 @@ public final class ProduceHandler implements Handler<ProduceRequestData> {
 
     /** From this version on an error names the current leader. */
     private static final int VERSION_WITH_LEADERS = 10;
+    /**
+     * Kafka's Java producer, which is idempotent by default from this version on, sends to a new leader while earlier batches are
+     * in flight to the old one. Older versions are left out because a needless retry harms kafkajs: it can assign the records to
+     * other partitions under the same sequence numbers.
+     */
+    private static final int VERSION_THAT_OVERTAKES = 9;
 
     private final ClusterMetadata metadata;
     private final ProduceService service;
@@ -63,15 +68,13 @@ public final class ProduceHandler implements Handler<ProduceRequestData> {
 
     @Override
     public CompletableFuture<Response> handle(ProduceRequestData request, RequestContext context) {
-        if (!ACKS.contains(request.acks())) {
-            return CompletableFuture.completedFuture(Response.of(refusal(request)));
-        }
         MetadataImage image = metadata.image();
         // Charged now, because the next request can start before this one has its response.
         ProduceResponseData response = new ProduceResponseData()
                 .setThrottleTimeMs(context.charge(QuotaKey.PRODUCER_BYTE_RATE, bytesOf(request)));
+        Call call = new Call(
+                context, request.acks(), image, new ProduceErrors(image.featureLevel()), new ArrayList<>(), response);
         List<CompletableFuture<?>> appends = new ArrayList<>();
-        List<Ticket> tickets = new ArrayList<>();
         for (TopicProduceData topic : request.topicData()) {
             TopicProduceResponse topicResponse =
                     new TopicProduceResponse().setName(topic.name()).setTopicId(topic.topicId());
@@ -79,14 +82,26 @@ public final class ProduceHandler implements Handler<ProduceRequestData> {
             for (PartitionProduceData partition : topic.partitionData()) {
                 PartitionProduceResponse result = new PartitionProduceResponse().setIndex(partition.index());
                 topicResponse.partitionResponses().add(result);
-                appends.add(append(image, topic, partition, context, tickets)
-                        .thenAccept(end -> fill(topic, partition, result, end, response, context)));
+                appends.add(append(call, topic, ProducedBatch.recordsOf(partition), result));
             }
         }
-        Runnable sent = () -> tickets.forEach(Ticket::responded);
+        Runnable sent = () -> call.tickets().forEach(Ticket::responded);
         return CompletableFuture.allOf(appends.toArray(CompletableFuture[]::new))
                 .thenApply(done -> request.acks() == NO_ACKS ? silent(response, sent) : Response.of(response, sent));
     }
+
+    /**
+     * What the appends of one request share.
+     *
+     * @param tickets the places of its batches in the order of their connection
+     */
+    private record Call(
+            RequestContext context,
+            short acks,
+            MetadataImage image,
+            ProduceErrors errors,
+            List<Ticket> tickets,
+            ProduceResponseData response) {}
 
     private static long bytesOf(ProduceRequestData request) {
         long bytes = 0;
@@ -98,59 +113,68 @@ public final class ProduceHandler implements Handler<ProduceRequestData> {
         return bytes;
     }
 
-    private static ProduceResponseData refusal(ProduceRequestData request) {
-        ProduceResponseData response = new ProduceResponseData();
-        request.topicData().forEach(topic -> response.responses()
-                .add(new TopicProduceResponse()
-                        .setName(topic.name())
-                        .setTopicId(topic.topicId())
-                        .setPartitionResponses(topic.partitionData().stream()
-                                .map(partition -> new PartitionProduceResponse()
-                                        .setIndex(partition.index())
-                                        .setBaseOffset(UNKNOWN)
-                                        .setErrorCode(Errors.INVALID_REQUIRED_ACKS.code())
-                                        .setErrorMessage("acks is " + request.acks() + "; use 0, 1 or all"))
-                                .toList())));
-        return response;
-    }
-
-    /** @param tickets receives the batch's place in the order of its connection */
-    private CompletableFuture<Appended> append(
-            MetadataImage image,
-            TopicProduceData topic,
-            PartitionProduceData partition,
-            RequestContext context,
-            List<Ticket> tickets) {
+    /** Appends the records of one partition, and fills in the result. The future does not fail. */
+    private CompletableFuture<?> append(
+            Call call, TopicProduceData topic, ByteBuffer records, PartitionProduceResponse result) {
         long beganNanos = System.nanoTime();
-        CompletableFuture<Appended> appended;
-        int bytes = 0;
+        Optional<SequenceOrder.Ticket> sequence =
+                call.context().order().sequences().admit(topic.name(), topic.topicId(), result.index(), records);
+        CompletableFuture<AppendResult> appended;
         try {
-            PartitionName name = RequestedPartition.of(image, topic.name(), topic.topicId(), partition.index());
-            context.authorizer().requireOnTopic(Operation.WRITE, name.topic(), topic.topicId());
-            ByteBuffer batch = batchOf(partition);
-            bytes = batch.remaining();
-            Ticket ticket = context.order().admit(name.ofAnyTopic(), batch);
-            tickets.add(ticket);
-            appended = append(name, batch, ticket);
+            PartitionName name = RequestedPartition.of(call.image(), topic.name(), topic.topicId(), result.index());
+            appended = append(call, name, check(call, name, topic, records), sequence, result);
         } catch (LogException refused) {
-            appended = CompletableFuture.completedFuture(new Appended(null, refused, UNKNOWN));
+            appended = CompletableFuture.failedFuture(refused);
         }
-        int received = bytes;
-        return appended.thenApply(end -> {
-            metrics.appended(beganNanos, received, end.result(), end.failure());
-            return end;
+        return appended.handle((stored, failure) -> {
+            metrics.appended(beganNanos, records.remaining(), stored, failure);
+            if (failure == null) {
+                sequence.ifPresent(SequenceOrder.Ticket::stored);
+                // Like Kafka, this reports the timestamp of a duplicate for topics with CreateTime too.
+                return result.setBaseOffset(stored.baseOffset()).setLogAppendTimeMs(stored.maxTimestamp());
+            }
+            Throwable cause = DataErrors.causeOf(failure);
+            call.errors().describe(cause, records, result);
+            if (cause instanceof NotLeader elsewhere && call.context().version() >= VERSION_WITH_LEADERS) {
+                PartitionName name = RequestedPartition.of(call.image(), topic.name(), topic.topicId(), result.index());
+                LeaderHint.of(metadata.image(), name, elsewhere)
+                        .ifPresent(leader -> name(leader, result, call.response()));
+            }
+            return result.setBaseOffset(UNKNOWN);
         });
     }
 
-    private CompletableFuture<Appended> append(PartitionName name, ByteBuffer batch, Ticket ticket) {
+    /** Makes the checks that need no leader, in Kafka's order, and returns the batch. */
+    private static ByteBuffer check(Call call, PartitionName name, TopicProduceData topic, ByteBuffer records) {
+        call.context().authorizer().requireOnTopic(Operation.WRITE, name.topic(), topic.topicId());
+        var unused = name.assignmentIn(name.topicIn(call.image()));
+        ByteBuffer batch = ProducedBatch.in(records);
+        if (!ACKS.contains(call.acks())) {
+            throw new Refused(ErrorCode.INVALID_REQUEST, "acks is " + call.acks() + "; use 0, 1 or all");
+        }
+        return batch;
+    }
+
+    private CompletableFuture<AppendResult> append(
+            Call call,
+            PartitionName name,
+            ByteBuffer batch,
+            Optional<SequenceOrder.Ticket> sequence,
+            PartitionProduceResponse result) {
+        Ticket ticket = call.context().order().admit(name.ofAnyTopic(), batch);
+        call.tickets().add(ticket);
         try {
             Partition leading = service.leading(name);
-            long logStartOffset = leading.logStartOffset();
-            return service.append(name, leading, batch, ticket.chain()).handle((result, failure) -> {
+            result.setLogStartOffset(leading.logStartOffset());
+            boolean mayHaveOvertaken = call.context().version() >= VERSION_THAT_OVERTAKES
+                    && leading.leadership().term() > 1;
+            Mode mode = sequence.isPresent() && sequence.get().isOldest(mayHaveOvertaken)
+                    ? Mode.KAFKA_ANY_SEQUENCE
+                    : Mode.KAFKA;
+            return service.append(name, leading, batch, ticket.chain(), mode).whenComplete((stored, failure) -> {
                 if (failure != null) {
                     ticket.failed(failure);
                 }
-                return new Appended(result, failure, logStartOffset);
             });
         } catch (LogException refused) {
             ticket.failed(refused);
@@ -158,59 +182,7 @@ public final class ProduceHandler implements Handler<ProduceRequestData> {
         }
     }
 
-    /**
-     * The outcome of an append.
-     *
-     * @param result null if it failed
-     * @param logStartOffset lets an unknown producer detect that its records were deleted; -1 if this broker does not lead
-     */
-    private record Appended(
-            @Nullable AppendResult result, @Nullable Throwable failure, long logStartOffset) {}
-
-    private static ByteBuffer batchOf(PartitionProduceData partition) {
-        if (partition.records() instanceof MemoryRecords records && records.sizeInBytes() > 0) {
-            return records.buffer();
-        }
-        throw new Refused(ErrorCode.INVALID_RECORD, "partition " + partition.index() + " is named without a batch");
-    }
-
     /** The appends of one request complete on different threads, so adding a leader's endpoint locks the response. */
-    private void fill(
-            TopicProduceData topic,
-            PartitionProduceData partition,
-            PartitionProduceResponse result,
-            Appended end,
-            ProduceResponseData response,
-            RequestContext context) {
-        result.setLogStartOffset(end.logStartOffset());
-        if (end.result() != null) {
-            result.setBaseOffset(end.result().baseOffset());
-            return;
-        }
-        Throwable cause =
-                end.failure() == null ? new IllegalStateException("no result") : DataErrors.causeOf(end.failure());
-        result.setBaseOffset(-1).setErrorCode(errorOf(cause, partition).code()).setErrorMessage(cause.getMessage());
-        if (cause instanceof NotLeader elsewhere && context.version() >= VERSION_WITH_LEADERS) {
-            MetadataImage image = metadata.image();
-            PartitionName name = RequestedPartition.of(image, topic.name(), topic.topicId(), partition.index());
-            LeaderHint.of(image, name, elsewhere).ifPresent(leader -> name(leader, result, response));
-        }
-    }
-
-    /** A batch damaged in transit gets a retriable error. One that the producer built wrongly would be retried forever. */
-    private static Errors errorOf(Throwable cause, PartitionProduceData partition) {
-        Errors error = DataErrors.ofAppend(cause);
-        if (error == Errors.CORRUPT_MESSAGE && partition.records() instanceof MemoryRecords records) {
-            try {
-                RecordBatch.at(records.buffer(), 0).checkCrc();
-                return Errors.INVALID_RECORD;
-            } catch (Refused changed) {
-                return error;
-            }
-        }
-        return error;
-    }
-
     private static void name(LeaderHint hint, PartitionProduceResponse result, ProduceResponseData response) {
         KafkaNodes.Node leader = hint.node();
         result.setCurrentLeader(new LeaderIdAndEpoch().setLeaderId(leader.id()).setLeaderEpoch(hint.epoch()));

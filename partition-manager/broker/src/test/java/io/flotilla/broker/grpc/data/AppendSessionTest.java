@@ -53,7 +53,7 @@ class AppendSessionTest {
                 call,
                 OpenAuthorizer.ofAnybody(),
                 new BatchAppender(
-                        new ProduceService(lookup, Optional::empty),
+                        new ProduceService(replicas, lookup, Optional::empty, Clock.systemUTC()),
                         budget,
                         new Payloads(Clock.systemUTC()),
                         metrics.clients()),

@@ -97,7 +97,8 @@ class AppendSessionThreadsTest {
             BrokerMetrics metrics,
             ExecutorService pool) {
         ByteBudget budget = new ByteBudget(BUDGET_BYTES);
-        ProduceService service = new ProduceService(new ReplicaLookup(replicas, replicas::find), Optional::empty);
+        ProduceService service = new ProduceService(
+                replicas, new ReplicaLookup(replicas, replicas::find), Optional::empty, Clock.systemUTC());
         AppendSession session = new AppendSession(
                 call,
                 OpenAuthorizer.ofAnybody(),

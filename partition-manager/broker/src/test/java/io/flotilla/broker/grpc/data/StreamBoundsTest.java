@@ -173,7 +173,7 @@ class StreamBoundsTest {
 
     private BatchAppender intake(ByteBudget budget) {
         return new BatchAppender(
-                new ProduceService(lookup, Optional::empty),
+                new ProduceService(replicas, lookup, Optional::empty, Clock.systemUTC()),
                 budget,
                 new Payloads(Clock.systemUTC()),
                 metrics.clients());

@@ -25,6 +25,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -219,7 +220,8 @@ class PipelinedProduceTest {
     }
 
     private EmbeddedChannel connect() {
-        ProduceService service = new ProduceService(new ReplicaLookup(replicas, replicas::find), () -> diskRefusal);
+        ProduceService service = new ProduceService(
+                replicas, new ReplicaLookup(replicas, replicas::find), () -> diskRefusal, Clock.systemUTC());
         Handlers handlers = new Handlers(metrics.clients())
                 .with(Api.PRODUCE, ProduceRequestData.class, new ProduceHandler(replicas, service, metrics.clients()));
         EmbeddedChannel channel = new EmbeddedChannel();
