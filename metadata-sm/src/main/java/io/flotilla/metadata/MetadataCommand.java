@@ -73,7 +73,8 @@ public sealed interface MetadataCommand {
      * @param rack empty if unknown
      * @param replicasMax its replica capacity; 0 for no limit
      * @param levels the feature levels that its release supports
-     * @param kafka the address for Kafka clients; empty if it has no Kafka listener
+     * @param kafka the address of its first Kafka listener; empty if it has none
+     * @param kafkaListeners the addresses of its Kafka listeners by name; empty if the only one is KAFKA
      */
     record RegisterBroker(
             int id,
@@ -84,8 +85,27 @@ public sealed interface MetadataCommand {
             long proposedAtMillis,
             int replicasMax,
             FeatureLevels levels,
-            Optional<Endpoint> kafka)
+            Optional<Endpoint> kafka,
+            Map<String, Endpoint> kafkaListeners)
             implements MetadataCommand {
+        public RegisterBroker {
+            kafkaListeners = Collections.unmodifiableMap(new TreeMap<>(kafkaListeners));
+        }
+
+        /** For a broker without named Kafka listeners. */
+        public RegisterBroker(
+                int id,
+                String directoryId,
+                Endpoint grpc,
+                Endpoint raft,
+                String rack,
+                long proposedAtMillis,
+                int replicasMax,
+                FeatureLevels levels,
+                Optional<Endpoint> kafka) {
+            this(id, directoryId, grpc, raft, rack, proposedAtMillis, replicasMax, levels, kafka, Map.of());
+        }
+
         /** For a broker without a Kafka listener. */
         public RegisterBroker(
                 int id,
@@ -113,7 +133,7 @@ public sealed interface MetadataCommand {
 
         @Override
         public RegisterBroker stampedAt(long millis) {
-            return new RegisterBroker(id, directoryId, grpc, raft, rack, millis, replicasMax, levels, kafka);
+            return new RegisterBroker(id, directoryId, grpc, raft, rack, millis, replicasMax, levels, kafka, kafkaListeners);
         }
 
         @Override

@@ -29,6 +29,11 @@ final class FeatureRules {
         return levelWith(before, command) >= FeatureLevels.SECOND ? command.kafka() : Optional.empty();
     }
 
+    /** Like {@link #kafkaAddressIn}, for the listeners by name. */
+    static Map<String, Endpoint> kafkaListenersIn(MetadataImage before, RegisterBroker command) {
+        return levelWith(before, command) >= FeatureLevels.FIFTH ? command.kafkaListeners() : Map.of();
+    }
+
     static Optional<Rejected> validate(MetadataImage before, RegisterBroker command) {
         int level = levelWith(before, command);
         if (command.levels().contains(level)) {

@@ -74,7 +74,8 @@ public final class Transition implements MetadataCommand.Cases<Applied> {
                 earlier.map(BrokerRegistration::status)
                         .orElse(BrokerStatus.IN_SERVICE)
                         .fencedSince(0),
-                FeatureRules.kafkaAddressIn(before, command));
+                FeatureRules.kafkaAddressIn(before, command),
+                FeatureRules.kafkaListenersIn(before, command));
         if (earlier.equals(Optional.of(broker))) {
             return Applied.accepted(before, new Result.BrokerRegistered(broker));
         }

@@ -94,7 +94,8 @@ public final class CommandFormat {
                         ImageFormat.featureLevelsOf(command.getFeatureLevelMin(), command.getFeatureLevelMax()),
                         command.hasKafka()
                                 ? Optional.of(ImageFormat.endpointOf(command.getKafka()))
-                                : Optional.empty());
+                                : Optional.empty(),
+                        ImageFormat.endpointsOf(command.getKafkaListenersMap()));
             }
             case CREATE_TOPIC -> {
                 CreateTopicCommand command = message.getCreateTopic();
@@ -212,6 +213,8 @@ public final class CommandFormat {
                     .setFeatureLevelMin(ImageFormat.messageOf(command.levels().min()))
                     .setFeatureLevelMax(ImageFormat.messageOf(command.levels().max()));
             command.kafka().ifPresent(address -> registration.setKafka(ImageFormat.messageOf(address)));
+            command.kafkaListeners()
+                    .forEach((name, address) -> registration.putKafkaListeners(name, ImageFormat.messageOf(address)));
             return message.setRegisterBroker(registration);
         }
 

@@ -27,8 +27,10 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 
 /**
@@ -153,6 +155,7 @@ public final class ImageFormat {
                 .setFencedAtMillis(broker.status().fencedAtMillis())
                 .setDiskFull(broker.status().diskFull());
         broker.kafka().ifPresent(address -> message.setKafka(messageOf(address)));
+        broker.kafkaListeners().forEach((name, address) -> message.putKafkaListeners(name, messageOf(address)));
         return message.build();
     }
 
@@ -171,7 +174,8 @@ public final class ImageFormat {
                         message.getLeaving(),
                         message.getDiskFull(),
                         message.getFencedAtMillis()),
-                message.hasKafka() ? Optional.of(endpointOf(message.getKafka())) : Optional.empty());
+                message.hasKafka() ? Optional.of(endpointOf(message.getKafka())) : Optional.empty(),
+                endpointsOf(message.getKafkaListenersMap()));
     }
 
     static TopicState messageOf(Topic topic, PeerTable.Builder peers) {
@@ -243,6 +247,11 @@ public final class ImageFormat {
                 .setHost(endpoint.host())
                 .setPort(endpoint.port())
                 .build();
+    }
+
+    static Map<String, Endpoint> endpointsOf(Map<String, HostPort> messages) {
+        return messages.entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, named -> endpointOf(named.getValue())));
     }
 
     static Endpoint endpointOf(HostPort message) {
