@@ -28,6 +28,7 @@ import java.util.function.Function;
  * @param operations empty if unchanged
  * @param metadataVoters empty if unchanged
  * @param access the changes to users, ACLs and quotas
+ * @param settings all run-time settings; empty if unchanged
  */
 public record ImageDelta(
         String clusterId,
@@ -44,7 +45,8 @@ public record ImageDelta(
         List<UUID> purged,
         Optional<OperationsChange> operations,
         Optional<MetadataVoters> metadataVoters,
-        AccessDelta access) {
+        AccessDelta access,
+        Optional<RuntimeSettings> settings) {
 
     /** A new or changed deleted topic; its partitions are often unchanged. */
     public record DeletedTopicChange(TopicChange topic, long deletedAtMillis, long purgeAtMillis) {}
@@ -57,40 +59,6 @@ public record ImageDelta(
         deletedSet = List.copyOf(deletedSet);
         deletedRemoved = List.copyOf(deletedRemoved);
         purged = List.copyOf(purged);
-    }
-
-    /** Creates a delta that leaves users, ACLs and quotas unchanged. */
-    public ImageDelta(
-            String clusterId,
-            long fromVersion,
-            long toVersion,
-            int featureLevel,
-            long nextProducerId,
-            List<BrokerRegistration> brokersSet,
-            List<Integer> brokersRemoved,
-            List<TopicChange> topicsSet,
-            List<String> topicsRemoved,
-            List<DeletedTopicChange> deletedSet,
-            List<UUID> deletedRemoved,
-            List<UUID> purged,
-            Optional<OperationsChange> operations,
-            Optional<MetadataVoters> metadataVoters) {
-        this(
-                clusterId,
-                fromVersion,
-                toVersion,
-                featureLevel,
-                nextProducerId,
-                brokersSet,
-                brokersRemoved,
-                topicsSet,
-                topicsRemoved,
-                deletedSet,
-                deletedRemoved,
-                purged,
-                operations,
-                metadataVoters,
-                AccessDelta.NONE);
     }
 
     /**
@@ -130,7 +98,8 @@ public record ImageDelta(
                 before.metadataVoters().equals(after.metadataVoters())
                         ? Optional.empty()
                         : Optional.of(after.metadataVoters()),
-                AccessDelta.between(before.access(), after.access()));
+                AccessDelta.between(before.access(), after.access()),
+                Optional.of(after.settings()).filter(changed -> !changed.equals(before.settings())));
     }
 
     private static <K, V> List<V> changed(SortedMap<K, V> before, SortedMap<K, V> after) {
@@ -188,7 +157,8 @@ public record ImageDelta(
                 purged.isEmpty() ? before.usedIds() : before.usedIds().plus(purged),
                 operations.map(change -> change.applyTo(before.operations())).orElse(before.operations()),
                 metadataVoters.orElse(before.metadataVoters()),
-                access.applyTo(before.access()));
+                access.applyTo(before.access()),
+                settings.orElse(before.settings()));
     }
 
     private static <K, V> SortedMap<K, V> merged(

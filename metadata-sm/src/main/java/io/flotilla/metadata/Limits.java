@@ -49,6 +49,12 @@ public final class Limits {
     /** Longest time in milliseconds that a deleted topic can be kept: a year. */
     public static final long DELETE_GRACE_MILLIS_MAX = 365L * 24 * 3_600 * 1_000;
 
+    /** Values of run-time settings, of the cluster, its brokers and its groups together. */
+    public static final int RUNTIME_SETTINGS_MAX = 5_000;
+
+    /** Characters of a run-time setting's name, of its value, and of the name of its group. */
+    public static final int RUNTIME_SETTING_LENGTH_MAX = 255;
+
     /** Users with a password. */
     public static final int USERS_MAX = 10_000;
 

@@ -36,6 +36,7 @@ public final class MetadataImage {
     private final UsedIds usedIds;
     private final MetadataVoters metadataVoters;
     private final Access access;
+    private final RuntimeSettings settings;
 
     /** Holds the parts of an image while it is built. */
     private static final class Builder {
@@ -50,11 +51,23 @@ public final class MetadataImage {
         UsedIds usedIds = UsedIds.NONE;
         MetadataVoters metadataVoters = MetadataVoters.UNKNOWN;
         Access access = Access.NONE;
+        RuntimeSettings settings = RuntimeSettings.NONE;
 
         void setTopics(SortedMap<String, Topic> changed) {
             if (changed != topics) {
                 topics = changed;
                 topicsById = byId(changed);
+            }
+        }
+
+        /** Gives every topic the cluster's current defaults. */
+        void inheritDefaults() {
+            Map<String, String> defaults = settings.topicDefaults(SettingScope.CLUSTER);
+            if (topics.values().stream()
+                    .anyMatch(topic -> !topic.layers().clusterDefaults().equals(defaults))) {
+                SortedMap<String, Topic> inheriting = new TreeMap<>(topics);
+                inheriting.replaceAll((name, topic) -> topic.inheriting(defaults));
+                setTopics(inheriting);
             }
         }
     }
@@ -72,6 +85,7 @@ public final class MetadataImage {
         this.usedIds = builder.usedIds;
         this.metadataVoters = builder.metadataVoters;
         this.access = builder.access;
+        this.settings = builder.settings;
     }
 
     /** The image of a cluster in which nothing has happened yet: version 0. */
@@ -127,6 +141,7 @@ public final class MetadataImage {
         builder.deletedTopics = deletedById;
         builder.usedIds = usedIds;
         builder.metadataVoters = metadataVoters;
+        builder.inheritDefaults();
         return new MetadataImage(clusterId, builder);
     }
 
@@ -208,6 +223,10 @@ public final class MetadataImage {
         return access;
     }
 
+    public RuntimeSettings settings() {
+        return settings;
+    }
+
     /** Every topic that has replicas on disks, whether or not it was deleted. */
     public Stream<Topic> keptTopics() {
         return Stream.concat(
@@ -285,7 +304,8 @@ public final class MetadataImage {
             UsedIds newUsedIds,
             List<Operation> newOperations,
             MetadataVoters newMetadataVoters,
-            Access newAccess) {
+            Access newAccess,
+            RuntimeSettings newSettings) {
         return at(newVersion, builder -> {
             builder.featureLevel = newFeatureLevel;
             builder.nextProducerId = newNextProducerId;
@@ -296,6 +316,7 @@ public final class MetadataImage {
             builder.operations = newOperations;
             builder.metadataVoters = newMetadataVoters;
             builder.access = newAccess;
+            builder.settings = newSettings;
         });
     }
 
@@ -317,7 +338,11 @@ public final class MetadataImage {
         builder.usedIds = usedIds;
         builder.metadataVoters = metadataVoters;
         builder.access = access;
+        builder.settings = settings;
         change.accept(builder);
+        if (builder.topicsById != topicsById || !builder.settings.equals(settings)) {
+            builder.inheritDefaults();
+        }
         return new MetadataImage(clusterId, builder);
     }
 
@@ -328,11 +353,14 @@ public final class MetadataImage {
         return next(builder -> builder.brokers = changed);
     }
 
-    /** The next version, without the broker of this id. */
+    /** The next version, without the broker of this id and its settings. */
     public MetadataImage withoutBroker(int id) {
         SortedMap<Integer, BrokerRegistration> changed = new TreeMap<>(brokers);
         changed.remove(id);
-        return next(builder -> builder.brokers = changed);
+        return next(builder -> {
+            builder.brokers = changed;
+            builder.settings = settings.with(SettingScope.broker(id), Map.of());
+        });
     }
 
     /** The next version, with these operations in place of all others. */
@@ -418,9 +446,19 @@ public final class MetadataImage {
         return next(builder -> builder.access = changed);
     }
 
+    /** Returns the next version, with these run-time settings in place of all others. */
+    public MetadataImage with(RuntimeSettings changed) {
+        return next(builder -> builder.settings = changed);
+    }
+
     /** Returns the same version with these users, ACLs and quotas; used when an image is decoded. */
     public MetadataImage withLoadedAccess(Access stored) {
         return at(version, builder -> builder.access = stored);
+    }
+
+    /** Returns the same version with these run-time settings; used when an image is decoded. */
+    public MetadataImage withLoadedSettings(RuntimeSettings stored) {
+        return at(version, builder -> builder.settings = stored);
     }
 
     @Override
@@ -436,7 +474,8 @@ public final class MetadataImage {
                 && usedIds.equals(that.usedIds)
                 && operations.equals(that.operations)
                 && metadataVoters.equals(that.metadataVoters)
-                && access.equals(that.access);
+                && access.equals(that.access)
+                && settings.equals(that.settings);
     }
 
     @Override

@@ -39,6 +39,8 @@ public sealed interface Result {
         R metadataVotersChanged(MetadataVotersChanged result);
 
         R accessChanged(AccessChanged result);
+
+        R settingsAltered(SettingsAltered result);
     }
 
     /** The current registration. */
@@ -174,6 +176,14 @@ public sealed interface Result {
         @Override
         public <R> R match(Cases<R> cases) {
             return cases.accessChanged(this);
+        }
+    }
+
+    /** The run-time settings have the requested values, whether or not the command changed them. */
+    record SettingsAltered() implements Result {
+        @Override
+        public <R> R match(Cases<R> cases) {
+            return cases.settingsAltered(this);
         }
     }
 }

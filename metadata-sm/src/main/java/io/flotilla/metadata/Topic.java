@@ -6,12 +6,11 @@ import io.flotilla.raftlog.partition.PartitionSettings;
 import io.flotilla.raftlog.partition.rules.CleanupSettings;
 import io.flotilla.raftlog.partition.rules.RetentionSettings;
 import io.flotilla.raftlog.raft.GroupId;
-import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import lombok.With;
@@ -20,20 +19,22 @@ import lombok.With;
  * A topic.
  *
  * @param id distinguishes successive topics with the same name
- * @param config the explicit settings, sorted by name; the others have their defaults, see {@link TopicConfig}
+ * @param layers its settings
  * @param partitions partition n at index n
+ * @param pinned whether an operator chose the order of its replicas, so that leader balancing leaves it alone
  */
 @CheckReturnValue
 public record Topic(
         UUID id,
         String name,
         @With int replicationFactor,
-        @With Map<String, String> config,
-        @With List<PartitionAssignment> partitions) {
+        @With LayeredConfig layers,
+        @With List<PartitionAssignment> partitions,
+        @With boolean pinned) {
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9._-]{1," + Limits.TOPIC_NAME_LENGTH_MAX + "}");
 
     public Topic {
-        config = Collections.unmodifiableMap(new TreeMap<>(config));
+
         partitions = List.copyOf(partitions);
         for (int index = 0; index < partitions.size(); index++) {
             if (partitions.get(index).partition() != index) {
@@ -41,6 +42,16 @@ public record Topic(
                         + partitions.get(index).partition() + " where " + index + " belongs");
             }
         }
+    }
+
+    /** Creates a topic that the cluster has placed and that has only settings of its own. */
+    public Topic(
+            UUID id,
+            String name,
+            int replicationFactor,
+            Map<String, String> config,
+            List<PartitionAssignment> partitions) {
+        this(id, name, replicationFactor, LayeredConfig.of(config, Set.of(), 0), partitions, false);
     }
 
     /** Returns whether the text is a valid topic name. */
@@ -59,20 +70,50 @@ public record Topic(
         return digits.toHexDigits(id.getMostSignificantBits()) + digits.toHexDigits(id.getLeastSignificantBits());
     }
 
+    /** Returns the settings that are stored with the topic, sorted by name; see {@link TopicConfig}. */
+    public Map<String, String> config() {
+        return layers.stored();
+    }
+
+    /** Returns the settings in force, which include the cluster's defaults. It is the same map until they change. */
+    public Map<String, String> effectiveConfig() {
+        return layers.effective();
+    }
+
+    /** Returns the topic with these defaults of the cluster. */
+    public Topic inheriting(Map<String, String> clusterDefaults) {
+        return clusterDefaults.equals(layers.clusterDefaults()) ? this : withLayers(layers.inheriting(clusterDefaults));
+    }
+
     public RetentionSettings retention() {
-        return TopicConfig.retentionOf(config);
+        return TopicConfig.retentionOf(effectiveConfig());
     }
 
     public CleanupSettings cleanup() {
-        return TopicConfig.cleanupOf(config);
+        return TopicConfig.cleanupOf(effectiveConfig());
     }
 
     public boolean isCompacted() {
-        return TextSetting.hasPolicy(config, TextSetting.COMPACT);
+        return TextSetting.hasPolicy(effectiveConfig(), TextSetting.COMPACT);
     }
 
+    /** Returns the size limits that its partitions should have now. */
     public PartitionSettings settings() {
-        return TopicConfig.settingsOf(config);
+        return TopicConfig.settingsOf(effectiveConfig());
+    }
+
+    /** Returns the largest batch that it accepts, in bytes. Unlike the limit in {@link #settings}, it can be below 1 KiB. */
+    public int batchBytesMax() {
+        return Math.toIntExact(Math.min(
+                TopicConfig.MAX_MESSAGE_BYTES.in(effectiveConfig()), settings().batchBytesMax()));
+    }
+
+    /** Returns the size limits with which a replica is created; see {@link LayeredConfig#initialSegmentBytes}. */
+    public PartitionSettings initialSettings() {
+        int segmentBytes =
+                layers.initialSegmentBytes() == 0 ? TopicConfig.segmentBytesOf(config()) : layers.initialSegmentBytes();
+        return new PartitionSettings(
+                segmentBytes, Math.min(segmentBytes, settings().batchBytesMax()));
     }
 
     /**

@@ -2,6 +2,7 @@ package io.flotilla.metadata;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -33,7 +34,9 @@ public record TopicChange(Topic header, int partitionCount, List<PartitionAssign
             }
         }
         return new TopicChange(
-                after.withPartitions(List.of()), after.partitions().size(), changed);
+                after.withPartitions(List.of()).inheriting(Map.of()),
+                after.partitions().size(),
+                changed);
     }
 
     /**

@@ -21,21 +21,17 @@ import java.util.stream.Stream;
  */
 public enum TopicConfig {
     /** A segment file rolls before it would grow past this, in bytes. */
-    SEGMENT_BYTES("segment.bytes", Unit.BYTES, 64 << 10, 1 << 30, PartitionSettings.DEFAULT.segmentBytesMax()),
+    SEGMENT_BYTES(
+            "segment.bytes", Unit.BYTES, 64 << 10, Integer.MAX_VALUE, PartitionSettings.DEFAULT.segmentBytesMax()),
     /** Largest record batch accepted, in bytes, header included; its default is lower where segments are smaller. */
-    MAX_MESSAGE_BYTES(
-            "max.message.bytes",
-            Unit.BYTES,
-            1 << 10,
-            PartitionSettings.BATCH_BYTES_LIMIT,
-            PartitionSettings.DEFAULT.batchBytesMax()),
+    MAX_MESSAGE_BYTES("max.message.bytes", Unit.BYTES, 0, Integer.MAX_VALUE, PartitionSettings.DEFAULT.batchBytesMax()),
     /** A segment may be deleted when its latest record is older, in milliseconds; -1 for no limit. */
     RETENTION_MS("retention.ms", Unit.MILLIS, -1, Long.MAX_VALUE, RetentionSettings.DEFAULT.retentionMillis()),
     /**
-     * The oldest segments of a partition may be deleted while the remainder is at least this large, in bytes; -1 for no
-     * limit.
+     * The oldest segments of a partition may be deleted while the remainder is at least this large, in bytes; negative for no limit.
      */
-    RETENTION_BYTES("retention.bytes", Unit.BYTES, -1, Long.MAX_VALUE, RetentionSettings.DEFAULT.retentionBytes()),
+    RETENTION_BYTES(
+            "retention.bytes", Unit.BYTES, Long.MIN_VALUE, Long.MAX_VALUE, RetentionSettings.DEFAULT.retentionBytes()),
     /** A segment rolls when its first record is this old, in milliseconds. */
     SEGMENT_MS("segment.ms", Unit.MILLIS, 1, Long.MAX_VALUE, 604_800_000),
     /** A tombstone is retained at least this long after its first compaction, in milliseconds. */
@@ -44,6 +40,12 @@ public enum TopicConfig {
     MIN_COMPACTION_LAG_MS("min.compaction.lag.ms", Unit.MILLIS, 0, Long.MAX_VALUE, 0),
     /** An older record makes compaction due, in milliseconds. */
     MAX_COMPACTION_LAG_MS("max.compaction.lag.ms", Unit.MILLIS, 1, Long.MAX_VALUE, Long.MAX_VALUE);
+
+    /** The largest segment. A topic may ask for more, as it can in Kafka. */
+    public static final int SEGMENT_BYTES_LIMIT = 1 << 30;
+
+    /** The lowest batch limit that a partition has. */
+    public static final int BATCH_BYTES_MIN = 1 << 10;
 
     /** The unit of a setting. */
     private enum Unit {
@@ -98,6 +100,9 @@ public enum TopicConfig {
 
     /** Tells whether topics can have a setting in a cluster at this feature level. */
     public static boolean exists(String key, int featureLevel) {
+        if (key.equals(TextSetting.INTERNAL_SEGMENT_BYTES.key())) {
+            return featureLevel >= FeatureLevels.FIFTH;
+        }
         return featureLevel >= FeatureLevels.THIRD
                 ? ofKey(key).isPresent() || TextSetting.ofKey(key).isPresent()
                 : ofKey(key)
@@ -143,17 +148,20 @@ public enum TopicConfig {
     }
 
     /**
-     * Returns a partition's size limits. If a topic has small segments and does not set a batch limit, the segment size
-     * is the limit.
+     * Returns a partition's size limits: the values of the settings, or the nearest that a partition can have. A batch
+     * is never larger than a segment.
      *
-     * @throws IllegalArgumentException if a value is out of range, or the two conflict
+     * @throws IllegalArgumentException if a value is out of range
      */
     public static PartitionSettings settingsOf(Map<String, String> config) {
-        long segmentBytes = SEGMENT_BYTES.in(config);
-        long messageBytes = config.containsKey(MAX_MESSAGE_BYTES.key)
-                ? MAX_MESSAGE_BYTES.in(config)
-                : Math.min(MAX_MESSAGE_BYTES.defaultValue, segmentBytes);
-        return new PartitionSettings(Math.toIntExact(segmentBytes), Math.toIntExact(messageBytes));
+        int segmentBytes = segmentBytesOf(config);
+        long batchBytes =
+                Math.min(MAX_MESSAGE_BYTES.in(config), Math.min(segmentBytes, PartitionSettings.BATCH_BYTES_LIMIT));
+        return new PartitionSettings(segmentBytes, Math.toIntExact(Math.max(BATCH_BYTES_MIN, batchBytes)));
+    }
+
+    static int segmentBytesOf(Map<String, String> config) {
+        return Math.toIntExact(Math.min(SEGMENT_BYTES.in(config), SEGMENT_BYTES_LIMIT));
     }
 
     /**
@@ -184,7 +192,8 @@ public enum TopicConfig {
      */
     public static RetentionSettings retentionOf(Map<String, String> config) {
         return TextSetting.hasPolicy(config, TextSetting.DELETE)
-                ? new RetentionSettings(RETENTION_MS.in(config), RETENTION_BYTES.in(config))
+                ? new RetentionSettings(
+                        RETENTION_MS.in(config), Math.max(RetentionSettings.UNLIMITED, RETENTION_BYTES.in(config)))
                 : new RetentionSettings(RetentionSettings.UNLIMITED, RetentionSettings.UNLIMITED);
     }
 

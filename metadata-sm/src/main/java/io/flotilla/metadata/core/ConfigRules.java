@@ -10,13 +10,20 @@ import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.TopicConfig;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.text.NearestName;
+import io.flotilla.raftlog.partition.PartitionSettings;
+import io.flotilla.raftlog.partition.rules.RetentionSettings;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Validates a topic's settings at creation, and alters them later. */
 final class ConfigRules {
+    /** Ends the message about a value that a cluster at feature level 5 would accept. */
+    private static final String UPGRADE = ", or run 'flotilla cluster upgrade' once every broker has this release";
+
     private ConfigRules() {}
 
     /**
@@ -31,7 +38,10 @@ final class ConfigRules {
             if (!TopicConfig.exists(key, featureLevel)) {
                 return Optional.of(unknown(key, featureLevel));
             }
-            Optional<String> fault = faultOf(key, entry.getValue(), replicationFactor);
+            Optional<String> fault = featureLevel >= FeatureLevels.FIFTH
+                    ? faultOf(key, entry.getValue())
+                    : faultBelowFifthLevel(key, entry.getValue(), replicationFactor)
+                            .map(why -> faultOf(key, entry.getValue()).isEmpty() ? why + UPGRADE : why);
             if (fault.isPresent()) {
                 return Optional.of(new Rejected(
                         ErrorCode.INVALID_CONFIG, fault.get(), Map.of("config", key, "value", entry.getValue())));
@@ -44,16 +54,40 @@ final class ConfigRules {
                     size.key() + " " + size.in(config) + ", as any above " + size.defaultValue() + ",",
                     featureLevel));
         }
-        return messageBytes(config).or(() -> lags(config));
+        return featureLevel >= FeatureLevels.FIFTH
+                ? lags(config)
+                : messageBytes(config).or(() -> lags(config));
     }
 
-    private static Optional<String> faultOf(String key, String value, int replicationFactor) {
+    /** Returns why a value is invalid for a setting that exists, if it is. */
+    static Optional<String> faultOf(String key, String value) {
         try {
             var unused = TopicConfig.ofKey(key).map(setting -> setting.in(Map.of(key, value)));
-            return TextSetting.ofKey(key).flatMap(setting -> setting.validate(value, replicationFactor));
+            return TextSetting.ofKey(key).flatMap(setting -> setting.validate(value));
         } catch (IllegalArgumentException outOfRange) {
             return Optional.of(String.valueOf(outOfRange.getMessage()));
         }
+    }
+
+    /** The limits of release 0.2.0, whose voters must come to the same result. */
+    private static Optional<String> faultBelowFifthLevel(String key, String value, int replicationFactor) {
+        return TopicConfig.ofKey(key)
+                .map(setting -> faultOf(key, value).or(() -> switch (setting) {
+                    case SEGMENT_BYTES -> outside(key, value, setting.min(), TopicConfig.SEGMENT_BYTES_LIMIT);
+                    case MAX_MESSAGE_BYTES ->
+                        outside(key, value, TopicConfig.BATCH_BYTES_MIN, PartitionSettings.BATCH_BYTES_LIMIT);
+                    case RETENTION_BYTES -> outside(key, value, RetentionSettings.UNLIMITED, setting.max());
+                    default -> Optional.<String>empty();
+                }))
+                .orElseGet(() -> TextSetting.ofKey(key).flatMap(setting -> setting.validate(value, replicationFactor)));
+    }
+
+    private static Optional<String> outside(String key, String value, long min, long max) {
+        long number = Long.parseLong(value);
+        return number >= min && number <= max
+                ? Optional.empty()
+                : Optional.of(
+                        key + " '" + value + "' is not a whole number from " + min + " to " + max + "; change it");
     }
 
     private static Rejected unknown(String key, int featureLevel) {
@@ -75,7 +109,7 @@ final class ConfigRules {
                 Map.of("config", key));
     }
 
-    private static Optional<Rejected> lags(Map<String, String> config) {
+    static Optional<Rejected> lags(Map<String, String> config) {
         TopicConfig least = TopicConfig.MIN_COMPACTION_LAG_MS;
         TopicConfig most = TopicConfig.MAX_COMPACTION_LAG_MS;
         return least.in(config) <= most.in(config)
@@ -97,7 +131,7 @@ final class ConfigRules {
         return Optional.of(new Rejected(
                 ErrorCode.INVALID_CONFIG,
                 key + " " + messageBytes + " is above segment.bytes " + segmentBytes
-                        + ", so the largest batch would not fit a segment; lower the one or raise the other",
+                        + ", so the largest batch would not fit a segment; lower the one or raise the other" + UPGRADE,
                 Map.of("config", key, "value", Long.toString(messageBytes))));
     }
 
@@ -112,19 +146,23 @@ final class ConfigRules {
         config.keySet().removeAll(command.remove());
         Optional<Rejected> refusal = validate(command, before.featureLevel())
                 .or(() -> validate(config, command.set(), topic.get().replicationFactor(), before.featureLevel()))
-                .or(() -> segmentBytes(topic.get(), config));
+                .or(() -> before.featureLevel() >= FeatureLevels.FIFTH
+                        ? Optional.empty()
+                        : segmentBytes(topic.get(), config));
         if (refusal.isPresent()) {
             return Applied.rejected(before, refusal.get());
         }
-        Topic altered = topic.get().withConfig(config);
+        Set<String> brokerKeys = new HashSet<>(topic.get().layers().brokerKeys());
+        brokerKeys.removeAll(command.set().keySet());
+        brokerKeys.addAll(command.brokerKeys());
+        Topic altered = topic.get().withLayers(topic.get().layers().withStored(config, brokerKeys));
         MetadataImage after = altered.equals(topic.get()) ? before : before.with(List.of(altered));
         return Applied.accepted(after, new Result.TopicConfigAltered(altered));
     }
 
     /**
-     * Replicas' files are byte-identical because every replica rolls segments at the same size from the first record
-     * on. A new or recreated replica replays the log from the beginning with the topic's current size, so that size
-     * must never change.
+     * Replicas' files are byte-identical because all roll their segments at the same size. Below feature level 5 a
+     * partition's log has no entry that changes it.
      */
     private static Optional<Rejected> segmentBytes(Topic topic, Map<String, String> changed) {
         TopicConfig setting = TopicConfig.SEGMENT_BYTES;
@@ -137,7 +175,7 @@ final class ConfigRules {
                 ErrorCode.INVALID_CONFIG,
                 setting.key() + " of topic '" + topic.name() + "' stays " + present + " and cannot become " + wanted
                         + ": the files of all replicas are divided by it from the first record on; create another topic"
-                        + " with the size you want",
+                        + " with the size you want" + UPGRADE,
                 Map.of("topic", topic.name(), "config", setting.key(), "value", Long.toString(wanted))));
     }
 

@@ -256,9 +256,13 @@ final class OperationRules {
             return before.with(List.of(topic.withReplicationFactor(job.replicationFactor())));
         }
 
+        /** The operator now leaves the order of all replicas to the cluster. */
         @Override
         public MetadataImage rebalance(Job.Rebalance job) {
-            return before;
+            return before.with(before.topics().values().stream()
+                    .filter(Topic::pinned)
+                    .map(topic -> topic.withPinned(false))
+                    .toList());
         }
 
         @Override

@@ -53,11 +53,20 @@ final class PartitionCountRules {
         if (added == 0) {
             return Applied.accepted(before, new Result.PartitionsAdded(topic.get()));
         }
-        Optional<Rejected> refusal = validateCount(command, present).or(() -> validateClusterLimit(before, added));
+        Optional<Rejected> refusal = validateCount(command, present)
+                .or(() -> validateClusterLimit(before, added))
+                .or(() -> AssignmentRules.validate(
+                        before,
+                        command.assignments(),
+                        present,
+                        added,
+                        topic.get().replicationFactor()));
         if (refusal.isPresent()) {
             return Applied.rejected(before, refusal.get());
         }
-        return place(before, topic.get(), added);
+        return command.assignments().isEmpty()
+                ? place(before, topic.get(), added)
+                : grow(before, topic.get().withPinned(true), AssignmentRules.peersOf(before, command.assignments()));
     }
 
     private static Optional<Rejected> validateCount(AddPartitions command, int present) {
@@ -105,8 +114,12 @@ final class PartitionCountRules {
                                     "partition_count", Integer.toString(added),
                                     "replicas_room", Long.toString(freeCapacity))));
         }
+        return grow(before, topic, placed.get());
+    }
+
+    private static Applied grow(MetadataImage before, Topic topic, List<List<PeerId>> placed) {
         List<PartitionAssignment> partitions = new ArrayList<>(topic.partitions());
-        for (List<PeerId> replicas : placed.get()) {
+        for (List<PeerId> replicas : placed) {
             partitions.add(PartitionAssignment.leaderless(partitions.size(), replicas));
         }
         Topic grown = topic.withPartitions(partitions);

@@ -52,6 +52,9 @@ public final class ReassignmentPlanner {
         for (Topic topic : image.topics().values()) {
             for (PartitionAssignment partition : topic.partitions()) {
                 planner.count(partition.wanted(), 1);
+                if (topic.pinned()) { // its leaders are no reason to reorder the replicas of other topics
+                    planner.countLeader(partition.wanted(), -1);
+                }
             }
         }
         return planner;
@@ -64,6 +67,10 @@ public final class ReassignmentPlanner {
                 load.replicas += change;
             }
         }
+        countLeader(replicas, change);
+    }
+
+    private void countLeader(List<PeerId> replicas, int change) {
         Load leader = replicas.isEmpty() ? null : loads.get(replicas.get(0));
         if (leader != null) {
             leader.preferred += change;
@@ -216,7 +223,8 @@ public final class ReassignmentPlanner {
         for (Topic topic : image.topics().values()) {
             for (PartitionAssignment partition : topic.partitions()) {
                 List<PeerId> before = partition.replicas();
-                if (partition.isMoving()
+                if (topic.pinned()
+                        || partition.isMoving()
                         || moved.contains(topic.partitionId(partition.partition()))
                         || !before.get(0).equals(source)
                         || !before.contains(destination)) {

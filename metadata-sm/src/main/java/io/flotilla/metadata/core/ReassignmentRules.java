@@ -92,4 +92,30 @@ final class ReassignmentRules {
         topics.forEach((id, partitions) -> all.add(image.topic(id).orElseThrow().withPartitions(partitions)));
         return new Assigned(image.with(all), changed);
     }
+
+    /**
+     * Pins the topics of an operator's targets. If all partitions of a topic are to have the same number of replicas,
+     * that becomes its replication factor, since this is how Kafka's users change it.
+     *
+     * @param assigned the image with the targets
+     */
+    static MetadataImage pin(MetadataImage before, MetadataImage assigned, List<TargetReplicas> targets) {
+        List<Topic> pinned = targets.stream()
+                .map(target -> target.partition().topicId())
+                .distinct()
+                .flatMap(id -> assigned.topic(id).stream())
+                .map(ReassignmentRules::pin)
+                .filter(topic -> !assigned.topic(topic.id()).equals(Optional.of(topic)))
+                .toList();
+        return pinned.isEmpty() ? assigned : assigned.with(pinned).asVersionAfter(before);
+    }
+
+    private static Topic pin(Topic topic) {
+        List<Integer> counts = topic.partitions().stream()
+                .map(partition -> partition.wanted().size())
+                .distinct()
+                .toList();
+        return topic.withPinned(true)
+                .withReplicationFactor(counts.size() == 1 ? counts.get(0) : topic.replicationFactor());
+    }
 }

@@ -1,5 +1,7 @@
 package io.flotilla.metadata.core;
 
+import io.flotilla.metadata.FeatureLevels;
+import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome.Rejected;
 import io.flotilla.protocol.error.ErrorCode;
 import java.util.Map;
@@ -27,5 +29,12 @@ final class Rejections {
 
     static Optional<Rejected> refused(String message, Map<String, String> details) {
         return Optional.of(invalid(message, details));
+    }
+
+    static Rejected needsFifthLevel(String what, MetadataImage image) {
+        return invalid(
+                what + " needs feature level " + FeatureLevels.FIFTH + ", and the cluster is at " + image.featureLevel()
+                        + "; run 'flotilla cluster upgrade' once every broker has this release",
+                Map.of("feature_level", Integer.toString(image.featureLevel())));
     }
 }

@@ -73,7 +73,7 @@ public final class ReplicaPlacer {
                     }
                 }
                 Candidate leader = byPeer.get(partition.wanted().get(0));
-                if (leader != null) {
+                if (leader != null && !topic.pinned()) { // as in leader balancing, which would otherwise reorder
                     leader.clusterLeaders++;
                 }
             }
@@ -149,6 +149,22 @@ public final class ReplicaPlacer {
      */
     public long freeCapacity() {
         return candidates.stream().mapToLong(Candidate::room).sum();
+    }
+
+    /** Counts replicas that an operator placed, and returns the first peer that lacks the capacity for them. */
+    Optional<PeerId> overfilledBy(List<List<PeerId>> placed) {
+        for (List<PeerId> replicas : placed) {
+            for (PeerId replica : replicas) {
+                Candidate holder = byPeer.get(replica);
+                if (holder != null) { // null: it is draining, and the operator has decided otherwise
+                    if (!holder.hasCapacity()) {
+                        return Optional.of(replica);
+                    }
+                    holder.clusterReplicas++;
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     private List<PeerId> placeOne(int partition, int replicationFactor) {

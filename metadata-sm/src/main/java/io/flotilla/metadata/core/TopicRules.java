@@ -84,6 +84,9 @@ final class TopicRules {
 
     private Optional<Rejected> replicationFactor() {
         int factor = command.replicationFactor();
+        if (!command.assignments().isEmpty()) {
+            return AssignmentRules.validate(image, command.assignments(), 0, command.partitionCount(), factor);
+        }
         int brokers = Math.toIntExact(
                 image.brokers().values().stream().filter(ReplicaPlacer::mayHold).count());
         if (factor >= 1 && factor <= Math.min(brokers, Limits.REPLICATION_FACTOR_MAX)) {

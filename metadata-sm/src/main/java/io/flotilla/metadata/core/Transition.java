@@ -2,6 +2,7 @@ package io.flotilla.metadata.core;
 
 import io.flotilla.metadata.BrokerRegistration;
 import io.flotilla.metadata.BrokerStatus;
+import io.flotilla.metadata.LayeredConfig;
 import io.flotilla.metadata.LeaderReport;
 import io.flotilla.metadata.Limits;
 import io.flotilla.metadata.MetadataCommand;
@@ -9,6 +10,7 @@ import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome;
 import io.flotilla.metadata.PartitionAssignment;
 import io.flotilla.metadata.Result;
+import io.flotilla.metadata.SettingScope;
 import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.group.Groups;
 import io.flotilla.protocol.error.ErrorCode;
@@ -97,9 +99,10 @@ public final class Transition implements MetadataCommand.Cases<Applied> {
         if (refusal.isPresent()) {
             return Applied.rejected(before, refusal.get());
         }
-        ReplicaPlacer replicaPlacer = ReplicaPlacer.in(before);
-        Optional<List<List<PeerId>>> placed =
-                replicaPlacer.place(command.partitionCount(), command.replicationFactor());
+        boolean pinned = !command.assignments().isEmpty();
+        Optional<List<List<PeerId>>> placed = pinned
+                ? Optional.of(AssignmentRules.peersOf(before, command.assignments()))
+                : ReplicaPlacer.in(before).place(command.partitionCount(), command.replicationFactor());
         if (placed.isEmpty()) {
             return Applied.rejected(
                     before,
@@ -109,8 +112,14 @@ public final class Transition implements MetadataCommand.Cases<Applied> {
         List<PartitionAssignment> partitions = IntStream.range(0, replicas.size())
                 .mapToObj(partition -> PartitionAssignment.leaderless(partition, replicas.get(partition)))
                 .toList();
-        Topic topic =
-                new Topic(command.id(), command.name(), command.replicationFactor(), command.config(), partitions);
+        Topic topic = new Topic(
+                        command.id(),
+                        command.name(),
+                        command.replicationFactor(),
+                        LayeredConfig.of(command.config(), command.brokerKeys(), 0),
+                        partitions,
+                        pinned)
+                .inheriting(before.settings().topicDefaults(SettingScope.CLUSTER));
         return Applied.accepted(before.with(List.of(topic)), new Result.TopicCreated(topic));
     }
 
@@ -154,6 +163,11 @@ public final class Transition implements MetadataCommand.Cases<Applied> {
     @Override
     public Applied changeAccess(MetadataCommand.ChangeAccess command) {
         return AccessRules.apply(before, command.change());
+    }
+
+    @Override
+    public Applied alterSettings(MetadataCommand.AlterSettings command) {
+        return SettingRules.alter(before, command);
     }
 
     @Override
@@ -278,7 +292,10 @@ public final class Transition implements MetadataCommand.Cases<Applied> {
             return Applied.rejected(before, refusal.get());
         }
         ReassignmentRules.Assigned assigned = ReassignmentRules.assign(before, command.targets());
-        return Applied.accepted(assigned.image(), new Result.TargetsAssigned(assigned.changed()));
+        MetadataImage after = command.pinned()
+                ? ReassignmentRules.pin(before, assigned.image(), command.targets())
+                : assigned.image();
+        return Applied.accepted(after, new Result.TargetsAssigned(assigned.changed()));
     }
 
     @Override

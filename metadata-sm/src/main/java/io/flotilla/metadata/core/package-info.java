@@ -6,8 +6,8 @@
  *
  * <p>Commands change a topic's settings and partitions ({@code ConfigRules}, {@code PartitionCountRules}), and brokers
  * follow the latest image: {@code RetentionLoop} reads it at each check, and {@code TopicChangeNotifier} notifies the
- * replicas. A change of {@code segment.bytes} is rejected: a recreated replica replays the log from its first entry
- * with the topic's current size, which must be the size at which the other replicas rolled their segments. The call
+ * replicas. A change of {@code segment.bytes} reaches each partition through an entry in its log, so a topic keeps the size
+ * with which its replicas start ({@code LayeredConfig}). The call
  * {@code PlanTopicChange} is a dry run: it applies the same rules to the receiving broker's image and discards the
  * result.
  *
@@ -21,7 +21,13 @@
  * ({@code IdempotenceRules}). The image keeps the latest ones in {@code UsedIds}.
  *
  * <p>{@link io.flotilla.metadata.core.ReplicaPlacer} assigns the replicas of new partitions, and
- * {@link io.flotilla.metadata.core.ReassignmentPlanner} plans the moves of existing ones.
+ * {@link io.flotilla.metadata.core.ReassignmentPlanner} plans the moves of existing ones. An operator can name the brokers instead
+ * ({@code AssignmentRules}), which pins the topic: leader balancing does not reorder its replicas.
+ *
+ * <h2>Run-time settings</h2>
+ *
+ * <p>{@code SettingRules} changes the settings of the cluster, a broker or a group. The image passes the cluster's
+ * defaults for topics on to every topic (ADR 0030).
  *
  * <h2>Users, ACLs and quotas</h2>
  *

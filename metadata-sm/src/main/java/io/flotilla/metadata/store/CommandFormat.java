@@ -5,8 +5,10 @@ import io.flotilla.metadata.LeaderReport;
 import io.flotilla.metadata.MetadataCommand;
 import io.flotilla.metadata.v1.AddPartitionsCommand;
 import io.flotilla.metadata.v1.AllocateProducerIdsCommand;
+import io.flotilla.metadata.v1.AlterSettingsCommand;
 import io.flotilla.metadata.v1.AlterTopicConfigCommand;
 import io.flotilla.metadata.v1.AssignTargetsCommand;
+import io.flotilla.metadata.v1.BrokerIds;
 import io.flotilla.metadata.v1.ChangeMetadataVotersCommand;
 import io.flotilla.metadata.v1.Command;
 import io.flotilla.metadata.v1.CreateTopicCommand;
@@ -28,6 +30,7 @@ import io.flotilla.protocol.error.Refused;
 import io.flotilla.raftlog.partition.PartitionId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -92,9 +95,7 @@ public final class CommandFormat {
                         command.getProposedAtMillis(),
                         command.getReplicasMax(),
                         ImageFormat.featureLevelsOf(command.getFeatureLevelMin(), command.getFeatureLevelMax()),
-                        command.hasKafka()
-                                ? Optional.of(ImageFormat.endpointOf(command.getKafka()))
-                                : Optional.empty(),
+                        command.hasKafka() ? Optional.of(ImageFormat.endpointOf(command.getKafka())) : Optional.empty(),
                         ImageFormat.endpointsOf(command.getKafkaListenersMap()));
             }
             case CREATE_TOPIC -> {
@@ -104,7 +105,9 @@ public final class CommandFormat {
                         command.getName(),
                         command.getPartitionCount(),
                         command.getReplicationFactor(),
-                        command.getConfigMap());
+                        command.getConfigMap(),
+                        Set.copyOf(command.getBrokerKeysList()),
+                        assignmentsOf(command.getAssignmentsList()));
             }
             case DELETE_TOPIC -> {
                 DeleteTopicCommand command = message.getDeleteTopic();
@@ -114,11 +117,15 @@ public final class CommandFormat {
             case ADD_PARTITIONS ->
                 new MetadataCommand.AddPartitions(
                         message.getAddPartitions().getTopicName(),
-                        message.getAddPartitions().getNewTotalCount());
+                        message.getAddPartitions().getNewTotalCount(),
+                        assignmentsOf(message.getAddPartitions().getAssignmentsList()));
             case ALTER_TOPIC_CONFIG -> {
                 AlterTopicConfigCommand command = message.getAlterTopicConfig();
                 yield new MetadataCommand.AlterTopicConfig(
-                        command.getTopicName(), command.getSetMap(), Set.copyOf(command.getRemoveList()));
+                        command.getTopicName(),
+                        command.getSetMap(),
+                        Set.copyOf(command.getRemoveList()),
+                        Set.copyOf(command.getBrokerKeysList()));
             }
             case ONCE ->
                 new MetadataCommand.Idempotent(
@@ -164,9 +171,11 @@ public final class CommandFormat {
                         command.getProposedAtMillis());
             }
             case ASSIGN_TARGETS ->
-                new MetadataCommand.AssignTargets(message.getAssignTargets().getTargetsList().stream()
-                        .map(OperationFormat::targetOf)
-                        .toList());
+                new MetadataCommand.AssignTargets(
+                        message.getAssignTargets().getTargetsList().stream()
+                                .map(OperationFormat::targetOf)
+                                .toList(),
+                        message.getAssignTargets().getPinned());
             case RAISE_FEATURE_LEVEL ->
                 new MetadataCommand.RaiseFeatureLevel(
                         message.getRaiseFeatureLevel().getLevel());
@@ -177,9 +186,26 @@ public final class CommandFormat {
                         VotersFormat.votersOf(message.getChangeMetadataVoters().getVoters()));
             case CHANGE_ACCESS ->
                 new MetadataCommand.ChangeAccess(AccessCommandFormat.changeOf(message.getChangeAccess()));
+            case ALTER_SETTINGS -> {
+                AlterSettingsCommand command = message.getAlterSettings();
+                yield new MetadataCommand.AlterSettings(
+                        SettingsFormat.scopeOf(command.getScope()),
+                        command.getSetMap(),
+                        Set.copyOf(command.getRemoveList()));
+            }
             case COMMAND_NOT_SET ->
                 throw new IOException("metadata command is of a kind this broker does not know: run a newer broker");
         };
+    }
+
+    private static List<List<Integer>> assignmentsOf(List<BrokerIds> messages) {
+        return messages.stream().map(BrokerIds::getIdsList).toList();
+    }
+
+    private static List<BrokerIds> messagesOf(List<List<Integer>> assignments) {
+        return assignments.stream()
+                .map(ids -> BrokerIds.newBuilder().addAllIds(ids).build())
+                .toList();
     }
 
     private static MetadataCommand reportsOf(ReportLeadersCommand command) {
@@ -225,7 +251,9 @@ public final class CommandFormat {
                     .setName(command.name())
                     .setPartitionCount(command.partitionCount())
                     .setReplicationFactor(command.replicationFactor())
-                    .putAllConfig(command.config()));
+                    .putAllConfig(command.config())
+                    .addAllBrokerKeys(command.brokerKeys())
+                    .addAllAssignments(messagesOf(command.assignments())));
         }
 
         @Override
@@ -240,7 +268,8 @@ public final class CommandFormat {
         public Command.Builder addPartitions(MetadataCommand.AddPartitions command) {
             return message.setAddPartitions(AddPartitionsCommand.newBuilder()
                     .setTopicName(command.topicName())
-                    .setNewTotalCount(command.newTotalCount()));
+                    .setNewTotalCount(command.newTotalCount())
+                    .addAllAssignments(messagesOf(command.assignments())));
         }
 
         @Override
@@ -248,7 +277,8 @@ public final class CommandFormat {
             return message.setAlterTopicConfig(AlterTopicConfigCommand.newBuilder()
                     .setTopicName(command.topicName())
                     .putAllSet(command.set())
-                    .addAllRemove(command.remove()));
+                    .addAllRemove(command.remove())
+                    .addAllBrokerKeys(command.brokerKeys()));
         }
 
         @Override
@@ -349,7 +379,8 @@ public final class CommandFormat {
 
         @Override
         public Command.Builder assignTargets(MetadataCommand.AssignTargets command) {
-            AssignTargetsCommand.Builder targets = AssignTargetsCommand.newBuilder();
+            AssignTargetsCommand.Builder targets =
+                    AssignTargetsCommand.newBuilder().setPinned(command.pinned());
             command.targets().forEach(target -> targets.addTargets(OperationFormat.messageOf(target)));
             return message.setAssignTargets(targets);
         }
@@ -362,6 +393,14 @@ public final class CommandFormat {
         @Override
         public Command.Builder changeAccess(MetadataCommand.ChangeAccess command) {
             return message.setChangeAccess(AccessCommandFormat.messageOf(command.change()));
+        }
+
+        @Override
+        public Command.Builder alterSettings(MetadataCommand.AlterSettings command) {
+            return message.setAlterSettings(AlterSettingsCommand.newBuilder()
+                    .setScope(SettingsFormat.messageOf(command.scope()))
+                    .putAllSet(command.set())
+                    .addAllRemove(command.remove()));
         }
     }
 }

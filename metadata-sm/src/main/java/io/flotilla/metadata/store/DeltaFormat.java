@@ -43,6 +43,7 @@ public final class DeltaFormat {
         if (!delta.access().equals(AccessDelta.NONE)) {
             message.setAccess(AccessFormat.messageOf(delta.access()));
         }
+        delta.settings().ifPresent(settings -> message.setSettings(SettingsFormat.messageOf(settings)));
         return ImageFormat.bytesOf(message.addAllPeers(peers.table()).build());
     }
 
@@ -87,7 +88,10 @@ public final class DeltaFormat {
                 message.hasMetadataVoters()
                         ? Optional.of(VotersFormat.votersOf(message.getMetadataVoters()))
                         : Optional.empty(),
-                AccessFormat.deltaOf(message.getAccess()));
+                AccessFormat.deltaOf(message.getAccess()),
+                message.hasSettings()
+                        ? Optional.of(SettingsFormat.settingsOf(message.getSettings()))
+                        : Optional.empty());
     }
 
     private static TopicChangeState messageOf(TopicChange change, PeerTable.Builder peers) {

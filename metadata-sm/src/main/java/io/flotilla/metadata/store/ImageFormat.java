@@ -9,9 +9,11 @@ import io.flotilla.metadata.BrokerStatus;
 import io.flotilla.metadata.DeletedTopic;
 import io.flotilla.metadata.Endpoint;
 import io.flotilla.metadata.FeatureLevels;
+import io.flotilla.metadata.LayeredConfig;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.MetadataVoters;
 import io.flotilla.metadata.PartitionAssignment;
+import io.flotilla.metadata.RuntimeSettings;
 import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.UsedIds;
 import io.flotilla.metadata.access.Access;
@@ -29,6 +31,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
@@ -95,6 +99,9 @@ public final class ImageFormat {
         if (!image.access().equals(Access.NONE)) {
             message.setAccess(AccessFormat.messageOf(image.access()));
         }
+        if (!image.settings().equals(RuntimeSettings.NONE)) {
+            message.setSettings(SettingsFormat.messageOf(image.settings()));
+        }
         return message.addAllPeers(peers.table()).build();
     }
 
@@ -120,7 +127,8 @@ public final class ImageFormat {
                             .map(OperationFormat::operationOf)
                             .toList(),
                     VotersFormat.votersOf(message.getMetadataVoters()));
-            return image.withLoadedAccess(AccessFormat.accessOf(message.getAccess()));
+            return image.withLoadedAccess(AccessFormat.accessOf(message.getAccess()))
+                    .withLoadedSettings(SettingsFormat.settingsOf(message.getSettings()));
         } catch (IllegalArgumentException invalid) {
             throw new IOException("metadata image holds an impossible value: " + invalid.getMessage(), invalid);
         }
@@ -183,7 +191,10 @@ public final class ImageFormat {
                 .setId(bytesOf(topic.id()))
                 .setName(topic.name())
                 .setReplicationFactor(topic.replicationFactor())
-                .putAllConfig(topic.config());
+                .putAllConfig(topic.config())
+                .addAllBrokerKeys(new TreeSet<>(topic.layers().brokerKeys()))
+                .setInitialSegmentBytes(topic.layers().initialSegmentBytes())
+                .setPinned(topic.pinned());
         topic.partitions().forEach(partition -> message.addPartitions(messageOf(partition, peers)));
         return message.build();
     }
@@ -211,8 +222,12 @@ public final class ImageFormat {
                 uuidOf(message.getId()),
                 message.getName(),
                 message.getReplicationFactor(),
-                message.getConfigMap(),
-                partitions);
+                LayeredConfig.of(
+                        message.getConfigMap(),
+                        Set.copyOf(message.getBrokerKeysList()),
+                        message.getInitialSegmentBytes()),
+                partitions,
+                message.getPinned());
     }
 
     static PartitionAssignment partitionOf(int partition, PartitionState state, PeerTable peers) {

@@ -83,6 +83,7 @@ public final class OutcomeFormat {
             case GROUPS_CHANGED -> new Result.GroupsChanged(GroupCommandFormat.resultOf(message.getGroupsChanged()));
             case METADATA_VOTERS_CHANGED -> new Result.MetadataVotersChanged(message.getMetadataVotersChanged());
             case ACCESS_CHANGED -> new Result.AccessChanged();
+            case SETTINGS_ALTERED -> new Result.SettingsAltered();
             case RESULT_NOT_SET -> throw unknown();
         };
     }
@@ -182,6 +183,11 @@ public final class OutcomeFormat {
         @Override
         public AcceptedOutcome.Builder accessChanged(Result.AccessChanged result) {
             return message.setAccessChanged(AccessResult.getDefaultInstance());
+        }
+
+        @Override
+        public AcceptedOutcome.Builder settingsAltered(Result.SettingsAltered result) {
+            return message.setSettingsAltered(true);
         }
     }
 }

@@ -100,10 +100,10 @@ record ReplicaPlan(
                 }
                 boolean founds = assignment.replicas().contains(self) && !assignment.moved();
                 if (!founds && assignment.wanted().contains(self)) {
-                    joins.add(new Joining(id, assignment.incarnation(), topic.settings()));
+                    joins.add(new Joining(id, assignment.incarnation(), topic.initialSettings()));
                 } else if (founds) {
                     Optional<List<Peer>> peers = image.addressesOf(assignment.replicas());
-                    peers.ifPresent(known -> creates.add(new Creation(id, topic.settings(), known)));
+                    peers.ifPresent(known -> creates.add(new Creation(id, topic.initialSettings(), known)));
                 }
             }
         }
@@ -126,6 +126,6 @@ record ReplicaPlan(
                 id,
                 assignment.incarnation(),
                 assignment.leaderEpoch(),
-                image.topic(id.topicId()).filter(topic -> empty).map(Topic::settings));
+                image.topic(id.topicId()).filter(topic -> empty).map(Topic::initialSettings));
     }
 }

@@ -22,12 +22,12 @@ final class SegmentWriter {
     static final int INDEX_INTERVAL_BYTES = 16 << 10;
 
     private final Path directory;
-    private final int segmentBytesMax;
     private final LogIndex index;
     private final SegmentFileCache files;
     private final ByteBuffer placedHeader = ByteBuffer.allocate(StoredBatch.AFTER_LEADER_EPOCH);
     private final List<IndexEntry> unwrittenEntries = new ArrayList<>();
     private final List<Segment> newSegments = new ArrayList<>();
+    private volatile int segmentBytesMax; // any thread may read it
     private @Nullable ByteBuffer staging;
     private Segment active;
     private long endOffset;
@@ -86,6 +86,14 @@ final class SegmentWriter {
     /** Returns whether the batch at a position gets an index entry, given the position of the previous entry. */
     static boolean isIndexed(int position, int lastEntryAt) {
         return position == 0 || position - lastEntryAt >= INDEX_INTERVAL_BYTES;
+    }
+
+    int segmentBytesMax() {
+        return segmentBytesMax;
+    }
+
+    void resize(int bytesMax) {
+        segmentBytesMax = bytesMax;
     }
 
     /** Closes the active segment and starts a new one, unless it is empty. */

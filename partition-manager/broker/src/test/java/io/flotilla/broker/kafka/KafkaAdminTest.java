@@ -138,9 +138,9 @@ class KafkaAdminTest {
                 .hasCauseInstanceOf(InvalidPartitionsException.class);
         assertThatThrownBy(() -> create(new NewTopic("copies", 1, (short) 3)))
                 .hasCauseInstanceOf(InvalidReplicationFactorException.class);
-        assertThatThrownBy(() -> create(topic("keys").configs(Map.of("min.insync.replicas", "2"))))
+        assertThatThrownBy(() -> create(topic("keys").configs(Map.of("min.insync.replicas", "0"))))
                 .hasCauseInstanceOf(InvalidConfigurationException.class)
-                .hasMessageContaining("majority");
+                .hasMessageContaining("1 or more");
     }
 
     @Test
