@@ -60,10 +60,11 @@ final class ElectionTimer implements ElectionLimiter.Candidate {
 
     void start() {
         timeoutMillis = member.getRandomElectionTimeout().toLong(TimeUnit.MILLISECONDS);
-        if (member.getInfo().getCurrentTerm() == 0
-                && member.getStateMachine() instanceof HostedStateMachine machine
-                && machine.yieldsFirstTerm()) {
+        if (member.getStateMachine() instanceof HostedStateMachine machine
+                && machine.yieldsFirstTerm()
+                && member.getState().getLastEntry() == null) {
             // Lets the preferred leader win. Otherwise most leaderships of a new topic would be transferred under load.
+            // The term is no criterion: a member that has just voted for the preferred leader must still wait for it.
             timeoutMillis += member.getMaxTimeoutMs();
         }
         due = Timestamp.currentTime().addTimeMs(timeoutMillis);
