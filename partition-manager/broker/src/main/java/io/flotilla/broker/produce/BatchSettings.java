@@ -16,13 +16,11 @@ final class BatchSettings {
 
     /** @param clock the wall clock, read only if the topic limits timestamps */
     static BatchRules.Timestamps timestampsOf(Map<String, String> config, InstantSource clock) {
-        if (TextSetting.ofKey("message.timestamp.type").orElseThrow().in(config).equals("LogAppendTime")) {
+        if (TextSetting.TIMESTAMP_TYPE.in(config).equals("LogAppendTime")) {
             return BatchRules.Timestamps.LOG_APPEND_TIME;
         }
-        long beforeMax =
-                number(TextSetting.ofKey("message.timestamp.before.max.ms").orElseThrow(), config, 0, Long.MAX_VALUE);
-        long afterMax =
-                number(TextSetting.ofKey("message.timestamp.after.max.ms").orElseThrow(), config, 0, Long.MAX_VALUE);
+        long beforeMax = number(TextSetting.TIMESTAMP_BEFORE_MAX_MS, config, 0, Long.MAX_VALUE);
+        long afterMax = number(TextSetting.TIMESTAMP_AFTER_MAX_MS, config, 0, Long.MAX_VALUE);
         if (beforeMax == Long.MAX_VALUE && afterMax == Long.MAX_VALUE) {
             return BatchRules.Timestamps.ANY;
         }
@@ -32,21 +30,12 @@ final class BatchSettings {
 
     /** Returns empty if batches keep their producer's codec. */
     static Optional<BatchRules.Encoding> encodingOf(Map<String, String> config) {
-        return switch (TextSetting.ofKey("compression.type").orElseThrow().in(config)) {
+        return switch (TextSetting.COMPRESSION_TYPE.in(config)) {
             case "uncompressed" -> encoding(Compression.NONE, 0);
             case "snappy" -> encoding(Compression.SNAPPY, 0);
-            case "gzip" ->
-                encoding(
-                        Compression.GZIP,
-                        number(TextSetting.ofKey("compression.gzip.level").orElseThrow(), config, 1, 9));
-            case "lz4" ->
-                encoding(
-                        Compression.LZ4,
-                        number(TextSetting.ofKey("compression.lz4.level").orElseThrow(), config, 1, 17));
-            case "zstd" ->
-                encoding(
-                        Compression.ZSTD,
-                        number(TextSetting.ofKey("compression.zstd.level").orElseThrow(), config, -131_072, 22));
+            case "gzip" -> encoding(Compression.GZIP, number(TextSetting.GZIP_LEVEL, config, 1, 9));
+            case "lz4" -> encoding(Compression.LZ4, number(TextSetting.LZ4_LEVEL, config, 1, 17));
+            case "zstd" -> encoding(Compression.ZSTD, number(TextSetting.ZSTD_LEVEL, config, -131_072, 22));
             default -> Optional.empty();
         };
     }

@@ -100,11 +100,11 @@ public final class ProduceService {
     private BatchRules rulesOf(PartitionName name, Partition leading, Mode mode) {
         MetadataImage image = metadata.image();
         Topic topic = name.topicIn(image);
-        int bytesMax = leading.settings().batchBytesMax();
+        int bytesMax = Math.min(leading.settings().batchBytesMax(), topic.batchBytesMax());
         if (image.featureLevel() < FeatureLevels.FIFTH) {
             return BatchRules.strict(bytesMax, topic.isCompacted());
         }
-        Map<String, String> config = topic.config();
+        Map<String, String> config = topic.effectiveConfig();
         return new BatchRules(
                 bytesMax,
                 topic.isCompacted(),

@@ -3,6 +3,7 @@ package io.flotilla.broker.kafka.data;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.broker.grpc.data.FakeReplicas;
+import io.flotilla.broker.kafka.ListenerName;
 import io.flotilla.broker.kafka.ProduceOrder;
 import io.flotilla.broker.kafka.RequestContext;
 import io.flotilla.broker.produce.ProduceService;
@@ -63,7 +64,8 @@ class DescribeProducersHandlerTest {
                 replicas, new ReplicaLookup(replicas, id -> Optional.of(crowded)), Optional::empty, Clock.systemUTC());
         var request = new DescribeProducersRequestData()
                 .setTopics(List.of(new TopicRequest().setName(topic).setPartitionIndexes(partitions)));
-        var context = new RequestContext("", "localhost", (short) 0, new ProduceOrder(System::nanoTime));
+        var context = new RequestContext(
+                "", "localhost", (short) 0, new ProduceOrder(System::nanoTime), ListenerName.DEFAULT);
         var response = new DescribeProducersHandler(service)
                 .handle(request, context)
                 .join()
