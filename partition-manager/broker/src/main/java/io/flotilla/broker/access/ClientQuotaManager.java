@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -58,11 +59,7 @@ public final class ClientQuotaManager {
      * @param bytes 0 only queries the throttle time
      */
     public Duration charge(Requester who, QuotaKey key, long bytes) {
-        Quotas now = quotas.get();
-        if (now.isEmpty() || who.principal().kind() == Principal.Kind.BROKER) {
-            return Duration.ZERO;
-        }
-        Optional<Quotas.Limit> limit = now.limitOf(key, who.principal().name(), who.clientId());
+        Optional<Quotas.Limit> limit = limitOf(who, key);
         if (limit.isEmpty()) {
             return Duration.ZERO;
         }
@@ -76,6 +73,18 @@ public final class ClientQuotaManager {
             (key == QuotaKey.PRODUCER_BYTE_RATE ? producersPaused : consumersPaused).incrementAndGet();
         }
         return pause;
+    }
+
+    /** Returns the bytes per second that {@link #charge} applies; empty without a quota. */
+    public OptionalLong rateOf(Requester who, QuotaKey key) {
+        return limitOf(who, key).map(limit -> OptionalLong.of(limit.value())).orElse(OptionalLong.empty());
+    }
+
+    private Optional<Quotas.Limit> limitOf(Requester who, QuotaKey key) {
+        Quotas now = quotas.get();
+        return now.isEmpty() || who.principal().kind() == Principal.Kind.BROKER
+                ? Optional.empty()
+                : now.limitOf(key, who.principal().name(), who.clientId());
     }
 
     /** Removes full buckets, which are equivalent to new ones. */

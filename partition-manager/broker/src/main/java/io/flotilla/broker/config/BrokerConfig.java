@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -34,6 +33,8 @@ import java.util.stream.Collectors;
  * @param retentionCheckInterval how often the broker checks for segments to delete
  * @param metricsPartitionsMax number of replicas that get their own metric series
  * @param metricsGroupsMax number of pairs of consumer group and topic that get lag metrics
+ * @param rackAwareReads whether a Kafka consumer is sent to a replica in its rack
+ * @param describe every setting, in the order of the manual
  */
 public record BrokerConfig(
         int nodeId,
@@ -60,7 +61,17 @@ public record BrokerConfig(
         Control control,
         GroupSettings groups,
         int metricsPartitionsMax,
-        int metricsGroupsMax) {
+        int metricsGroupsMax,
+        boolean rackAwareReads,
+        List<DescribedSetting> describe) {
+
+    /**
+     * One setting as this broker was started with it. No setting holds a secret.
+     *
+     * @param value a number is in the unit that the name ends in; empty if the setting has neither a value nor a default
+     * @param explicit whether it was set, as opposed to its default
+     */
+    public record DescribedSetting(String name, String value, boolean explicit, ConfigKey.Type type, String doc) {}
 
     /**
      * The settings of the control plane.
@@ -77,6 +88,7 @@ public record BrokerConfig(
      *
      * @param deleteGrace how long a deleted topic can be undeleted; zero purges it at once
      * @param cleanup compaction and segment age settings that differ from the cluster's defaults
+     * @param deletionEnabled whether this broker accepts requests to delete a topic
      */
     public record TopicDefaults(
             int partitionCount,
@@ -84,7 +96,19 @@ public record BrokerConfig(
             PartitionSettings partition,
             RetentionSettings retention,
             Duration deleteGrace,
-            Map<String, String> cleanup) {}
+            Map<String, String> cleanup,
+            boolean deletionEnabled) {
+        /** Creates defaults with which topics can be deleted. */
+        public TopicDefaults(
+                int partitionCount,
+                int replicationFactor,
+                PartitionSettings partition,
+                RetentionSettings retention,
+                Duration deleteGrace,
+                Map<String, String> cleanup) {
+            this(partitionCount, replicationFactor, partition, retention, deleteGrace, cleanup, true);
+        }
+    }
 
     /**
      * Limits on concurrent client work.
@@ -164,7 +188,7 @@ public record BrokerConfig(
                         BrokerConfig::raftTls,
                         BrokerConfig::security,
                         BrokerConfig::control,
-                        BrokerConfig::groups));
+                        GroupKeys::of));
         return new BrokerConfig(
                 settings.integer(BrokerKeys.NODE_ID),
                 settings.directory(BrokerKeys.DATA_DIR),
@@ -195,9 +219,11 @@ public record BrokerConfig(
                         settings.integer(BrokerKeys.DISK_RESERVE),
                         Duration.ofMillis(settings.integer(BrokerKeys.DISK_CHECK_INTERVAL))),
                 control(settings),
-                groups(settings),
+                GroupKeys.of(settings),
                 settings.integer(BrokerKeys.METRICS_PARTITIONS),
-                settings.integer(BrokerKeys.METRICS_GROUPS));
+                settings.integer(BrokerKeys.METRICS_GROUPS),
+                settings.text(BrokerKeys.REPLICA_SELECTOR).equals(BrokerKeys.RACK_AWARE_SELECTOR),
+                describe(settings));
     }
 
     private static Listeners listeners(Settings settings) {
@@ -268,34 +294,9 @@ public record BrokerConfig(
         return new Control(Duration.ofMillis(heartbeatMillis), controller, leaderWork);
     }
 
-    private static GroupSettings groups(Settings settings) {
-        long min = settings.number(BrokerKeys.GROUP_SESSION_TIMEOUT_MIN);
-        long max = settings.number(BrokerKeys.GROUP_SESSION_TIMEOUT_MAX);
-        long session = settings.number(BrokerKeys.GROUP_SESSION_TIMEOUT);
-        if (session < min || session > max) {
-            throw settings.invalid(
-                    BrokerKeys.GROUP_SESSION_TIMEOUT,
-                    "members could not ask for it; make it group.min.session.timeout.ms = " + min
-                            + " to group.max.session.timeout.ms = " + max);
-        }
-        return new GroupSettings(
-                Duration.ofMillis(settings.number(BrokerKeys.GROUP_HEARTBEAT_INTERVAL)),
-                Duration.ofMillis(session),
-                Duration.ofMillis(min),
-                Duration.ofMillis(max),
-                Duration.ofMillis(settings.number(BrokerKeys.GROUP_REVOCATION_TIMEOUT)),
-                Duration.ofMinutes(settings.number(BrokerKeys.OFFSETS_RETENTION)),
-                settings.integer(BrokerKeys.COMMITS_WAITING));
-    }
-
     private static TopicDefaults topicDefaults(Settings settings) {
         int batchBytesMax = settings.integer(BrokerKeys.MESSAGE_MAX_BYTES);
-        int segmentBytesMax = settings.integer(BrokerKeys.SEGMENT_BYTES);
-        if (batchBytesMax > segmentBytesMax) {
-            throw settings.invalid(
-                    BrokerKeys.SEGMENT_BYTES,
-                    "a segment must hold a batch; make it message.max.bytes = " + batchBytesMax + " or more");
-        }
+        int segmentBytesMax = Math.max(batchBytesMax, settings.integer(BrokerKeys.SEGMENT_BYTES));
         return new TopicDefaults(
                 settings.integer(BrokerKeys.NUM_PARTITIONS),
                 settings.integerIfSet(BrokerKeys.REPLICATION_FACTOR)
@@ -304,15 +305,25 @@ public record BrokerConfig(
                 new RetentionSettings(
                         settings.number(BrokerKeys.RETENTION_MS), settings.number(BrokerKeys.RETENTION_BYTES)),
                 Duration.ofMillis(settings.number(BrokerKeys.DELETE_GRACE)),
-                CleanupKeys.topicDefaults(settings));
+                CleanupKeys.topicDefaults(settings),
+                settings.flag(BrokerKeys.DELETE_TOPICS));
     }
 
     private static boolean autoCreateTopics(Settings settings) {
-        return settings.parsed(BrokerKeys.AUTO_CREATE_TOPICS, text -> switch (text.toLowerCase(Locale.ROOT)) {
-            case "true" -> true;
-            case "false" -> false;
-            default -> throw new IllegalArgumentException("it is neither true nor false; write one of them");
-        });
+        return settings.flag(BrokerKeys.AUTO_CREATE_TOPICS);
+    }
+
+    private static List<DescribedSetting> describe(Settings settings) {
+        return BrokerKeys.ALL.stream()
+                .map(key -> new DescribedSetting(
+                        key.name(),
+                        key.equals(BrokerKeys.REPLICATION_FACTOR)
+                                ? Integer.toString(topicDefaults(settings).replicationFactor())
+                                : settings.text(key),
+                        settings.isSet(key),
+                        key.type(),
+                        key.doc()))
+                .toList();
     }
 
     /** Returns the topic defaults by the names of the broker's settings. */

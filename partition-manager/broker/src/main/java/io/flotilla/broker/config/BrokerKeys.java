@@ -72,7 +72,7 @@ public final class BrokerKeys {
             1 << 30,
             Integer.toString(128 << 20),
             "The size in bytes at which a partition starts a new segment, for topics that do not set"
-                    + " segment.bytes.");
+                    + " segment.bytes. A value below message.max.bytes counts as that.");
 
     static final ConfigKey RETENTION_MS = integer(
             "log.retention.ms",
@@ -95,6 +95,8 @@ public final class BrokerKeys {
             "300000",
             "How often the broker checks for segments to delete, in milliseconds.");
 
+    static final ConfigKey DELETE_TOPICS =
+            text("delete.topic.enable", "true", "If false, this broker rejects requests to delete a topic.");
     static final ConfigKey DELETE_GRACE = integer(
             "topic.delete.grace.ms",
             0,
@@ -208,6 +210,12 @@ public final class BrokerKeys {
             Integer.toString(64 << 20),
             "The limit on bytes of records that were read for Kafka clients but not yet sent, for the whole"
                     + " broker. At the limit, fetches wait.");
+    static final String RACK_AWARE_SELECTOR = "org.apache.kafka.common.replica.RackAwareReplicaSelector";
+    static final ConfigKey REPLICA_SELECTOR = text(
+            "replica.selector.class",
+            "",
+            "With " + RACK_AWARE_SELECTOR + ", a Kafka consumer that sets client.rack reads from a caught-up"
+                    + " replica whose broker.rack is the same. Otherwise consumers read from the leader.");
 
     static final ConfigKey ELECTION_TIMEOUT_MIN = integer(
             "raft.election.timeout.min.ms",
@@ -320,53 +328,6 @@ public final class BrokerKeys {
             "5000",
             "How long a partition's preferred leader must be able to lead before leadership is transferred to it,"
                     + " in milliseconds.");
-    static final ConfigKey GROUP_SESSION_TIMEOUT = integer(
-            "group.consumer.session.timeout.ms",
-            100,
-            3_600_000,
-            "45000",
-            "The default session timeout in milliseconds: a member that sends no heartbeat for this long is"
-                    + " removed from its consumer group.");
-    static final ConfigKey GROUP_SESSION_TIMEOUT_MIN = integer(
-            "group.min.session.timeout.ms",
-            100,
-            3_600_000,
-            "1000",
-            "The shortest session timeout that a member can request, in milliseconds.");
-    static final ConfigKey GROUP_SESSION_TIMEOUT_MAX = integer(
-            "group.max.session.timeout.ms",
-            100,
-            3_600_000,
-            "1800000",
-            "The longest session timeout that a member can request, in milliseconds.");
-    static final ConfigKey GROUP_HEARTBEAT_INTERVAL = integer(
-            "group.consumer.heartbeat.interval.ms",
-            10,
-            600_000,
-            "3000",
-            "How often a group member sends a heartbeat, in milliseconds, capped at a third of its session"
-                    + " timeout.");
-    static final ConfigKey GROUP_REVOCATION_TIMEOUT = integer(
-            "group.consumer.revocation.timeout.ms",
-            100,
-            86_400_000,
-            "300000",
-            "The default time in milliseconds that a member has to commit and release revoked partitions. A"
-                    + " member that takes longer is removed.");
-    static final ConfigKey OFFSETS_RETENTION = integer(
-            "offsets.retention.minutes",
-            0,
-            5_256_000,
-            "10080",
-            "The minutes after which a consumer group without members and commits is deleted with its offsets. 0"
-                    + " means never.");
-    static final ConfigKey COMMITS_WAITING = integer(
-            "offsets.commits.waiting.max",
-            1_000,
-            10_000_000,
-            "100000",
-            "The maximum number of offsets that can wait to be committed, over all groups. Further commits are"
-                    + " refused.");
     static final ConfigKey METRICS_PARTITIONS = integer(
             "metrics.partitions.max",
             0,
@@ -400,6 +361,7 @@ public final class BrokerKeys {
                             RETENTION_MS,
                             RETENTION_BYTES,
                             RETENTION_CHECK_INTERVAL,
+                            DELETE_TOPICS,
                             DELETE_GRACE,
                             SCRUB_INTERVAL,
                             SCRUB_RATE,
@@ -417,6 +379,7 @@ public final class BrokerKeys {
                             KAFKA_IDLE,
                             KAFKA_FETCH_BYTES,
                             KAFKA_FETCH_IN_FLIGHT_BYTES,
+                            REPLICA_SELECTOR,
                             ELECTION_TIMEOUT_MIN,
                             ELECTION_TIMEOUT_MAX,
                             RAFT_TRANSPORT,
@@ -436,16 +399,9 @@ public final class BrokerKeys {
                             REPLACEMENT_DELAY,
                             MOVES_MAX,
                             LEADER_RETURN_DELAY,
-                            GROUP_SESSION_TIMEOUT,
-                            GROUP_SESSION_TIMEOUT_MIN,
-                            GROUP_SESSION_TIMEOUT_MAX,
-                            GROUP_HEARTBEAT_INTERVAL,
-                            GROUP_REVOCATION_TIMEOUT,
-                            OFFSETS_RETENTION,
-                            COMMITS_WAITING,
                             METRICS_PARTITIONS,
                             METRICS_GROUPS),
-                    Stream.concat(CleanupKeys.ALL.stream(), SecurityKeys.ALL.stream()))
+                    Stream.of(GroupKeys.ALL, CleanupKeys.ALL, SecurityKeys.ALL).flatMap(List::stream))
             .toList();
 
     /** The keys by name and by alias. */

@@ -66,6 +66,7 @@ public final class ConfigSources {
         ConfigSources sources = gather(file, environment, flags, Source.SHELL);
         BrokerConfig config = sources.config();
         sources.warnOfRetention();
+        sources.warnOfReplicaSelector();
         sources.warnOfFewerCopies(config.topicDefaults().replicationFactor());
         return new Loaded(config, sources.warnings);
     }
@@ -98,6 +99,7 @@ public final class ConfigSources {
                 .map(flag -> new RawSetting(SettingValue.trim(flag.getKey()), flag.getValue(), ofFlags, "--set"))
                 .toList());
         sources.checkKafkaSettings();
+        KafkaSettings.CAPPED.forEach(key -> sources.settings.computeIfPresent(key, sources::capped));
         try {
             KafkaAddresses.convert(sources.settings, sources.kafka, sources.warnings);
         } catch (ConfigException nameless) {
@@ -164,8 +166,10 @@ public final class ConfigSources {
      */
     private void checkKafkaSettings() {
         Map<String, List<String>> namesByReason = new LinkedHashMap<>();
+        Setting security = settings.get(SecurityKeys.SECURITY);
+        boolean secured = security != null && security.value().equalsIgnoreCase("required");
         for (Setting setting : kafka.values()) {
-            Optional<ConfigProblem> refusal = KafkaSettings.refusal(setting.name(), setting.value());
+            Optional<ConfigProblem> refusal = KafkaSettings.refusal(setting.name(), setting.value(), secured);
             if (refusal.isPresent()) {
                 problems.add(setting.problem(refusal.get().why(), refusal.get().remedy()));
             } else if (!KafkaSettings.hasFixedValue(setting.name(), setting.value())) {
@@ -176,6 +180,32 @@ public final class ConfigSources {
         }
         namesByReason.forEach((reason, names) -> warnings.add(
                 String.join(", ", names) + (names.size() == 1 ? " has" : " have") + " no effect: " + reason));
+    }
+
+    private Setting capped(ConfigKey key, Setting setting) {
+        try {
+            if (key.count(setting.value()) <= key.max()) {
+                return setting;
+            }
+        } catch (IllegalArgumentException reportedWhenRead) {
+            return setting;
+        }
+        warnings.add(setting.problem("it counts as " + key.max() + ", the largest value that is supported", "")
+                .why());
+        return setting.with(Long.toString(key.max()));
+    }
+
+    /** Kafka loads any class of that name. Flotilla has the equivalents of the two that come with it. */
+    private void warnOfReplicaSelector() {
+        Setting selector = settings.get(BrokerKeys.REPLICA_SELECTOR);
+        Set<String> known =
+                Set.of("", BrokerKeys.RACK_AWARE_SELECTOR, "org.apache.kafka.common.replica.LeaderSelector");
+        if (selector != null && !known.contains(selector.value())) {
+            warnings.add(selector.problem(
+                            "there is no such selector, so consumers read from the leader",
+                            "write " + BrokerKeys.RACK_AWARE_SELECTOR)
+                    .toString());
+        }
     }
 
     /** Earlier releases ignored Kafka's larger units, so an old file may now change the retention of new topics. */

@@ -45,22 +45,23 @@ final class KafkaSettings {
             new LargerUnit("log.retention.hours", BrokerKeys.RETENTION_MS, ChronoUnit.HOURS),
             new LargerUnit("log.roll.hours", CleanupKeys.ROLL, ChronoUnit.HOURS));
 
+    /** Settings for which Kafka's users choose larger values than Flotilla supports, and which do no harm at their maximum. */
+    static final List<ConfigKey> CAPPED = List.of(
+            BrokerKeys.MESSAGE_MAX_BYTES,
+            BrokerKeys.SEGMENT_BYTES,
+            BrokerKeys.RETENTION_CHECK_INTERVAL,
+            GroupKeys.OFFSETS_RETENTION,
+            GroupKeys.EXPIRY_INTERVAL,
+            GroupKeys.OFFSET_METADATA);
+
     /** Values that match Flotilla's fixed behavior and need no warning. */
     private static final Map<String, String> FIXED_VALUES = Map.of(
             "unclean.leader.election.enable", "false",
-            "delete.topic.enable", "true",
             "authorizer.class.name", "",
             "security.inter.broker.protocol", "plaintext");
 
-    /** Why any other value of those settings is rejected, with the remedy. */
+    /** Settings that protect a Kafka cluster. Any other value is rejected unless {@code security=required} takes their place. */
     private static final Map<String, ConfigProblem> REFUSALS = Map.of(
-            "unclean.leader.election.enable",
-                    new ConfigProblem(
-                            "a leader without all acknowledged records is never elected here", "remove the setting"),
-            "delete.topic.enable",
-                    new ConfigProblem(
-                            "topics can be deleted here",
-                            "remove the setting; topic.delete.grace.ms says for how long they can be undeleted"),
             "authorizer.class.name",
                     new ConfigProblem(
                             "access control is built in here, and this does not turn it on",
@@ -85,17 +86,17 @@ final class KafkaSettings {
                     min.insync.replicas replica.lag.time.max.ms log.flush.*
                     replica.high.watermark.checkpoint.interval.ms"""),
             Map.entry(PUSH_REPLICATION, """
-                    num.replica.fetchers num.replica.alter.log.dirs.threads replica.selector.class replica.socket.*
+                    num.replica.fetchers num.replica.alter.log.dirs.threads replica.socket.*
                     replica.fetch.backoff.ms replica.fetch.max.bytes replica.fetch.min.bytes
                     replica.fetch.response.max.bytes replica.fetch.wait.max.ms replication.quota.* alter.log.dirs.*
-                    follower.*"""),
+                    follower.* leader.replication.* replica.alter.log.dirs.*"""),
             Map.entry("brokers talk over the GRPC and INTERNAL listeners", """
-                    inter.broker.listener.name inter.broker.protocol.version"""),
+                    inter.broker.listener.name inter.broker.protocol.version control.plane.listener.name"""),
             Map.entry("each listener has one fixed protocol, its name", "listener.*"),
             Map.entry("TLS and logins go by the settings security and tls.*, and rights by `flotilla acl`", """
                     ssl.* sasl.* security.providers super.users allow.everyone.if.no.acl.found principal.builder.class
                     password.encoder.* delegation.token.* connection.failed.authentication.delay.ms
-                    connections.max.reauth.ms"""),
+                    connections.max.reauth.ms authorizer.class.name security.inter.broker.protocol"""),
             Map.entry("threads follow the number of processors, and request.threads", """
                     num.network.threads num.io.threads num.recovery.threads.per.data.dir background.threads"""),
             Map.entry("connections are bounded by other settings, of which --print-config shows all", """
@@ -119,17 +120,16 @@ final class KafkaSettings {
                     unclean.leader.election.interval.ms"""),
             Map.entry("groups and transactions are kept in the cluster metadata, not in topics", """
                     offsets.topic.* transaction.* transactional.* add.partitions.to.txn.* offsets.load.buffer.size
-                    offsets.commit.timeout.ms offsets.retention.check.interval.ms offset.metadata.max.bytes
-                    producer.id.*"""),
-            Map.entry("groups are assigned incrementally and need no delay", "group.initial.rebalance.delay.ms"),
+                    offsets.commit.timeout.ms offsets.commit.required.acks producer.id.*"""),
+            Map.entry("a leader without all acknowledged records is never elected", "unclean.leader.election.enable"),
             Map.entry("members of groups go by group.min.session.timeout.ms and group.max.session.timeout.ms", """
                     group.consumer.min.* group.consumer.max.* group.consumer.assignment.interval.ms
-                    group.consumer.assignors group.consumer.migration.policy
-                    group.consumer.regex.refresh.interval.ms group.coordinator.* group.max.size"""),
+                    group.consumer.assignors group.consumer.assignor.*
+                    group.consumer.regex.refresh.interval.ms group.coordinator.*"""),
             Map.entry("the HTTP listener shows the metrics", """
                     metric.reporters kafka.metrics.* metrics.num.samples metrics.recording.level
-                    metrics.sample.window.ms telemetry.* auto.include.jmx.reporter"""),
-            Map.entry("there is nothing of the kind", "config.providers unstable.*")));
+                    metrics.sample.window.ms metrics.jmx.* telemetry.* auto.include.jmx.reporter"""),
+            Map.entry("there is nothing of the kind", "config.providers config.providers.* unstable.* confluent.*")));
 
     private KafkaSettings() {}
 
@@ -152,13 +152,17 @@ final class KafkaSettings {
         return value.toLowerCase(Locale.ROOT).equals(FIXED_VALUES.get(name));
     }
 
-    /** Returns why a broker must not start with the setting; empty if it may. */
-    static Optional<ConfigProblem> refusal(String name, String value) {
+    /**
+     * Returns why a broker must not start with the setting; empty if it may.
+     *
+     * @param secured whether the broker has {@code security=required}
+     */
+    static Optional<ConfigProblem> refusal(String name, String value, boolean secured) {
         if (name.equals("process.roles") && value.equals("controller")) {
             return Optional.of(new ConfigProblem(
                     "no broker holds the metadata alone", "start brokers only, and name 1, 3 or 5 in cluster.seeds"));
         }
-        return hasFixedValue(name, value) ? Optional.empty() : Optional.ofNullable(REFUSALS.get(name));
+        return secured || hasFixedValue(name, value) ? Optional.empty() : Optional.ofNullable(REFUSALS.get(name));
     }
 
     /** Returns why the setting has no effect; empty for a name that Kafka does not have. */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -24,9 +25,31 @@ record Settings(Map<ConfigKey, Setting> values) {
         return parsed(key, text -> number(key, text));
     }
 
+    boolean flag(ConfigKey key) {
+        return parsed(key, text -> switch (text.toLowerCase(Locale.ROOT)) {
+            case "true" -> true;
+            case "false" -> false;
+            default -> throw new IllegalArgumentException("it is neither true nor false; write one of them");
+        });
+    }
+
+    /** Returns whether a source sets it, as opposed to its default. */
+    boolean isSet(ConfigKey key) {
+        return values.containsKey(key);
+    }
+
+    /** Returns the value as text, with a number in the setting's own unit. Empty if it is not set and its default is derived. */
+    String text(ConfigKey key) {
+        return parsed(
+                key,
+                text -> key.type() == ConfigKey.Type.INTEGER && !text.isEmpty()
+                        ? Long.toString(number(key, text))
+                        : text);
+    }
+
     /** Empty where the setting's default is derived from others. */
     Optional<Integer> integerIfSet(ConfigKey key) {
-        return values.containsKey(key) ? Optional.of(integer(key)) : Optional.empty();
+        return isSet(key) ? Optional.of(integer(key)) : Optional.empty();
     }
 
     Path directory(ConfigKey key) {

@@ -2,9 +2,13 @@ package io.flotilla.broker.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
+import io.flotilla.broker.config.BrokerConfig.DescribedSetting;
 import io.flotilla.broker.config.BrokerConfig.TopicDefaults;
 import io.flotilla.broker.config.ConfigSources.Loaded;
+import io.flotilla.broker.group.GroupSettings;
+import io.flotilla.broker.group.KafkaGroupSettings;
 import io.flotilla.protocol.address.HostPort;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -96,12 +100,44 @@ class BrokerConfigTest {
                 .anySatisfy(warning -> assertThat(warning).contains("offsets.topic.replication.factor"));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "unclean.leader.election.enable, true, never elected",
+        "confluent.support.metrics.enable, false, no effect",
+        "replica.selector.class, com.example.Own, read from the leader",
+        "message.max.bytes, 104857600, counts as 16777216",
+        "log.segment.bytes, 2147483647, counts as 1073741824",
+        "offsets.retention.minutes, 2147483647, counts as 5256000",
+    })
+    void shouldOnlyWarnOfAHarmlessKafkaValue(String key, String value, String warning) {
+        Loaded loaded = ConfigSources.load(Optional.empty(), Map.of(), with(Map.of(key, value)));
+
+        assertThat(loaded.warnings()).singleElement().asString().contains(key, warning);
+    }
+
     @Test
-    void shouldRefuseUncleanElections() {
-        assertRefused(
-                with(Map.of("unclean.leader.election.enable", "true")),
-                "unclean.leader.election.enable = 'true'",
-                "never elected");
+    void shouldRejectSessionTimeoutsOnlyByLimitsThatWereSet() {
+        GroupSettings defaults = BrokerConfig.of(MINIMAL).groups();
+        GroupSettings limited = BrokerConfig.of(with(Map.of("group.max.session.timeout.ms", "30s")))
+                .groups();
+
+        assertThat(defaults.kafka()).isEqualTo(KafkaGroupSettings.DEFAULTS);
+        assertThat(limited.kafka().rejectsLongSessions()).isTrue();
+        assertThat(limited.kafka().rejectsShortSessions()).isFalse();
+        assertThat(limited.sessionTimeout()).hasSeconds(30);
+    }
+
+    @Test
+    void shouldDescribeEverySettingWithItsValue() {
+        BrokerConfig config = BrokerConfig.of(with(Map.of("log.retention.hours", "1")));
+
+        assertThat(config.describe())
+                .hasSameSizeAs(BrokerKeys.ALL)
+                .extracting(DescribedSetting::name, DescribedSetting::value, DescribedSetting::explicit)
+                .contains(
+                        tuple("log.retention.ms", "3600000", true),
+                        tuple("default.replication.factor", "3", false),
+                        tuple("delete.topic.enable", "true", false));
     }
 
     @Test
@@ -222,7 +258,7 @@ class BrokerConfigTest {
                 "node.id | 99999999999999999999 | whole number from 0",
                 "data.dir | /a,/b | one data folder",
                 "num.partitions | 0 | from 1 to 10000",
-                "message.max.bytes | 20000000 | from 1024 to 16777216",
+                "message.max.bytes | 1000 | from 1024 to 16777216",
                 "listeners | GRPC://h:9094 | lacks INTERNAL; write GRPC://",
                 "listeners | GRPC://h:1,INTERNAL://h:2,HTTP://h:2 | its own port",
                 "listeners | PLAINTEXT://h:9092,INTERNAL://h:1 | is no listener",

@@ -190,7 +190,7 @@ class ConfigFileTest {
                 num.partition=3
                 message.max.bytes=65536
                 log.segment.bytes=65535
-                delete.topic.enable=false
+                process.roles=controller
                 cluster.seeds=1@a:9094,2@b:9094
                 data.dir=/srv/flotilla
                 raft.election.timeout.min.ms=3000
@@ -205,7 +205,7 @@ class ConfigFileTest {
                         why -> assertThat(why).contains("num.partitions = '0'"),
                         why -> assertThat(why).contains("'num.partition'"),
                         why -> assertThat(why).contains("log.segment.bytes = '65535'"),
-                        why -> assertThat(why).contains("delete.topic.enable"),
+                        why -> assertThat(why).contains("process.roles"),
                         why -> assertThat(why).contains("names 2 brokers"),
                         why -> assertThat(why).contains("raft.election.timeout.max.ms = '2000'"),
                         why -> assertThat(why).contains("'node.id' is missing"));

@@ -250,8 +250,7 @@ class KafkaFileTest {
             delimiter = '|',
             value = {
                 "log.cleanup.policy=squeeze | unknown | compact,delete",
-                "delete.topic.enable=false | can be deleted | topic.delete.grace.ms",
-                "unclean.leader.election.enable=true | never elected | remove",
+                "delete.topic.enable=no | neither true nor false | write one of them",
                 "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer | access control is built in |"
                         + " remove",
                 "log.retention.hours=week | no length of time | write",
@@ -269,9 +268,9 @@ class KafkaFileTest {
 
     @Test
     void shouldLetAFlagCorrectWhatTheFileMustNotSay() throws IOException {
-        Path file = Files.writeString(directory.resolve("server.properties"), SERVER + "delete.topic.enable=false\n");
+        Path file = Files.writeString(directory.resolve("server.properties"), SERVER + "authorizer.class.name=Own\n");
 
-        assertThat(ConfigSources.load(Optional.of(file), Map.of(), Map.of("delete.topic.enable", "true"))
+        assertThat(ConfigSources.load(Optional.of(file), Map.of(), Map.of("authorizer.class.name", ""))
                         .config()
                         .nodeId())
                 .isEqualTo(1);
