@@ -9,6 +9,7 @@ import io.flotilla.broker.kafka.admin.AdminHandlers;
 import io.flotilla.broker.kafka.admin.AutoTopicCreator;
 import io.flotilla.broker.kafka.codec.Api;
 import io.flotilla.broker.kafka.data.DeleteRecordsHandler;
+import io.flotilla.broker.kafka.data.DescribeProducersHandler;
 import io.flotilla.broker.kafka.data.DescribeTopicPartitionsHandler;
 import io.flotilla.broker.kafka.data.FetchHandler;
 import io.flotilla.broker.kafka.data.InitProducerIdHandler;
@@ -58,6 +59,7 @@ import io.flotilla.thirdparty.kafka.common.message.ConsumerGroupHeartbeatRequest
 import io.flotilla.thirdparty.kafka.common.message.DeleteGroupsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.DeleteRecordsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.DescribeGroupsRequestData;
+import io.flotilla.thirdparty.kafka.common.message.DescribeProducersRequestData;
 import io.flotilla.thirdparty.kafka.common.message.DescribeTopicPartitionsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.FetchRequestData;
 import io.flotilla.thirdparty.kafka.common.message.FindCoordinatorRequestData;
@@ -189,6 +191,10 @@ final class KafkaListener implements AutoCloseable {
                         Api.INIT_PRODUCER_ID,
                         InitProducerIdRequestData.class,
                         new InitProducerIdHandler(services.producerIds()))
+                .with(
+                        Api.DESCRIBE_PRODUCERS,
+                        DescribeProducersRequestData.class,
+                        new DescribeProducersHandler(services.produce()))
                 .with(
                         Api.FETCH,
                         FetchRequestData.class,
