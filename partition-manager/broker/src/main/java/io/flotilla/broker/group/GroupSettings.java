@@ -20,7 +20,8 @@ public record GroupSettings(
         Duration sessionTimeoutMax,
         Duration revocationTimeout,
         Duration offsetsRetention,
-        int commitsWaitingMax) {
+        int commitsWaitingMax,
+        KafkaGroupSettings kafka) {
     /** The longest revocation timeout that a member can request. */
     static final Duration REVOCATION_TIMEOUT_MAX = Duration.ofDays(1);
 
@@ -28,6 +29,26 @@ public record GroupSettings(
 
     /** The fewest heartbeats in one session timeout, so that two may be lost. */
     private static final int HEARTBEATS_PER_SESSION = 3;
+
+    /** Creates settings with {@link KafkaGroupSettings#DEFAULTS}. */
+    public GroupSettings(
+            Duration heartbeatInterval,
+            Duration sessionTimeout,
+            Duration sessionTimeoutMin,
+            Duration sessionTimeoutMax,
+            Duration revocationTimeout,
+            Duration offsetsRetention,
+            int commitsWaitingMax) {
+        this(
+                heartbeatInterval,
+                sessionTimeout,
+                sessionTimeoutMin,
+                sessionTimeoutMax,
+                revocationTimeout,
+                offsetsRetention,
+                commitsWaitingMax,
+                KafkaGroupSettings.DEFAULTS);
+    }
 
     /** Clamps a requested session timeout; zero requests the default. */
     public Duration sessionTimeout(Duration wanted) {
