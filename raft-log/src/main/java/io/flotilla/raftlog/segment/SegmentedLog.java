@@ -167,6 +167,16 @@ public final class SegmentedLog implements AutoCloseable {
         publishWritten(view.startOffset());
     }
 
+    /** Returns the size at which segments roll. */
+    public int segmentBytesMax() {
+        return writer.segmentBytesMax();
+    }
+
+    /** Changes the size at which segments roll, from the next {@link #append} on. Called by the thread that appends. */
+    public void resizeSegments(int bytesMax) {
+        writer.resize(bytesMax);
+    }
+
     /** Bytes published since the log was opened. */
     public long appendedBytes() {
         return appendedBytes;

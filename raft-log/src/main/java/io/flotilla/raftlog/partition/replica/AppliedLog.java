@@ -243,6 +243,12 @@ final class AppliedLog {
         return openSegments().end();
     }
 
+    /** Returns whether the replica is open and rolls its segments at another size. */
+    boolean needsResizeTo(int segmentBytesMax) {
+        SegmentedLog open = segments;
+        return open != null && open.segmentBytesMax() != segmentBytesMax;
+    }
+
     long ageOf(long offset, long nowMillis) {
         return appendTimes.ageOf(offset, nowMillis);
     }
