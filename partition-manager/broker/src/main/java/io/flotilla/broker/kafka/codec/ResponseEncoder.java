@@ -17,8 +17,12 @@ import java.util.List;
 public final class ResponseEncoder {
     private ResponseEncoder() {}
 
-    /** Returns the response's frame, including its length, as a sequence of buffers and file regions. */
+    /**
+     * Returns the response's frame, including its length, as a sequence of buffers and file regions. Errors that the request's
+     * version does not know are replaced in {@code response}.
+     */
     public static List<ReferenceCounted> write(KafkaRequest request, ApiMessage response) {
+        ErrorVersions.downgrade(request.api(), request.version(), response);
         short headerVersion = request.api().type().responseHeaderVersion(request.version());
         ResponseHeaderData header = new ResponseHeaderData().setCorrelationId(request.correlationId());
         ObjectSerializationCache cache = new ObjectSerializationCache();
