@@ -3,6 +3,7 @@ package io.flotilla.broker.fetch;
 import io.flotilla.broker.metrics.ClientMetrics;
 import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.broker.replica.ReplicaLookup;
+import io.flotilla.metadata.Topic;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.OffsetOutOfRange;
@@ -19,7 +20,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Reads from the partitions that this broker leads.
+ * Reads from this broker's replicas. Only {@link #locateNow} reads from followers too.
  *
  * <p>Threading: every method may be called by any thread; a read may block its caller on disk I/O.
  */
@@ -63,6 +64,20 @@ public final class FetchService {
      */
     public Partition leading(PartitionName name) {
         return replicas.leading(name);
+    }
+
+    /**
+     * @throws LogException as {@link ReplicaLookup#leadingOrFollowing}
+     */
+    public Partition leadingOrFollowing(PartitionName name) {
+        return replicas.leadingOrFollowing(name);
+    }
+
+    /**
+     * @throws LogException as {@link ReplicaLookup#topicOf}
+     */
+    public Topic topicOf(PartitionName name) {
+        return replicas.topicOf(name);
     }
 
     /**
@@ -116,11 +131,13 @@ public final class FetchService {
     /**
      * Locates what is available without reading it, for zero-copy transfer. The caller closes the slice.
      *
-     * @throws LogException as {@link ReplicaLookup#leading} and {@link Partition#locate}
+     * @param atLeastOneBatch whether the first batch may exceed {@code maxBytes}
+     * @throws LogException as {@link Partition#locate}
      */
-    public LocatedBatches locateNow(PartitionName name, long offset, int maxBytes) {
+    public LocatedBatches locateNow(Partition replica, long offset, int maxBytes, boolean atLeastOneBatch) {
         long beganNanos = System.nanoTime();
-        LocatedBatches found = replicas.leading(name).locate(offset, maxBytes);
+        LocatedBatches found =
+                atLeastOneBatch ? replica.locate(offset, maxBytes) : replica.locateWithin(offset, maxBytes);
         metrics.fetched(beganNanos, found.span().sizeInBytes(), found.span().nextOffset() - offset);
         return found;
     }

@@ -16,6 +16,9 @@ public final class ConnectionThrottle {
     /** Never throttles. */
     public static final ConnectionThrottle UNLIMITED = new ConnectionThrottle(null);
 
+    /** One fetch returns at most what its quota allows in this time, which is the length of Kafka's quota window. */
+    private static final long FETCH_SECONDS_MAX = 10;
+
     private final @Nullable ClientQuotaManager clientQuotaManager;
     private volatile long resumesAtNanos;
     private volatile boolean throttled;
@@ -38,6 +41,16 @@ public final class ConnectionThrottle {
         }
         throttled = !pause.isZero();
         return pause;
+    }
+
+    /** Returns the most bytes that the client's quota allows in one fetch, except that its first batch may be larger. */
+    public int fetchBytesMax(Requester requester) {
+        long rate = clientQuotaManager == null
+                ? Integer.MAX_VALUE
+                : clientQuotaManager
+                        .rateOf(requester, QuotaKey.CONSUMER_BYTE_RATE)
+                        .orElse(Integer.MAX_VALUE);
+        return (int) Math.min(Integer.MAX_VALUE, Math.min(rate, Integer.MAX_VALUE) * FETCH_SECONDS_MAX);
     }
 
     /** Returns whether the last charge exceeded a quota. */

@@ -38,12 +38,29 @@ public final class ReplicaLookup {
      * @throws NotLeader naming the broker to ask, where it is known
      */
     public Partition leading(PartitionName name) {
+        return serving(name, false);
+    }
+
+    /**
+     * Like {@link #leading}, but also finds a follower that knows its leader. A follower that is cut off forgets its leader
+     * after an election timeout.
+     */
+    public Partition leadingOrFollowing(PartitionName name) {
+        return serving(name, true);
+    }
+
+    private Partition serving(PartitionName name, boolean followerAllowed) {
         Topic topic = name.topicIn(metadata.image());
         PartitionAssignment assignment = name.assignmentIn(topic);
         Partition replica =
                 present(topic, assignment).orElseThrow(() -> notLeader(name, assignment, Leadership.UNKNOWN));
         refuseFailed(name, replica);
         Leadership leadership = replica.leadership();
+        if (followerAllowed
+                && leadership.role() == Leadership.Role.FOLLOWER
+                && leadership.leader().isPresent()) {
+            return replica;
+        }
         if (!leadership.isLeader()) {
             throw notLeader(name, assignment, leadership);
         }
@@ -68,8 +85,13 @@ public final class ReplicaLookup {
     }
 
     /** @throws Refused UNKNOWN_TOPIC */
+    public Topic topicOf(PartitionName name) {
+        return name.topicIn(metadata.image());
+    }
+
+    /** @throws Refused UNKNOWN_TOPIC */
     public boolean isCompacted(PartitionName name) {
-        return name.topicIn(metadata.image()).isCompacted();
+        return topicOf(name).isCompacted();
     }
 
     /** Ignores a replica of another incarnation of the partition, even if it has a leader. */

@@ -6,6 +6,8 @@ import io.flotilla.broker.kafka.RequestAuthorizer;
 import io.flotilla.broker.kafka.RequestContext;
 import io.flotilla.broker.kafka.Response;
 import io.flotilla.broker.replica.PartitionName;
+import io.flotilla.metadata.TextSetting;
+import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.access.Operation;
 import io.flotilla.metadata.access.Resource;
 import io.flotilla.protocol.error.LogException;
@@ -16,12 +18,15 @@ import io.flotilla.thirdparty.kafka.common.message.DeleteRecordsRequestData.Dele
 import io.flotilla.thirdparty.kafka.common.message.DeleteRecordsResponseData;
 import io.flotilla.thirdparty.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsPartitionResult;
 import io.flotilla.thirdparty.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsTopicResult;
+import io.flotilla.thirdparty.kafka.common.protocol.Errors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
-/** Handles DeleteRecords: advances the log start offset. Retries are safe, because it never moves back. */
+/**
+ * Handles DeleteRecords: advances the log start offset. Retries are safe, because it never moves back. As in Kafka, a compacted
+ * topic allows it only if its {@code cleanup.policy} includes {@code delete}.
+ */
 public final class DeleteRecordsHandler implements Handler<DeleteRecordsRequestData> {
     /** The offset that means "all records". */
     private static final long HIGH_WATERMARK = -1;
@@ -42,34 +47,37 @@ public final class DeleteRecordsHandler implements Handler<DeleteRecordsRequestD
             DeleteRecordsTopicResult topicResponse = new DeleteRecordsTopicResult().setName(topic.name());
             response.topics().add(topicResponse);
             for (DeleteRecordsPartition partition : topic.partitions()) {
-                DeleteRecordsPartitionResult result =
-                        new DeleteRecordsPartitionResult().setPartitionIndex(partition.partitionIndex());
+                DeleteRecordsPartitionResult result = new DeleteRecordsPartitionResult()
+                        .setPartitionIndex(partition.partitionIndex())
+                        .setLowWatermark(NONE);
                 topicResponse.partitions().add(result);
                 PartitionName name = new PartitionName(topic.name(), partition.partitionIndex());
-                deletions.add(delete(name, partition.offset(), context.authorizer())
-                        .handle((start, failure) -> fill(result, start, failure)));
+                deletions.add(delete(name, partition.offset(), result, context.authorizer())
+                        .exceptionally(failure ->
+                                result.setErrorCode(DataErrors.ofRead(failure).code())));
             }
         }
         return CompletableFuture.allOf(deletions.toArray(CompletableFuture[]::new))
                 .thenApply(done -> Response.of(response));
     }
 
-    private CompletableFuture<Long> delete(PartitionName name, long offset, RequestAuthorizer authorizer) {
+    private CompletableFuture<DeleteRecordsPartitionResult> delete(
+            PartitionName name, long offset, DeleteRecordsPartitionResult result, RequestAuthorizer authorizer) {
         try {
             authorizer.require(Operation.DELETE, Resource.topic(name.topic()));
             Partition leading = service.leading(name);
-            return leading.advanceLogStart(offset == HIGH_WATERMARK ? leading.highWatermark() : offset);
+            if (isCompactedOnly(service.topicOf(name))) {
+                return CompletableFuture.completedFuture(result.setErrorCode(Errors.POLICY_VIOLATION.code()));
+            }
+            return leading.advanceLogStart(offset == HIGH_WATERMARK ? leading.highWatermark() : offset)
+                    .thenApply(result::setLowWatermark);
         } catch (LogException refused) {
             return CompletableFuture.failedFuture(refused);
         }
     }
 
-    private static @Nullable Void fill(
-            DeleteRecordsPartitionResult result, @Nullable Long start, @Nullable Throwable failure) {
-        if (failure != null) {
-            result.setErrorCode(DataErrors.ofRead(failure).code());
-        }
-        result.setLowWatermark(start == null ? NONE : start);
-        return null;
+    private static boolean isCompactedOnly(Topic topic) {
+        return topic.isCompacted()
+                && !TextSetting.CLEANUP_POLICY.in(topic.effectiveConfig()).contains(TextSetting.DELETE);
     }
 }

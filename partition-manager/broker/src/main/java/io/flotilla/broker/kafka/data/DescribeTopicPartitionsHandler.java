@@ -50,7 +50,8 @@ public final class DescribeTopicPartitionsHandler implements Handler<DescribeTop
                         found.stream()
                                 .map(DescribeTopicPartitionsResponseTopic::name)
                                 .toList(),
-                        reports)
+                        reports,
+                        context.listener())
                 .thenApply(roles -> {
                     found.forEach(topic -> topic.partitions()
                             .forEach(partition ->
@@ -97,9 +98,10 @@ public final class DescribeTopicPartitionsHandler implements Handler<DescribeTop
             Optional<Topic> topic = image.topic(name);
             Optional<Denial> denial = authorizer.denial(Operation.DESCRIBE, Resource.topic(name));
             if (denial.isPresent() || topic.isEmpty()) {
-                Errors error = denial.map(Denial::error).orElseGet(() -> MetadataHandler.unknown(name));
                 response.topics()
-                        .add(refused(name, error).setTopicAuthorizedOperations(authorizer.topicOperations(name)));
+                        .add(denial.map(denied -> refused(name, denied.error()))
+                                .orElseGet(() -> refused(name, MetadataHandler.unknown(name))
+                                        .setTopicAuthorizedOperations(authorizer.topicOperations(name))));
                 continue;
             }
             int first = from != null && name.equals(from.topicName()) ? from.partitionIndex() : 0;
@@ -132,7 +134,6 @@ public final class DescribeTopicPartitionsHandler implements Handler<DescribeTop
 
     private static void setRoles(DescribeTopicPartitionsResponsePartition partition, PartitionMetadata roles) {
         partition
-                .setErrorCode(roles.error().code())
                 .setLeaderId(roles.leader())
                 .setLeaderEpoch(roles.leaderEpoch())
                 .setReplicaNodes(roles.replicas())

@@ -2,6 +2,7 @@ package io.flotilla.broker.kafka.data;
 
 import io.flotilla.broker.fetch.FetchService;
 import io.flotilla.broker.kafka.Handler;
+import io.flotilla.broker.kafka.ListenerName;
 import io.flotilla.broker.kafka.RequestContext;
 import io.flotilla.broker.kafka.Response;
 import io.flotilla.broker.produce.ByteBudget;
@@ -21,9 +22,11 @@ import io.flotilla.thirdparty.kafka.common.message.FetchResponseData.LeaderIdAnd
 import io.flotilla.thirdparty.kafka.common.message.FetchResponseData.NodeEndpoint;
 import io.flotilla.thirdparty.kafka.common.message.FetchResponseData.PartitionData;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
-import io.flotilla.thirdparty.kafka.common.record.internal.MemoryRecords;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
@@ -36,6 +39,7 @@ public final class FetchHandler implements Handler<FetchRequestData> {
     private static final int NO_SESSION = 0;
     private static final int NO_EPOCH = 0;
     private static final int END_OF_SESSION = -1;
+    private static final int VERSION_WITH_TOPIC_IDS = 13;
     private static final int VERSION_WITH_LEADERS = 16;
 
     /** Throttling is capped and ends with the connection, so a client that is further over its quota gets no records. */
@@ -43,6 +47,7 @@ public final class FetchHandler implements Handler<FetchRequestData> {
 
     private final ClusterMetadata metadata;
     private final FetchService service;
+    private final ReplicaSelector selector;
     private final ByteBudget budget;
     private final int bytesMax;
     private final ScheduledExecutorService timer;
@@ -55,16 +60,41 @@ public final class FetchHandler implements Handler<FetchRequestData> {
     public FetchHandler(
             ClusterMetadata metadata,
             FetchService service,
+            ReplicaSelector selector,
             ByteBudget budget,
             int bytesMax,
             ScheduledExecutorService timer,
             Executor readers) {
         this.metadata = metadata;
         this.service = service;
+        this.selector = selector;
         this.budget = budget;
         this.bytesMax = bytesMax;
         this.timer = timer;
         this.readers = readers;
+    }
+
+    /** Creates a handler that sends no consumer to a follower. */
+    public FetchHandler(
+            ClusterMetadata metadata,
+            FetchService service,
+            ByteBudget budget,
+            int bytesMax,
+            ScheduledExecutorService timer,
+            Executor readers) {
+        this(
+                metadata,
+                service,
+                new ReplicaSelector(
+                        -1,
+                        false,
+                        metadata,
+                        new ReplicaReportCache(
+                                (image, topics, timeout) -> new CompletableFuture<>(), System::nanoTime)),
+                budget,
+                bytesMax,
+                timer,
+                readers);
     }
 
     @Override
@@ -80,34 +110,38 @@ public final class FetchHandler implements Handler<FetchRequestData> {
         }
         MetadataImage image = metadata.image();
         FetchResponseData response = new FetchResponseData().setSessionId(NO_SESSION);
+        FetchingConsumer consumer = FetchingConsumer.of(request, context);
         List<Asked> asked = new ArrayList<>();
         for (FetchTopic topic : request.topics()) {
+            if (topic.partitions().isEmpty()) {
+                continue;
+            }
             FetchableTopicResponse topicResponse =
                     new FetchableTopicResponse().setTopic(topic.topic()).setTopicId(topic.topicId());
             response.responses().add(topicResponse);
-            for (FetchPartition partition : topic.partitions()) {
+            for (FetchPartition partition : distinctPartitions(topic)) {
                 try {
-                    PartitionName name =
-                            RequestedPartition.of(image, topic.topic(), topic.topicId(), partition.partition());
-                    context.authorizer().requireOnTopic(Operation.READ, name.topic(), topic.topicId());
-                    asked.add(new Asked(topicResponse, new PartitionFetch(service, name, partition, budget)));
+                    PartitionName name = resolve(image, topic, partition.partition(), context);
+                    asked.add(new Asked(
+                            topicResponse, new PartitionFetch(service, selector, consumer, name, partition, budget)));
                 } catch (Refused refused) {
-                    topicResponse.partitions().add(refusal(partition.partition(), DataErrors.ofRead(refused)));
+                    topicResponse
+                            .partitions()
+                            .add(PartitionFetch.errorResponse(partition.partition(), DataErrors.ofRead(refused)));
                 }
             }
         }
-        // A closing consumer requests no partitions, and waits for the response.
-        boolean atOnce = asked.isEmpty()
-                || response.responses().stream()
-                        .anyMatch(topic -> !topic.partitions().isEmpty());
         MultiPartitionFetch fetching = new MultiPartitionFetch(
                 asked.stream().map(Asked::fetch).toList(),
                 request.minBytes(),
-                Math.min(request.maxBytes(), bytesMax),
+                Math.min(
+                        Math.min(request.maxBytes(), bytesMax),
+                        context.throttle().fetchBytesMax(context.requester())),
                 budget,
                 readers);
-        CompletableFuture<Void> found =
-                fetching.start(timer, atOnce ? 0 : Math.min(request.maxWaitMs(), FetchService.WAIT_MAX.toMillis()));
+        // A closing consumer requests no partitions, and waits for the response.
+        CompletableFuture<Void> found = fetching.start(
+                timer, asked.isEmpty() ? 0 : Math.min(request.maxWaitMs(), FetchService.WAIT_MAX.toMillis()));
         Runnable close = () -> asked.forEach(each -> each.fetch().close());
         CompletableFuture<Response> responded = found.thenCompose(done -> confirmed(asked))
                 .thenApply(sure -> {
@@ -123,6 +157,26 @@ public final class FetchHandler implements Handler<FetchRequestData> {
         return responded;
     }
 
+    /** A partition that is named twice is read once, as its last entry asks. */
+    private static Collection<FetchPartition> distinctPartitions(FetchTopic topic) {
+        Map<Integer, FetchPartition> byNumber = new LinkedHashMap<>();
+        topic.partitions().forEach(partition -> byNumber.put(partition.partition(), partition));
+        return byNumber.values();
+    }
+
+    /**
+     * Binds the partition to its topic's id, so that a fetch that waits never continues in a recreated topic.
+     *
+     * @throws Refused if the partition does not exist, or the client may not read it
+     */
+    private static PartitionName resolve(MetadataImage image, FetchTopic topic, int partition, RequestContext context) {
+        PartitionName name = context.version() >= VERSION_WITH_TOPIC_IDS
+                ? RequestedPartition.of(image, topic.topicId(), partition)
+                : new PartitionName(topic.topic(), partition);
+        context.authorizer().requireOnTopic(Operation.READ, name.topic(), topic.topicId());
+        return name.boundTo(name.idIn(image).topicId());
+    }
+
     /** A partition and its topic's entry in the response. */
     private record Asked(FetchableTopicResponse place, PartitionFetch fetch) {}
 
@@ -135,12 +189,19 @@ public final class FetchHandler implements Handler<FetchRequestData> {
         PartitionData data = asked.fetch().toResponse();
         asked.place().partitions().add(data);
         if (context.version() >= VERSION_WITH_LEADERS) {
-            asked.fetch().notLeader().ifPresent(other -> name(asked.fetch().name(), other, data, response));
+            asked.fetch()
+                    .notLeader()
+                    .ifPresent(other -> name(asked.fetch().name(), other, context.listener(), data, response));
         }
     }
 
-    private void name(PartitionName partition, NotLeader elsewhere, PartitionData data, FetchResponseData response) {
-        LeaderHint.of(metadata.image(), partition, elsewhere).ifPresent(hint -> {
+    private void name(
+            PartitionName partition,
+            NotLeader elsewhere,
+            ListenerName listener,
+            PartitionData data,
+            FetchResponseData response) {
+        LeaderHint.of(metadata.image(), partition, elsewhere, listener).ifPresent(hint -> {
             KafkaNodes.Node leader = hint.node();
             data.setCurrentLeader(
                     new LeaderIdAndEpoch().setLeaderId(leader.id()).setLeaderEpoch(hint.epoch()));
@@ -153,14 +214,5 @@ public final class FetchHandler implements Handler<FetchRequestData> {
                                 .setRack(leader.rack()));
             }
         });
-    }
-
-    private static PartitionData refusal(int partition, Errors error) {
-        return new PartitionData()
-                .setPartitionIndex(partition)
-                .setErrorCode(error.code())
-                .setHighWatermark(-1)
-                .setLastStableOffset(-1)
-                .setRecords(MemoryRecords.EMPTY);
     }
 }

@@ -1,5 +1,6 @@
 package io.flotilla.broker.kafka.data;
 
+import io.flotilla.broker.kafka.ListenerName;
 import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.PartitionAssignment;
@@ -14,14 +15,19 @@ import java.util.Optional;
  */
 record LeaderHint(KafkaNodes.Node node, int epoch) {
 
-    /** Returns empty if no leader is known, or if it has no Kafka listener. */
     static Optional<LeaderHint> of(MetadataImage image, PartitionName partition, NotLeader refusal) {
+        return of(image, partition, refusal, ListenerName.DEFAULT);
+    }
+
+    /** Returns empty if no leader is known, or if it lacks the listener. */
+    static Optional<LeaderHint> of(
+            MetadataImage image, PartitionName partition, NotLeader refusal, ListenerName listener) {
         Optional<Integer> leader = refusal.leaderBrokerId();
         int epoch = image.topic(partition.topic())
                 .flatMap(topic -> topic.partition(partition.partition()))
                 .filter(known -> known.leader().equals(leader))
                 .map(PartitionAssignment::leaderEpoch)
                 .orElse(refusal.leaderEpoch());
-        return leader.flatMap(id -> KafkaNodes.node(image, id)).map(node -> new LeaderHint(node, epoch));
+        return leader.flatMap(id -> KafkaNodes.node(image, id, listener)).map(node -> new LeaderHint(node, epoch));
     }
 }

@@ -90,12 +90,13 @@ public final class ListOffsetsHandler implements Handler<ListOffsetsRequestData>
         int version = context.version();
         PartitionName name = new PartitionName(topic, asked.partitionIndex());
         Optional<Special> special = Special.of(asked.timestamp(), version);
-        if (asked.timestamp() < 0 && special.isEmpty()) {
-            return CompletableFuture.completedFuture(result.setErrorCode(Errors.UNSUPPORTED_VERSION.code()));
-        }
         try {
             context.authorizer().require(Operation.DESCRIBE, Resource.topic(topic));
-            Optional<Errors> mismatch = LeaderEpochCheck.mismatch(partitions.leading(name), asked.currentLeaderEpoch());
+            if (asked.timestamp() < 0 && special.isEmpty()) {
+                return CompletableFuture.completedFuture(result.setErrorCode(Errors.UNSUPPORTED_VERSION.code()));
+            }
+            Optional<Errors> mismatch =
+                    LeaderEpochCheck.mismatch(partitions.leadingOrFollowing(name), asked.currentLeaderEpoch());
             if (mismatch.isPresent()) {
                 return CompletableFuture.completedFuture(
                         result.setErrorCode(mismatch.get().code()));
@@ -111,11 +112,20 @@ public final class ListOffsetsHandler implements Handler<ListOffsetsRequestData>
 
     private CompletableFuture<Found> find(PartitionName name, Special special) {
         return switch (special) {
-            case LATEST -> offsets.find(name, Position.LATEST, 0);
-            case EARLIEST, EARLIEST_LOCAL -> offsets.find(name, Position.EARLIEST, 0);
+            case LATEST -> offsets.find(name, Position.LATEST, 0).thenApply(end -> inCurrentEpoch(name, end));
+            case EARLIEST, EARLIEST_LOCAL ->
+                offsets.find(name, Position.EARLIEST, 0)
+                        .thenApply(start -> start.leaderEpoch().isPresent() ? start : inCurrentEpoch(name, start));
             case MAX_TIMESTAMP -> byTime(name, Position.LATEST_BY_TIME, 0);
-            case LATEST_TIERED, EARLIEST_PENDING_UPLOAD -> CompletableFuture.completedFuture(nothing());
+            case LATEST_TIERED, EARLIEST_PENDING_UPLOAD ->
+                offsets.find(name, Position.LATEST, 0).thenApply(end -> nothing());
         };
+    }
+
+    /** The epoch is read after the offset: an offset beyond the end of its epoch would look like a truncation. */
+    private Found inCurrentEpoch(PartitionName name, Found found) {
+        int epoch = Math.toIntExact(partitions.leading(name).leadership().term());
+        return new Found(found.offset(), found.timestampMillis(), OptionalInt.of(epoch));
     }
 
     private CompletableFuture<Found> byTime(PartitionName name, Position position, long timestamp) {

@@ -2,6 +2,7 @@ package io.flotilla.broker.kafka.data;
 
 import io.flotilla.broker.kafka.Denial;
 import io.flotilla.broker.kafka.Handler;
+import io.flotilla.broker.kafka.RefusalLog;
 import io.flotilla.broker.kafka.RequestAuthorizer;
 import io.flotilla.broker.kafka.RequestContext;
 import io.flotilla.broker.kafka.Response;
@@ -18,23 +19,30 @@ import io.flotilla.thirdparty.kafka.common.message.MetadataResponseData.Metadata
 import io.flotilla.thirdparty.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
 import io.flotilla.thirdparty.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Handles Metadata: returns the brokers, and the leaders and replicas of partitions. */
 public final class MetadataHandler implements Handler<MetadataRequestData> {
-    /** In version 0 an empty list requests all topics; later versions use null. */
-    private static final short EMPTY_MEANS_ALL = 0;
+    /** In this version an empty list requests all topics; later versions use null. */
+    private static final short FIRST_VERSION = 0;
 
     /** From this version on topics can be requested by id alone. The two previous versions already have the field. */
     private static final short VERSION_WITHOUT_NAMES = 12;
 
+    /** The connection's later requests wait as long, and some clients give up on metadata after five seconds. */
+    private static final Duration CREATION_WAIT_MAX = Duration.ofSeconds(3);
+
+    private final RefusalLog failures = new RefusalLog();
     private final int self;
     private final ClusterMetadata metadata;
     private final TopicCreator maker;
@@ -61,12 +69,15 @@ public final class MetadataHandler implements Handler<MetadataRequestData> {
                     .denialOfCreation(name)
                     .ifPresentOrElse(denial -> refused.put(name, denial.error()), () -> wanted.add(name)));
         }
-        return wanted.isEmpty()
-                ? describe(request, context, refused)
-                : maker.create(wanted).thenCompose(failed -> {
-                    refused.putAll(failed);
-                    return describe(request, context, refused);
-                });
+        if (wanted.isEmpty()) {
+            return describe(request, context, refused);
+        }
+        // As in Kafka, a topic that is not created yet, for whatever reason, is unknown, and the client asks again.
+        return maker.create(wanted)
+                .thenAccept(failed -> failed.forEach((name, error) -> failures.refused(
+                        context.host(), "could not create the topic '" + name + "' on first use: " + error)))
+                .completeOnTimeout(null, CREATION_WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS)
+                .thenCompose(done -> describe(request, context, refused));
     }
 
     private List<String> missingOf(MetadataRequestData request) {
@@ -82,13 +93,13 @@ public final class MetadataHandler implements Handler<MetadataRequestData> {
                         .toList();
     }
 
-    /** @param refused errors of the topics that could not be created */
+    /** @param refused errors of the topics that the client may not create */
     private CompletableFuture<Response> describe(
             MetadataRequestData request, RequestContext context, Map<String, Errors> refused) {
         MetadataImage image = metadata.image();
-        List<KafkaNodes.Node> nodes = KafkaNodes.in(image);
+        List<KafkaNodes.Node> nodes = KafkaNodes.in(image, context.listener());
         MetadataResponseData response =
-                new MetadataResponseData().setClusterId(image.clusterId()).setControllerId(self);
+                new MetadataResponseData().setClusterId(image.clusterId()).setControllerId(controllerAmong(nodes));
         for (KafkaNodes.Node node : nodes) {
             response.brokers()
                     .add(new MetadataResponseBroker()
@@ -99,7 +110,7 @@ public final class MetadataHandler implements Handler<MetadataRequestData> {
         }
 
         List<MetadataRequestTopic> asked = request.topics();
-        if (asked == null || (asked.isEmpty() && context.version() == EMPTY_MEANS_ALL)) {
+        if (asked == null || (asked.isEmpty() && context.version() == FIRST_VERSION)) {
             image.topics().values().stream()
                     .filter(topic -> context.authorizer().mayDescribeTopic(topic.name()))
                     .forEach(topic -> response.topics().add(described(topic)));
@@ -109,7 +120,8 @@ public final class MetadataHandler implements Handler<MetadataRequestData> {
         }
         if (request.includeTopicAuthorizedOperations()) {
             response.topics().stream()
-                    .filter(topic -> topic.name() != null)
+                    .filter(topic ->
+                            topic.name() != null && topic.errorCode() != Errors.TOPIC_AUTHORIZATION_FAILED.code())
                     .forEach(topic -> topic.setTopicAuthorizedOperations(
                             context.authorizer().topicOperations(topic.name())));
         }
@@ -120,13 +132,20 @@ public final class MetadataHandler implements Handler<MetadataRequestData> {
                 .filter(topic -> !topic.partitions().isEmpty())
                 .toList();
         return PartitionMetadata.lookUp(
-                        image, found.stream().map(MetadataResponseTopic::name).toList(), reports)
+                        image, found.stream().map(MetadataResponseTopic::name).toList(), reports, context.listener())
                 .thenApply(roles -> {
                     found.forEach(topic -> topic.partitions()
-                            .forEach(partition ->
-                                    setRoles(partition, roles.of(topic.name(), partition.partitionIndex()))));
+                            .forEach(partition -> setRoles(
+                                    partition, roles.of(topic.name(), partition.partitionIndex()), context.version())));
                     return Response.of(response);
                 });
+    }
+
+    /** A fenced broker is not among the nodes, and admin clients wait for a controller that is. */
+    private int controllerAmong(List<KafkaNodes.Node> nodes) {
+        return nodes.isEmpty() || nodes.stream().anyMatch(node -> node.id() == self)
+                ? self
+                : nodes.get(0).id();
     }
 
     /** With an id, the name is empty or null. */
@@ -139,7 +158,10 @@ public final class MetadataHandler implements Handler<MetadataRequestData> {
         Uuid id = asked.topicId();
         @Nullable String name = isById(asked) ? null : asked.name();
         if (name == null && context.version() < VERSION_WITHOUT_NAMES) {
-            return new MetadataResponseTopic().setName("").setErrorCode(Errors.INVALID_REQUEST.code());
+            return new MetadataResponseTopic()
+                    .setName(Objects.requireNonNullElse(asked.name(), ""))
+                    .setTopicId(id)
+                    .setErrorCode(Errors.INVALID_REQUEST.code());
         }
         Optional<Topic> found = name == null
                 ? image.topic(new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits()))
@@ -173,7 +195,8 @@ public final class MetadataHandler implements Handler<MetadataRequestData> {
                         .toList());
     }
 
-    private static void setRoles(MetadataResponsePartition partition, PartitionMetadata roles) {
+    private static void setRoles(MetadataResponsePartition partition, PartitionMetadata known, short version) {
+        PartitionMetadata roles = version == FIRST_VERSION ? known.withoutOffline() : known;
         partition
                 .setErrorCode(roles.error().code())
                 .setLeaderId(roles.leader())

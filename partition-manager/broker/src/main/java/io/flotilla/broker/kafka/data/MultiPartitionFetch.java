@@ -11,8 +11,9 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One delayed Fetch request. It completes when it has its minimum of bytes, a partition fails, or its wait expires. It reads only
- * while the broker's fetch budget has memory left.
+ * One delayed Fetch request. It completes when its minimum of bytes is available, a partition fails or redirects the consumer,
+ * or its wait expires. Only the first batch that it finds may exceed the limits of the request and of its partition (KIP-74). It
+ * reads only while the broker's fetch budget has memory left.
  *
  * <p>Threading: attempts run serially on request threads.
  */
@@ -84,12 +85,12 @@ final class MultiPartitionFetch {
         }
         try {
             for (PartitionFetch partition : partitions) {
-                bytes += partition.findMore(budget.isExhausted() ? 0 : bytesMax - bytes);
+                bytes += partition.findMore(budget.isExhausted() ? 0 : bytesMax - bytes, bytes == 0);
             }
             if (last
                     || bytes >= bytesMin
-                    || (bytes > 0 && budget.isExhausted())
-                    || partitions.stream().anyMatch(PartitionFetch::hasFailed)) {
+                    || (bytes > 0 && (budget.isExhausted() || bytesAvailable() >= bytesMin))
+                    || partitions.stream().anyMatch(PartitionFetch::endsWait)) {
                 response.complete(null);
                 giveBackIfCancelled();
             }
@@ -97,6 +98,10 @@ final class MultiPartitionFetch {
             partitions.forEach(PartitionFetch::close);
             response.completeExceptionally(bug);
         }
+    }
+
+    private long bytesAvailable() {
+        return partitions.stream().mapToLong(PartitionFetch::bytesAvailable).sum();
     }
 
     private void giveBackIfCancelled() {

@@ -10,6 +10,7 @@ import io.flotilla.metadata.access.Operation;
 import io.flotilla.metadata.access.Resource;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.raftlog.partition.Partition;
+import io.flotilla.raftlog.partition.rules.LeaderEpochs.EpochEnd;
 import io.flotilla.thirdparty.kafka.common.message.OffsetForLeaderEpochRequestData;
 import io.flotilla.thirdparty.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderPartition;
 import io.flotilla.thirdparty.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderTopic;
@@ -17,10 +18,15 @@ import io.flotilla.thirdparty.kafka.common.message.OffsetForLeaderEpochResponseD
 import io.flotilla.thirdparty.kafka.common.message.OffsetForLeaderEpochResponseData.EpochEndOffset;
 import io.flotilla.thirdparty.kafka.common.message.OffsetForLeaderEpochResponseData.OffsetForLeaderTopicResult;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Handles OffsetForLeaderEpoch: returns the end offset of a leader epoch, which consumers use to detect truncation. */
+/**
+ * Handles OffsetForLeaderEpoch: returns the end offset of a leader epoch, which consumers use to detect truncation. A consumer
+ * seeks back to an end that is too low, so the lookup is linearizable.
+ */
 public final class OffsetForLeaderEpochHandler implements Handler<OffsetForLeaderEpochRequestData> {
     private final FetchService service;
 
@@ -31,33 +37,57 @@ public final class OffsetForLeaderEpochHandler implements Handler<OffsetForLeade
     @Override
     public CompletableFuture<Response> handle(OffsetForLeaderEpochRequestData request, RequestContext context) {
         OffsetForLeaderEpochResponseData response = new OffsetForLeaderEpochResponseData();
+        List<CompletableFuture<?>> lookups = new ArrayList<>();
         for (OffsetForLeaderTopic topic : request.topics()) {
             OffsetForLeaderTopicResult topicResponse = new OffsetForLeaderTopicResult().setTopic(topic.topic());
-            topic.partitions()
-                    .forEach(partition ->
-                            topicResponse.partitions().add(endOf(topic.topic(), partition, context.authorizer())));
             response.topics().add(topicResponse);
+            for (OffsetForLeaderPartition partition : topic.partitions()) {
+                EpochEndOffset result = new EpochEndOffset().setPartition(partition.partition());
+                topicResponse.partitions().add(result);
+                lookups.add(lookUp(topic.topic(), partition, result, context.authorizer())
+                        .exceptionally(failure ->
+                                result.setErrorCode(DataErrors.ofRead(failure).code())));
+            }
         }
-        return CompletableFuture.completedFuture(Response.of(response));
+        return CompletableFuture.allOf(lookups.toArray(CompletableFuture[]::new))
+                .thenApply(done -> Response.of(response));
     }
 
-    private EpochEndOffset endOf(String topic, OffsetForLeaderPartition asked, RequestAuthorizer authorizer) {
-        EpochEndOffset result = new EpochEndOffset().setPartition(asked.partition());
+    private CompletableFuture<EpochEndOffset> lookUp(
+            String topic, OffsetForLeaderPartition asked, EpochEndOffset result, RequestAuthorizer authorizer) {
         try {
             if (!authorizer.allowsWithoutAudit(Operation.CLUSTER_ACTION, Resource.CLUSTER)) {
                 authorizer.require(Operation.DESCRIBE, Resource.topic(topic));
             }
-            Partition leading = service.leading(new PartitionName(topic, asked.partition()));
-            Optional<Errors> mismatch = LeaderEpochCheck.mismatch(leading, asked.currentLeaderEpoch());
+            PartitionName name = new PartitionName(topic, asked.partition());
+            Optional<Errors> mismatch =
+                    LeaderEpochCheck.mismatch(service.leadingOrFollowing(name), asked.currentLeaderEpoch());
             if (mismatch.isPresent()) {
-                result.setErrorCode(mismatch.get().code());
-            } else if (asked.leaderEpoch() >= 0) { // a negative epoch has no end offset
-                leading.endOfEpoch(asked.leaderEpoch())
-                        .ifPresent(end -> result.setLeaderEpoch(end.epoch()).setEndOffset(end.endOffset()));
+                return CompletableFuture.completedFuture(
+                        result.setErrorCode(mismatch.get().code()));
             }
+            Partition leading = service.leading(name);
+            return leading.readBarrier().thenApply(confirmed -> endOf(leading, asked.leaderEpoch())
+                    .map(end -> result.setLeaderEpoch(end.epoch()).setEndOffset(end.endOffset()))
+                    .orElse(result));
         } catch (LogException refused) {
-            result.setErrorCode(DataErrors.ofRead(refused).code());
+            return CompletableFuture.failedFuture(refused);
         }
-        return result;
+    }
+
+    /**
+     * The current epoch ends at the high watermark even if it has no records yet, and so does every epoch of an empty log. An
+     * offset that was committed with an unset epoch may be from any epoch, so it is valid up to there too.
+     */
+    private static Optional<EpochEnd> endOf(Partition leading, int epoch) {
+        long term = leading.leadership().term();
+        if (epoch < 0 || epoch > term) {
+            return Optional.empty();
+        }
+        EpochEnd open = new EpochEnd(epoch, leading.highWatermark());
+        return Optional.of(
+                epoch == LeaderEpochCheck.UNSET || epoch == term
+                        ? open
+                        : leading.endOfEpoch(epoch).orElse(open));
     }
 }

@@ -6,13 +6,17 @@ import io.flotilla.broker.produce.ByteBudget;
 import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.NotLeader;
+import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.partition.LocatedBatches;
 import io.flotilla.raftlog.partition.Partition;
 import io.flotilla.raftlog.partition.Partition.Listening;
+import io.flotilla.raftlog.raft.Leadership;
+import io.flotilla.raftlog.raft.PeerId;
 import io.flotilla.raftlog.segment.LogSlice;
 import io.flotilla.thirdparty.kafka.common.message.FetchRequestData.FetchPartition;
 import io.flotilla.thirdparty.kafka.common.message.FetchResponseData.PartitionData;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
+import io.flotilla.thirdparty.kafka.common.record.internal.MemoryRecords;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +35,8 @@ final class PartitionFetch implements AutoCloseable {
     private static final int UNKNOWN = -1;
 
     private final FetchService service;
+    private final ReplicaSelector selector;
+    private final FetchingConsumer consumer;
     private final PartitionName name;
     private final int partitionBytesMax;
     private final int leaderEpoch;
@@ -41,12 +47,28 @@ final class PartitionFetch implements AutoCloseable {
     private int bytesInMemory;
     private long highWatermark = UNKNOWN;
     private long logStartOffset = UNKNOWN;
+    private int preferredReplica = UNKNOWN;
+
+    /** Whether the last attempt left committed records behind, because of a limit or the end of a segment. */
+    private boolean hasMore;
+
+    /** Whether this replica is a follower that has not reached the offset. It may during the wait. */
+    private boolean isBehind;
+
     private Errors error = Errors.NONE;
     private @Nullable LogException refusal;
 
     /** @param budget limits the bytes in memory that clients have not read yet */
-    PartitionFetch(FetchService service, PartitionName name, FetchPartition asked, ByteBudget budget) {
+    PartitionFetch(
+            FetchService service,
+            ReplicaSelector selector,
+            FetchingConsumer consumer,
+            PartitionName name,
+            FetchPartition asked,
+            ByteBudget budget) {
         this.service = service;
+        this.selector = selector;
+        this.consumer = consumer;
         this.budget = budget;
         this.name = name;
         this.partitionBytesMax = Math.max(1, asked.partitionMaxBytes());
@@ -57,25 +79,28 @@ final class PartitionFetch implements AutoCloseable {
     /**
      * Locates the available records.
      *
-     * @param bytesMax soft limit; 0 or less only updates the partition's offsets
+     * @param bytesMax 0 or less only updates the partition's offsets
+     * @param atLeastOneBatch whether the first batch may exceed this limit and the partition's
      * @return bytes found by this call
      */
-    int findMore(int bytesMax) {
-        if (error != Errors.NONE) {
+    int findMore(int bytesMax, boolean atLeastOneBatch) {
+        if (endsWait()) {
             return 0;
         }
         try {
-            Partition leading = service.leading(name);
-            Optional<Errors> mismatch = LeaderEpochCheck.mismatch(leading, leaderEpoch);
+            Partition replica = service.leadingOrFollowing(name);
+            Optional<Errors> mismatch = LeaderEpochCheck.mismatch(replica, leaderEpoch);
             if (mismatch.isPresent()) {
+                refusal = mismatch.get() == Errors.FENCED_LEADER_EPOCH ? leaderKnownTo(replica) : null;
                 fail(mismatch.get());
                 return 0;
             }
-            highWatermark = leading.highWatermark();
-            logStartOffset = leading.logStartOffset();
-            int remaining = Math.min(bytesMax, partitionBytesMax - bytes);
-            // Even a read of no bytes would return a whole batch.
-            return remaining > 0 || next < logStartOffset || next > highWatermark ? take(Math.max(1, remaining)) : 0;
+            if (replica.leadership().isLeader()) {
+                return findIn(replica, true, bytesMax, atLeastOneBatch);
+            }
+            return selector.servesAsFollower(name, consumer)
+                    ? findIn(replica, false, bytesMax, atLeastOneBatch)
+                    : findIn(service.leading(name), true, bytesMax, atLeastOneBatch);
         } catch (LogException refused) {
             refusal = refused;
             fail(DataErrors.ofRead(refused));
@@ -83,18 +108,56 @@ final class PartitionFetch implements AutoCloseable {
         }
     }
 
-    private int take(int remaining) {
-        LocatedBatches more = service.locateNow(name, next, remaining);
+    private int findIn(Partition replica, boolean leads, int bytesMax, boolean atLeastOneBatch) {
+        boolean isFirstAttempt = highWatermark == UNKNOWN;
+        long end = replica.highWatermark();
+        highWatermark = end;
+        logStartOffset = replica.logStartOffset();
+        // Only the leader can know that an offset is past the end. Some consumers would reset it on a follower's word.
+        isBehind = !leads && bytes == 0 && next > end;
+        if (isBehind) {
+            return 0;
+        }
+        boolean inRange = next >= logStartOffset && next <= end;
+        if (leads && inRange && isFirstAttempt) {
+            preferredReplica =
+                    selector.preferredFollower(name, replica, consumer).orElse(UNKNOWN);
+            if (preferredReplica != UNKNOWN) {
+                return 0;
+            }
+        }
+        int remaining = Math.min(bytesMax, partitionBytesMax - bytes);
+        int taken = remaining > 0 || !inRange // the read reports an offset that is out of range
+                ? take(service.locateNow(replica, next, Math.max(1, remaining), atLeastOneBatch && remaining > 0))
+                : 0;
+        hasMore = next < end;
+        return taken;
+    }
+
+    private int take(LocatedBatches more) {
         LogSlice span = more.span();
+        highWatermark = more.highWatermark();
+        logStartOffset = more.logStartOffset();
+        next = span.nextOffset();
+        boolean isEmptyBatch = span.sizeInBytes() == RecordBatch.HEADER_BYTES;
+        if (span.sizeInBytes() == 0 || (isEmptyBatch && consumer.failsOnEmptyBatch())) {
+            span.close();
+            return 0;
+        }
         found.add(span);
         int copied = span.bytes().map(ByteBuffer::remaining).orElse(0);
         budget.take(copied);
         bytesInMemory += copied;
         bytes += span.sizeInBytes();
-        highWatermark = more.highWatermark();
-        logStartOffset = more.logStartOffset();
-        next = span.nextOffset();
         return span.sizeInBytes();
+    }
+
+    private NotLeader leaderKnownTo(Partition replica) {
+        Leadership known = replica.leadership();
+        return new NotLeader(
+                "the leader epoch of " + name + " is " + known.term() + ", not " + leaderEpoch,
+                Math.toIntExact(known.term()),
+                known.leader().map(PeerId::nodeId));
     }
 
     /** Records that were already found are returned without an error. The next fetch meets the same failure. */
@@ -104,23 +167,33 @@ final class PartitionFetch implements AutoCloseable {
         }
     }
 
-    /** Registers a callback for new records or a leader change. Returns empty if leadership is already lost. */
+    /** Registers a callback for new records or a leader change. Returns empty if the replica no longer serves. */
     Stream<Listening> listen(Runnable changed) {
         try {
-            return Stream.of(service.leading(name).listen(changed));
+            return Stream.of(service.leadingOrFollowing(name).listen(changed));
         } catch (LogException refused) { // the next attempt gets the same error
             return Stream.empty();
         }
     }
 
-    boolean hasFailed() {
+    /** Returns whether the consumer must be told something at once. */
+    boolean endsWait() {
+        return hasFailed() || preferredReplica != UNKNOWN;
+    }
+
+    private boolean hasFailed() {
         return error != Errors.NONE;
+    }
+
+    /** Returns the bytes that count toward the request's minimum. Waiting adds nothing to a partition that is full. */
+    int bytesAvailable() {
+        return hasMore ? Math.max(bytes, partitionBytesMax) : bytes;
     }
 
     /** Confirms the partition's error, if it has one. The response must wait for this. */
     CompletableFuture<Void> confirm() {
         LogException refused = refusal;
-        return refused == null || !hasFailed()
+        return refused == null || error != Errors.OFFSET_OUT_OF_RANGE
                 ? CompletableFuture.completedFuture(null)
                 : service.confirmed(name, refused).thenAccept(sure -> {
                     refusal = sure;
@@ -128,7 +201,7 @@ final class PartitionFetch implements AutoCloseable {
                 });
     }
 
-    /** Returns the error that names the leader, if the fetch failed because this broker does not lead. */
+    /** Returns the error that names the leader, if the fetch failed because this broker does not lead or the epoch is old. */
     Optional<NotLeader> notLeader() {
         return hasFailed() && refusal instanceof NotLeader other ? Optional.of(other) : Optional.empty();
     }
@@ -137,14 +210,27 @@ final class PartitionFetch implements AutoCloseable {
         return name;
     }
 
+    /** Returns the response for a partition that was not read. Like Kafka's, it has no offsets. */
+    static PartitionData errorResponse(int partition, Errors error) {
+        return new PartitionData()
+                .setPartitionIndex(partition)
+                .setErrorCode(error.code())
+                .setHighWatermark(UNKNOWN)
+                .setRecords(MemoryRecords.EMPTY);
+    }
+
     PartitionData toResponse() {
+        if (hasFailed() || isBehind) {
+            return errorResponse(name.partition(), hasFailed() ? error : Errors.OFFSET_NOT_AVAILABLE)
+                    .setAbortedTransactions(null);
+        }
         return new PartitionData()
                 .setPartitionIndex(name.partition())
-                .setErrorCode(error.code())
                 .setHighWatermark(highWatermark)
                 .setLastStableOffset(highWatermark)
                 .setLogStartOffset(logStartOffset)
-                .setAbortedTransactions(List.of())
+                .setAbortedTransactions(consumer.readCommitted() && preferredReplica == UNKNOWN ? List.of() : null)
+                .setPreferredReadReplica(preferredReplica)
                 .setRecords(new SpanRecords(List.copyOf(found)));
     }
 

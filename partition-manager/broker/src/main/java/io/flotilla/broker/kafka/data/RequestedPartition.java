@@ -20,9 +20,11 @@ public final class RequestedPartition {
      * @throws Refused UNKNOWN_TOPIC, with a {@code topic_id}, if no topic has the id
      */
     public static PartitionName of(MetadataImage image, String name, Uuid id, int partition) {
-        if (id.equals(Uuid.ZERO_UUID)) {
-            return new PartitionName(name, partition);
-        }
+        return id.equals(Uuid.ZERO_UUID) ? new PartitionName(name, partition) : of(image, id, partition);
+    }
+
+    /** @throws Refused UNKNOWN_TOPIC, with a {@code topic_id}, if no topic has the id */
+    static PartitionName of(MetadataImage image, Uuid id, int partition) {
         UUID meant = new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits());
         Topic topic = image.topic(meant)
                 .orElseThrow(() -> new Refused(

@@ -210,6 +210,7 @@ public final class FakeReplicas implements ClusterMetadata {
             return new LocatedBatches(LogSlice.of(new BatchSlice(stored, highWatermark)), highWatermark, 0);
         }
 
+        @Override
         public LocatedBatches locateWithin(long offset, int maxBytes) {
             return locate(offset, maxBytes);
         }

@@ -2,6 +2,7 @@ package io.flotilla.broker.kafka.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.broker.kafka.ListenerName;
 import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.metadata.Endpoint;
 import io.flotilla.metadata.FeatureLevels;
@@ -47,7 +48,8 @@ class LeaderHintTest {
     }
 
     private Optional<LeaderHint> hint(int epoch, @Nullable Integer leader) {
-        return LeaderHint.of(image, ORDERS, new NotLeader("not here", epoch, Optional.ofNullable(leader)));
+        return LeaderHint.of(
+                image, ORDERS, new NotLeader("not here", epoch, Optional.ofNullable(leader)), ListenerName.DEFAULT);
     }
 
     @Test

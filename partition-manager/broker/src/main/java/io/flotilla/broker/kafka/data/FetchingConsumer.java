@@ -1,0 +1,34 @@
+package io.flotilla.broker.kafka.data;
+
+import io.flotilla.broker.kafka.ListenerName;
+import io.flotilla.broker.kafka.RequestContext;
+import io.flotilla.thirdparty.kafka.common.message.FetchRequestData;
+
+/**
+ * What a Fetch request says about its sender.
+ *
+ * @param rack its {@code client.rack}, empty if it has none
+ * @param acceptsFollowers whether its version knows that followers serve reads
+ */
+record FetchingConsumer(
+        String clientId, String rack, ListenerName listener, boolean acceptsFollowers, boolean readCommitted) {
+    private static final int VERSION_WITH_RACKS = 11;
+    private static final byte READ_COMMITTED = 1;
+
+    static FetchingConsumer of(FetchRequestData request, RequestContext context) {
+        return new FetchingConsumer(
+                context.clientId(),
+                request.rackId(),
+                context.listener(),
+                context.version() >= VERSION_WITH_RACKS,
+                request.isolationLevel() == READ_COMMITTED);
+    }
+
+    /**
+     * Returns whether it throws if the only batch that it gets has no records. A log ends in such a batch if 0.2.0 removed its
+     * last tombstone, until the next record is appended. Other clients of the same Fetch version need it to reach the end.
+     */
+    boolean failsOnEmptyBatch() {
+        return clientId.startsWith("kafka-python-2.0.");
+    }
+}
