@@ -1,7 +1,18 @@
 package io.flotilla.metadata.core;
 
+import static io.flotilla.metadata.Fixtures.broker;
+import static io.flotilla.metadata.Fixtures.brokerWithRoom;
+import static io.flotilla.metadata.Fixtures.imageAfter;
+import static io.flotilla.metadata.Fixtures.rejected;
+import static io.flotilla.metadata.Fixtures.topic;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.Job;
+import io.flotilla.metadata.MetadataCommand.AssignTargets;
+import io.flotilla.metadata.MetadataCommand.CreateTopic;
+import io.flotilla.metadata.MetadataCommand.FenceBroker;
+import io.flotilla.metadata.MetadataCommand.StartOperation;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome;
 import io.flotilla.metadata.TargetReplicas;
@@ -13,32 +24,21 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static io.flotilla.metadata.Fixtures.broker;
-import static io.flotilla.metadata.Fixtures.brokerWithRoom;
-import static io.flotilla.metadata.Fixtures.imageAfter;
-import static io.flotilla.metadata.Fixtures.rejected;
-import static io.flotilla.metadata.Fixtures.topic;
-import io.flotilla.metadata.MetadataCommand.AlterSettings;
-import io.flotilla.metadata.MetadataCommand.AlterTopicConfig;
-import io.flotilla.metadata.MetadataCommand.CreateTopic;
-import io.flotilla.metadata.MetadataCommand.AddPartitions;
-import io.flotilla.metadata.MetadataCommand.AssignTargets;
-import io.flotilla.metadata.MetadataCommand.DeleteTopic;
-import io.flotilla.metadata.MetadataCommand.UndeleteTopic;
-import io.flotilla.metadata.MetadataCommand.FenceBroker;
-import io.flotilla.metadata.MetadataCommand.StartOperation;
 
 /** Replicas that an operator places. */
 class AssignmentRulesTest {
-    private final MetadataImage cluster = imageAfter(broker(1), broker(2), brokerWithRoom(3, 2)).withFeatureLevel(FeatureLevels.FIFTH);
+    private final MetadataImage cluster =
+            imageAfter(broker(1), broker(2), brokerWithRoom(3, 2)).withFeatureLevel(FeatureLevels.FIFTH);
 
     /** @param assignments such as {@code 1 2|2 1} */
     private static CreateTopic placed(String assignments) {
-        return topic("placed", 0, 0).placedOn(Stream.of(assignments.split("\\|", -1))
-                .map(brokers -> Stream.of(brokers.split(" ", -1)).filter(id -> !id.isEmpty()).map(Integer::valueOf).toList())
-                .toList());
+        return topic("placed", 0, 0)
+                .placedOn(Stream.of(assignments.split("\\|", -1))
+                        .map(brokers -> Stream.of(brokers.split(" ", -1))
+                                .filter(id -> !id.isEmpty())
+                                .map(Integer::valueOf)
+                                .toList())
+                        .toList());
     }
 
     @ParameterizedTest
@@ -52,7 +52,8 @@ class AssignmentRulesTest {
 
     @Test
     void shouldNeedOneBrokerThatIsNotFenced() {
-        MetadataImage fenced = imageAfter(cluster, new FenceBroker(2, cluster.broker(2).orElseThrow().directoryId(), 1));
+        MetadataImage fenced = imageAfter(
+                cluster, new FenceBroker(2, cluster.broker(2).orElseThrow().directoryId(), 1));
 
         assertThat(rejected(fenced, placed("2")).message()).contains("all fenced");
         assertThat(imageAfter(fenced, placed("2 1")).topic("placed")).isPresent();
@@ -70,17 +71,22 @@ class AssignmentRulesTest {
         assertThat(ReassignmentPlanner.in(image).rebalancePreferredLeaders()).isEmpty();
 
         MetadataImage rebalancing = imageAfter(image, new StartOperation(new UUID(1, 1), new Job.Rebalance(), 1));
-        assertThat(ReassignmentPlanner.in(rebalancing).rebalancePreferredLeaders()).isPresent();
+        assertThat(ReassignmentPlanner.in(rebalancing).rebalancePreferredLeaders())
+                .isPresent();
     }
 
     @Test
     void shouldTakeTheReplicationFactorFromAReassignmentOfAllPartitions() {
         MetadataImage image = imageAfter(cluster, topic("t", 2, 1));
         Topic topic = image.topic("t").orElseThrow();
-        List<PeerId> both = Stream.of(2, 1).map(id -> cluster.broker(id).orElseThrow().peerId()).toList();
+        List<PeerId> both = Stream.of(2, 1)
+                .map(id -> cluster.broker(id).orElseThrow().peerId())
+                .toList();
 
-        MetadataImage half = imageAfter(image, new AssignTargets(List.of(new TargetReplicas(topic.partitionId(0), both)), true));
-        MetadataImage whole = imageAfter(half, new AssignTargets(List.of(new TargetReplicas(topic.partitionId(1), both)), true));
+        MetadataImage half =
+                imageAfter(image, new AssignTargets(List.of(new TargetReplicas(topic.partitionId(0), both)), true));
+        MetadataImage whole =
+                imageAfter(half, new AssignTargets(List.of(new TargetReplicas(topic.partitionId(1), both)), true));
 
         assertThat(half.topic("t").orElseThrow()).returns(true, Topic::pinned).returns(1, Topic::replicationFactor);
         assertThat(whole.topic("t").orElseThrow().replicationFactor()).isEqualTo(2);

@@ -1,9 +1,22 @@
 package io.flotilla.metadata.core;
 
+import static io.flotilla.metadata.Fixtures.broker;
+import static io.flotilla.metadata.Fixtures.imageAfter;
+import static io.flotilla.metadata.Fixtures.rejected;
+import static io.flotilla.metadata.Fixtures.topic;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.ImageDelta;
 import io.flotilla.metadata.Limits;
 import io.flotilla.metadata.MetadataCommand;
+import io.flotilla.metadata.MetadataCommand.AddPartitions;
+import io.flotilla.metadata.MetadataCommand.AlterSettings;
+import io.flotilla.metadata.MetadataCommand.AlterTopicConfig;
+import io.flotilla.metadata.MetadataCommand.AssignTargets;
+import io.flotilla.metadata.MetadataCommand.CreateTopic;
+import io.flotilla.metadata.MetadataCommand.DeleteTopic;
+import io.flotilla.metadata.MetadataCommand.UndeleteTopic;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.SettingNames;
 import io.flotilla.metadata.SettingScope;
@@ -23,22 +36,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static io.flotilla.metadata.Fixtures.broker;
-import static io.flotilla.metadata.Fixtures.brokerWithRoom;
-import static io.flotilla.metadata.Fixtures.imageAfter;
-import static io.flotilla.metadata.Fixtures.rejected;
-import static io.flotilla.metadata.Fixtures.topic;
-import io.flotilla.metadata.MetadataCommand.AlterSettings;
-import io.flotilla.metadata.MetadataCommand.AlterTopicConfig;
-import io.flotilla.metadata.MetadataCommand.CreateTopic;
-import io.flotilla.metadata.MetadataCommand.AddPartitions;
-import io.flotilla.metadata.MetadataCommand.AssignTargets;
-import io.flotilla.metadata.MetadataCommand.DeleteTopic;
-import io.flotilla.metadata.MetadataCommand.UndeleteTopic;
-import io.flotilla.metadata.MetadataCommand.FenceBroker;
-import io.flotilla.metadata.MetadataCommand.StartOperation;
 
 /** Run-time settings, and the topic settings that feature level 5 accepts. */
 class SettingRulesTest {
@@ -69,22 +66,38 @@ class SettingRulesTest {
                 forAll("log.retention.ms", "2"),
                 topic("later", 1, 1));
 
-        MetadataImage reverted = imageAfter(changed, new AlterSettings(SettingScope.CLUSTER, Map.of(), Set.of("log.retention.ms")));
+        MetadataImage reverted =
+                imageAfter(changed, new AlterSettings(SettingScope.CLUSTER, Map.of(), Set.of("log.retention.ms")));
 
-        assertThat(Stream.of("own", "brokers", "t", "later").map(name -> retentionOf(changed, name))).containsExactly(1L, 2L, 2L, 2L);
-        assertThat(Stream.of("own", "brokers", "t", "later").map(name -> retentionOf(reverted, name))).containsExactly(1L, 1L, WEEK_MILLIS, WEEK_MILLIS);
+        assertThat(Stream.of("own", "brokers", "t", "later").map(name -> retentionOf(changed, name)))
+                .containsExactly(1L, 2L, 2L, 2L);
+        assertThat(Stream.of("own", "brokers", "t", "later").map(name -> retentionOf(reverted, name)))
+                .containsExactly(1L, 1L, WEEK_MILLIS, WEEK_MILLIS);
     }
 
     @Test
     void shouldGiveEveryBrokerTheSameImageThroughCommandsDeltasAndSnapshots() throws IOException {
         List<MetadataCommand> commands = List.of(
                 forAll("log.retention.ms", "2"),
-                new AlterSettings(SettingScope.broker(1), Map.of(SettingNames.LEADER_THROTTLED_RATE, "5"), Set.of("none")),
-                new AlterSettings(SettingScope.group("g"), Map.of(SettingNames.GROUP_SESSION_TIMEOUT, "50000"), Set.of()),
-                new CreateTopic(new UUID(1, 1), "placed", 1, 1, Map.of("segment.ms", "9"), Set.of("segment.ms"), List.of(List.of(1))),
+                new AlterSettings(
+                        SettingScope.broker(1), Map.of(SettingNames.LEADER_THROTTLED_RATE, "5"), Set.of("none")),
+                new AlterSettings(
+                        SettingScope.group("g"), Map.of(SettingNames.GROUP_SESSION_TIMEOUT, "50000"), Set.of()),
+                new CreateTopic(
+                        new UUID(1, 1),
+                        "placed",
+                        1,
+                        1,
+                        Map.of("segment.ms", "9"),
+                        Set.of("segment.ms"),
+                        List.of(List.of(1))),
                 new AddPartitions("placed", 2, List.of(List.of(1))),
                 new AlterTopicConfig("t", Map.of("segment.bytes", "65536"), Set.of(), Set.of("segment.bytes")),
-                new AssignTargets(List.of(new TargetReplicas(fifth.topic("t").orElseThrow().partitionId(0), List.of(fifth.broker(1).orElseThrow().peerId()))), true),
+                new AssignTargets(
+                        List.of(new TargetReplicas(
+                                fifth.topic("t").orElseThrow().partitionId(0),
+                                List.of(fifth.broker(1).orElseThrow().peerId()))),
+                        true),
                 new DeleteTopic("t", 1, 1_000),
                 forAll("log.retention.ms", "3"),
                 new UndeleteTopic("t"));
@@ -97,7 +110,9 @@ class SettingRulesTest {
 
             assertThat(image.version()).isEqualTo(before.version() + 1);
             assertThat(ImageFormat.decode(ImageFormat.encode(image))).isEqualTo(image);
-            assertThat(DeltaFormat.decode(DeltaFormat.encode(ImageDelta.between(before, image))).applyTo(before)).isEqualTo(image);
+            assertThat(DeltaFormat.decode(DeltaFormat.encode(ImageDelta.between(before, image)))
+                            .applyTo(before))
+                    .isEqualTo(image);
         }
         assertThat(retentionOf(image, "t")).isEqualTo(3);
     }
@@ -119,7 +134,8 @@ class SettingRulesTest {
     @ParameterizedTest
     @CsvSource({
         "max.message.bytes, 2147483647", "max.message.bytes, 0", "segment.bytes, 2147483647", "segment.bytes, 1048576",
-        "retention.bytes, -2", "min.insync.replicas, 7", "unclean.leader.election.enable, true", "message.timestamp.type, LogAppendTime"
+        "retention.bytes, -2", "min.insync.replicas, 7", "unclean.leader.election.enable, true",
+                "message.timestamp.type, LogAppendTime"
     })
     void shouldAcceptWhatKafkaAcceptsFromTheFifthLevel(String key, String value) {
         Topic topic = imageAfter(fifth, forTopic(key, value)).topic("t").orElseThrow();
@@ -132,12 +148,21 @@ class SettingRulesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "compression.type, none", "compression.gzip.level, 0", "flush.messages, 0", "flush.ms, 9223372036854775808",
-        "index.interval.bytes, 2147483648", "min.insync.replicas, 0", "leader.replication.throttled.replicas, x"
+        "compression.type, none",
+        "compression.gzip.level, 0",
+        "flush.messages, 0",
+        "flush.ms, 9223372036854775808",
+        "index.interval.bytes, 2147483648",
+        "min.insync.replicas, 0",
+        "leader.replication.throttled.replicas, x"
     })
     void shouldRejectWhatKafkaRejectsOnlyFromTheFifthLevel(String key, String value) {
         assertThat(rejected(fifth, forTopic(key, value)).message()).contains(key, value);
-        assertThat(imageAfter(fourth, forTopic(key, value)).topic("t").orElseThrow().config()).containsEntry(key, value);
+        assertThat(imageAfter(fourth, forTopic(key, value))
+                        .topic("t")
+                        .orElseThrow()
+                        .config())
+                .containsEntry(key, value);
     }
 
     @ParameterizedTest
@@ -156,8 +181,12 @@ class SettingRulesTest {
     void shouldRejectSettingsWithoutAnOwnerOrBelowTheFifthLevel() {
         Map<String, String> rate = Map.of(SettingNames.LEADER_THROTTLED_RATE, "1");
 
-        assertThat(rejected(fifth, new AlterSettings(SettingScope.broker(2), rate, Set.of())).message()).contains("broker 2");
-        assertThat(rejected(fifth, new AlterSettings(SettingScope.group("g"), rate, Set.of())).message()).contains("groups have no setting");
+        assertThat(rejected(fifth, new AlterSettings(SettingScope.broker(2), rate, Set.of()))
+                        .message())
+                .contains("broker 2");
+        assertThat(rejected(fifth, new AlterSettings(SettingScope.group("g"), rate, Set.of()))
+                        .message())
+                .contains("groups have no setting");
         assertThat(rejected(fourth, forAll("log.retention.ms", "1")).message()).contains("flotilla cluster upgrade");
     }
 
@@ -167,11 +196,16 @@ class SettingRulesTest {
         int perCommand = Limits.RUNTIME_SETTINGS_MAX / 2;
 
         for (int round = 0; round < 20; round++) {
-            Map<String, String> set = IntStream.range(round * perCommand, (round + 1) * perCommand).boxed().collect(Collectors.toMap(number -> "name." + number, number -> "1"));
-            image = Transition.apply(image, new AlterSettings(SettingScope.CLUSTER, set, Set.of())).image();
+            Map<String, String> set = IntStream.range(round * perCommand, (round + 1) * perCommand)
+                    .boxed()
+                    .collect(Collectors.toMap(number -> "name." + number, number -> "1"));
+            image = Transition.apply(image, new AlterSettings(SettingScope.CLUSTER, set, Set.of()))
+                    .image();
         }
 
         assertThat(image.settings().size()).isEqualTo(Limits.RUNTIME_SETTINGS_MAX);
-        assertThat(rejected(fifth, forAll("name", "x".repeat(10 * Limits.RUNTIME_SETTING_LENGTH_MAX))).message()).contains("255 at most");
+        assertThat(rejected(fifth, forAll("name", "x".repeat(10 * Limits.RUNTIME_SETTING_LENGTH_MAX)))
+                        .message())
+                .contains("255 at most");
     }
 }
