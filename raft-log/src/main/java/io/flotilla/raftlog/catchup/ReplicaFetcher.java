@@ -32,6 +32,10 @@ public final class ReplicaFetcher implements AutoCloseable {
     private final ReplicaSource source;
     private final CatchUpSettings settings;
     private final ScheduledThreadPoolExecutor threads;
+
+    /** Throttled fetches have their own threads, so that a slow reassignment does not delay a repair. */
+    private final ScheduledThreadPoolExecutor throttledThreads;
+
     private final Object throttlerLock = new Object();
     private final Throttler throttler;
     private final AtomicLong fetchedBytes = new AtomicLong();
@@ -44,9 +48,14 @@ public final class ReplicaFetcher implements AutoCloseable {
         this.source = source;
         this.settings = settings;
         this.throttler = new Throttler(settings.bytesPerSecond(), System.nanoTime());
+        this.threads = threads("flotilla-catch-up-", settings.fetchesMax());
+        this.throttledThreads = threads("flotilla-catch-up-throttled-", settings.fetchesMax());
+    }
+
+    private static ScheduledThreadPoolExecutor threads(String prefix, int count) {
         AtomicInteger number = new AtomicInteger();
-        this.threads = new ScheduledThreadPoolExecutor(settings.fetchesMax(), task -> {
-            Thread thread = new Thread(task, "flotilla-catch-up-" + number.getAndIncrement());
+        return new ScheduledThreadPoolExecutor(count, task -> {
+            Thread thread = new Thread(task, prefix + number.getAndIncrement());
             thread.setDaemon(true);
             return thread;
         });
@@ -104,7 +113,8 @@ public final class ReplicaFetcher implements AutoCloseable {
         @SuppressWarnings("FutureReturnValueIgnored") // failures are reported through the result
         void schedule(long delayMillis) {
             try {
-                threads.schedule(this::attempt, delayMillis, TimeUnit.MILLISECONDS);
+                (source.isThrottled(request.group()) ? throttledThreads : threads)
+                        .schedule(this::attempt, delayMillis, TimeUnit.MILLISECONDS);
             } catch (RejectedExecutionException stopped) {
                 result.completeExceptionally(stopped);
             }
@@ -172,9 +182,11 @@ public final class ReplicaFetcher implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        throttledThreads.shutdownNow();
         threads.shutdownNow(); // a fetch may be waiting for a response; its partial files are as valid as after a crash
         try {
-            if (!threads.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!threads.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    || !throttledThreads.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new IllegalStateException("fetching replicas did not end within " + CLOSE_TIMEOUT);
             }
         } catch (InterruptedException interrupted) {

@@ -33,6 +33,11 @@ public interface ReplicaSource {
         return Map.of();
     }
 
+    /** Returns whether an operator has limited the rate at which this group's files are copied. Does not block. */
+    default boolean isThrottled(GroupId group) {
+        return false;
+    }
+
     /** One member's checkpoint, which stays valid while that member continues to append. */
     interface Offer {
         ReplicaManifest manifest();

@@ -30,4 +30,12 @@ public interface CatchUp {
      * the durable position, the member's own log need not reach it.
      */
     LogPosition fetchedPosition() throws IOException;
+
+    /**
+     * Returns whether a new member should start from a snapshot even if the leader's log has all entries. A fetch can be
+     * throttled; the log cannot, because commits may depend on it. Must not block.
+     */
+    default boolean prefersSnapshot() {
+        return false;
+    }
 }

@@ -34,6 +34,10 @@ public final class InstallSnapshotFetcher {
     @GuardedBy("this")
     private boolean fetching;
 
+    /** Whether this new member has chosen a snapshot over the log. It keeps to that, so that no fetched byte is wasted. */
+    @GuardedBy("this")
+    private boolean startsFromSnapshot;
+
     /** The future that Ratis is waiting for. */
     @GuardedBy("this")
     private @Nullable CompletableFuture<@Nullable TermIndex> pending;
@@ -52,10 +56,11 @@ public final class InstallSnapshotFetcher {
      * @return the position to install, or null if the leader's log is sufficient
      */
     public synchronized CompletableFuture<@Nullable TermIndex> onInstallSnapshot(long firstAvailable, long applied) {
-        if (firstAvailable <= 0 || applied >= firstAvailable) {
+        startsFromSnapshot = applied < 0 && (startsFromSnapshot || catchUp.prefersSnapshot());
+        if (!startsFromSnapshot && (firstAvailable <= 0 || applied >= firstAvailable)) {
             return CompletableFuture.completedFuture(null); // a new member always gets one InstallSnapshot
         }
-        if (fetched.index() >= firstAvailable) {
+        if (!fetched.isNone() && fetched.index() >= firstAvailable) {
             return CompletableFuture.completedFuture(TermIndex.valueOf(fetched.term(), fetched.index()));
         }
         if (!fetching) {
