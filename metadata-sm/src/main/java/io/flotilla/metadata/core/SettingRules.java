@@ -10,7 +10,6 @@ import io.flotilla.metadata.RuntimeSettings;
 import io.flotilla.metadata.SettingNames;
 import io.flotilla.metadata.SettingScope;
 import io.flotilla.protocol.error.ErrorCode;
-import java.math.BigInteger;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -99,7 +98,7 @@ final class SettingRules {
 
     private static Optional<String> faultOfNumber(String name, String value, long min, long max) {
         boolean valid = COUNT.matcher(value).matches()
-                && new BigInteger(value).compareTo(BigInteger.valueOf(max)) <= 0
+                && Long.compareUnsigned(Long.parseUnsignedLong(value), max) <= 0
                 && Long.parseLong(value) >= min;
         return valid
                 ? Optional.empty()
