@@ -27,6 +27,7 @@ import io.flotilla.broker.peer.ReplicaFilesHandler;
 import io.flotilla.broker.peer.ReplicaStatesHandler;
 import io.flotilla.broker.peer.ReplicaSurvey;
 import io.flotilla.broker.peer.VoterContacts;
+import io.flotilla.broker.throttle.ReplicationThrottle;
 import io.flotilla.broker.voter.LocalVoter;
 import io.flotilla.broker.voter.MetadataRole;
 import io.flotilla.manager.DiskReporter;
@@ -146,9 +147,10 @@ final class ClusterMember implements AutoCloseable {
                     directory.path(),
                     StorageSettings.DEFAULT.withRetentionCheckInterval(config.retentionCheckInterval()),
                     clock,
-                    new RemoteReplicas(groupBrokers, peerClient),
+                    new RemoteReplicas(groupBrokers, peerClient, throttle(ReplicationThrottle.Side.FOLLOWER)),
                     config.catchUp().files()));
-            internal.serve(own(new ReplicaFilesHandler(membership.clusterId(), partitions.exports())));
+            internal.serve(own(new ReplicaFilesHandler(
+                    membership.clusterId(), partitions.exports(), throttle(ReplicationThrottle.Side.LEADER))));
             internal.serve(new DescribeMemberHandler(membership.clusterId(), partitions::statistics));
             internal.serve(new HighWatermarksHandler(membership.clusterId(), partitions::find, System::nanoTime));
             internal.serve(new LeaderRequestHandler(membership.clusterId(), partitions::find));
@@ -156,6 +158,7 @@ final class ClusterMember implements AutoCloseable {
             internal.serve(new ReplicaStatesHandler(membership.clusterId(), partitions));
             this.metadata = role.metadata();
             groupBrokers.attach(metadata::image);
+            internal.serveImages(metadata);
             this.disk = own(DiskMonitor.start(
                     directory.path(),
                     config.disk().reserveBytes(),
@@ -211,6 +214,10 @@ final class ClusterMember implements AutoCloseable {
         return resource;
     }
 
+    private ReplicationThrottle throttle(ReplicationThrottle.Side side) {
+        return new ReplicationThrottle(side, config.nodeId(), groupBrokers::image, System::nanoTime);
+    }
+
     private ClusterClock openClock() throws IOException {
         ClockFile file = own(ClockFile.open(directory.path()));
         long millis = ClockFile.INTERVAL.toMillis();
@@ -261,6 +268,7 @@ final class ClusterMember implements AutoCloseable {
         RaftSettings.Transport plain = RaftSettings.Transport.DEFAULT
                 .withKind(config.raftTransport())
                 .withRealm(membership.clusterId())
+                .withAnnouncesCommits(config.rackAwareReads())
                 .withLinks(network.raft());
         HostPort bound = config.listeners().internal();
         return RaftSettings.in(directory.path().resolve("raft"))

@@ -11,6 +11,7 @@ import io.flotilla.broker.grpc.admin.ControlRequests;
 import io.flotilla.broker.grpc.admin.OperationEndpoint;
 import io.flotilla.broker.grpc.admin.PartitionEndpoint;
 import io.flotilla.broker.grpc.admin.PartitionRecovery;
+import io.flotilla.broker.grpc.admin.SettingsEndpoint;
 import io.flotilla.broker.grpc.admin.TopicChanges;
 import io.flotilla.broker.grpc.admin.TopicDescriptions;
 import io.flotilla.broker.grpc.admin.TopicEndpoint;
@@ -33,6 +34,7 @@ import io.flotilla.broker.peer.PeerClient;
 import io.flotilla.broker.peer.ReplicaSurvey;
 import io.flotilla.broker.produce.ByteBudget;
 import io.flotilla.broker.service.DataServices;
+import io.flotilla.broker.settings.SettingsAdmin;
 import io.flotilla.protocol.address.HostPort;
 import io.flotilla.raftlog.partition.replica.PartitionHost;
 import io.grpc.BindableService;
@@ -236,7 +238,8 @@ public final class GrpcListener implements AutoCloseable {
                 executor,
                 timer,
                 limits.readStreamPartitionsMax()));
-        TopicChanges changes = new TopicChanges(metadata, config.topicDefaults(), Clock.systemUTC(), executor);
+        TopicChanges changes =
+                new TopicChanges(config.nodeId(), metadata, config.topicDefaults(), Clock.systemUTC(), executor);
         serve.accept(new TopicEndpoint(
                 metadata,
                 services.replicas(),
@@ -251,6 +254,8 @@ public final class GrpcListener implements AutoCloseable {
         serve.accept(new ClusterEndpoint(config.nodeId(), metadata, partitions::all, requests, errors, executor));
         serve.accept(
                 new PartitionEndpoint(requests, new PartitionRecovery(requests, peerClient, survey), errors, executor));
+        serve.accept(
+                new SettingsEndpoint(config.nodeId(), metadata, new SettingsAdmin(config, metadata), errors, executor));
         serve.accept(new OperationEndpoint(requests, errors, executor));
         serve.accept(new GroupEndpoint(groups, Clock.systemUTC(), errors, streams, executor));
         serve.accept(new AccessEndpoint(security.admin(), errors, executor));

@@ -6,6 +6,7 @@ import io.flotilla.raftlog.partition.Partition.Listening;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** Waits until this broker's image contains a change, which gives callers read-your-writes consistency. */
 public final class ImageAwaiter {
@@ -16,9 +17,15 @@ public final class ImageAwaiter {
      * either way.
      */
     public static CompletableFuture<MetadataImage> atLeast(ClusterMetadata metadata, long version, Duration atMost) {
+        return until(metadata, image -> image.version() >= version, atMost);
+    }
+
+    /** Completes when an image fulfills a condition, or after the timeout, with the newest image. */
+    public static CompletableFuture<MetadataImage> until(
+            ClusterMetadata metadata, Predicate<MetadataImage> condition, Duration atMost) {
         CompletableFuture<MetadataImage> reached = new CompletableFuture<>();
         Listening listening = metadata.listen(image -> {
-            if (image.version() >= version) {
+            if (condition.test(image)) {
                 reached.complete(image);
             }
         });

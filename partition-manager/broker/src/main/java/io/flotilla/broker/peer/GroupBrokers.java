@@ -51,7 +51,7 @@ public final class GroupBrokers {
     }
 
     /** Returns the image, for brokers' addresses and the cluster id. */
-    MetadataImage image() {
+    public MetadataImage image() {
         return image.get();
     }
 
@@ -71,6 +71,11 @@ public final class GroupBrokers {
             brokers.remove(self);
         }
         return brokers;
+    }
+
+    /** Returns whether this broker is to have a replica of the partition that a group replicates. */
+    boolean isAssignedHere(GroupId group) {
+        return assignmentOf(group).filter(assigned -> assigned.isOn(self)).isPresent();
     }
 
     boolean isMetadata(GroupId group) {

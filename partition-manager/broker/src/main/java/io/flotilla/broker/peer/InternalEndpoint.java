@@ -5,6 +5,8 @@ import io.flotilla.broker.concurrent.OpenStreams;
 import io.flotilla.broker.config.BrokerConfig;
 import io.flotilla.broker.identity.DataDirectory;
 import io.flotilla.broker.identity.Identity;
+import io.flotilla.broker.internal.v1.AwaitImageRequest;
+import io.flotilla.broker.internal.v1.AwaitImageResponse;
 import io.flotilla.broker.internal.v1.ChangePeerRequest;
 import io.flotilla.broker.internal.v1.ChangePeerResponse;
 import io.flotilla.broker.internal.v1.ClusterMembership;
@@ -38,7 +40,9 @@ import io.flotilla.broker.internal.v1.ReadReplicaStatesResponse;
 import io.flotilla.broker.internal.v1.ReadSegmentRequest;
 import io.flotilla.broker.internal.v1.ReadSegmentResponse;
 import io.flotilla.broker.internal.v1.Voter;
+import io.flotilla.broker.metadata.ImageAwaiter;
 import io.flotilla.broker.metadata.VoterMetadata;
+import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.metadata.MetadataCommand;
 import io.flotilla.metadata.store.CommandFormat;
 import io.flotilla.metadata.store.OutcomeFormat;
@@ -51,6 +55,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -66,6 +71,9 @@ import org.jspecify.annotations.Nullable;
  * once its handler is installed.
  */
 public final class InternalEndpoint extends InternalServiceImplBase {
+    /** How long AwaitImage waits. It is below the caller's deadline. */
+    private static final Duration IMAGE_WAIT_MAX = Duration.ofMillis(1_500);
+
     private final BrokerConfig config;
     private final DataDirectory directory;
     private final Executor executor;
@@ -80,6 +88,7 @@ public final class InternalEndpoint extends InternalServiceImplBase {
     private volatile @Nullable ReplicaStatesHandler states;
     private volatile @Nullable DescribeVotersHandler voters;
     private volatile @Nullable LeaderRequestHandler leaders;
+    private volatile @Nullable ClusterMetadata images;
     private volatile @Nullable Consumer<PeerId> heartbeats;
     private volatile Supplier<OptionalLong> steadyTime = OptionalLong::empty;
 
@@ -137,6 +146,11 @@ public final class InternalEndpoint extends InternalServiceImplBase {
     /** Starts serving ReadReplicaStates. */
     public void serve(ReplicaStatesHandler reported) {
         states = reported;
+    }
+
+    /** Starts serving AwaitImage. */
+    public void serveImages(ClusterMetadata metadata) {
+        images = metadata;
     }
 
     /** Starts serving ReadHighWatermarks. */
@@ -303,6 +317,18 @@ public final class InternalEndpoint extends InternalServiceImplBase {
     @Override
     public void handOver(HandOverRequest request, StreamObserver<HandOverResponse> observer) {
         respond(observer, () -> opened(leaders).transferLeadership(request));
+    }
+
+    @Override
+    public void awaitImage(AwaitImageRequest request, StreamObserver<AwaitImageResponse> observer) {
+        respond(observer, () -> {
+            ClusterMetadata metadata = opened(images);
+            InternalRequests.requireCluster(metadata.image().clusterId(), request.getClusterId());
+            return ImageAwaiter.atLeast(metadata, request.getVersion(), IMAGE_WAIT_MAX)
+                    .thenApply(image -> AwaitImageResponse.newBuilder()
+                            .setVersion(image.version())
+                            .build());
+        });
     }
 
     private ChangePeerHandler peerChanges() {

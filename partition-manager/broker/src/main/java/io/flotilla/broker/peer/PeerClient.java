@@ -5,6 +5,8 @@ import io.flotilla.broker.group.PartitionOffsets;
 import io.flotilla.broker.group.RecordPosition;
 import io.flotilla.broker.health.ReplicaState;
 import io.flotilla.broker.identity.VoterContact;
+import io.flotilla.broker.internal.v1.AwaitImageRequest;
+import io.flotilla.broker.internal.v1.AwaitImageResponse;
 import io.flotilla.broker.internal.v1.ChangePeerRequest;
 import io.flotilla.broker.internal.v1.ChangePeerResponse;
 import io.flotilla.broker.internal.v1.DescribeMemberRequest;
@@ -343,6 +345,25 @@ public final class PeerClient implements AutoCloseable {
                         MEMBER_DEADLINE,
                         (stub, unaryObserver) -> stub.readHighWatermarks(request, unaryObserver))
                 .thenApply(response -> HighWatermarksHandler.known(request, response));
+    }
+
+    /**
+     * Waits up to two seconds until a broker has this image or a later one.
+     *
+     * @return whether it has; false also if it does not respond
+     */
+    public CompletableFuture<Boolean> awaitImage(int brokerId, MetadataImage image) {
+        AwaitImageRequest request = AwaitImageRequest.newBuilder()
+                .setClusterId(image.clusterId())
+                .setVersion(image.version())
+                .build();
+        return this.<AwaitImageResponse>call(
+                        brokerId,
+                        image,
+                        MEMBER_DEADLINE,
+                        (stub, unaryObserver) -> stub.awaitImage(request, unaryObserver))
+                .thenApply(response -> response.getVersion() >= image.version())
+                .exceptionally(noResponse -> false);
     }
 
     /** Asks the metadata leader for the replication progress of the voters. */

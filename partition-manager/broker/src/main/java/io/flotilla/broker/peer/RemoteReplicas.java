@@ -1,14 +1,18 @@
 package io.flotilla.broker.peer;
 
+import io.flotilla.broker.throttle.ReplicationThrottle;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.raftlog.catchup.ReplicaDigests;
 import io.flotilla.raftlog.catchup.ReplicaManifest;
 import io.flotilla.raftlog.catchup.ReplicaSource;
 import io.flotilla.raftlog.raft.GroupId;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,10 +24,18 @@ import org.slf4j.LoggerFactory;
 public final class RemoteReplicas implements ReplicaSource {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteReplicas.class);
 
+    /** How often and at what interval a source is asked for the checkpoint that it is writing. */
+    private static final int CHECKPOINT_POLLS_MAX = 50;
+
+    private static final Duration CHECKPOINT_POLL_INTERVAL = Duration.ofMillis(100);
+
     private final GroupBrokers brokers;
     private final PeerClient peerClient;
+    private final ReplicationThrottle throttle;
 
-    public RemoteReplicas(GroupBrokers brokers, PeerClient peerClient) {
+    /** @param throttle of this broker's fetches */
+    public RemoteReplicas(GroupBrokers brokers, PeerClient peerClient, ReplicationThrottle throttle) {
+        this.throttle = throttle;
         this.brokers = brokers;
         this.peerClient = peerClient;
     }
@@ -34,7 +46,9 @@ public final class RemoteReplicas implements ReplicaSource {
         for (int broker : brokers.of(group)) {
             try {
                 MetadataImage known = brokers.image();
-                ByteBuffer manifest = BlockingCalls.await(peerClient.describeReplica(broker, known, group, minIndex));
+                ByteBuffer manifest = isThrottled(group)
+                        ? currentManifest(broker, known, group, minIndex)
+                        : BlockingCalls.await(peerClient.describeReplica(broker, known, group, minIndex));
                 return new RemoteOffer(broker, known, group, ReplicaManifest.decode(manifest));
             } catch (IOException unavailable) {
                 unavailable.addSuppressed(refusal);
@@ -42,6 +56,39 @@ public final class RemoteReplicas implements ReplicaSource {
             }
         }
         throw refusal;
+    }
+
+    /** Waits for a checkpoint of all that the source has now, because the entries after it are not throttled. */
+    private ByteBuffer currentManifest(int broker, MetadataImage known, GroupId group, long minIndex)
+            throws IOException {
+        long index = Math.max(
+                minIndex,
+                BlockingCalls.await(peerClient.describeMember(broker, known, group))
+                        .getLastIndex());
+        for (int poll = 1; ; poll++) {
+            try {
+                return BlockingCalls.await(peerClient.describeReplica(broker, known, group, index));
+            } catch (IOException notYet) {
+                if (poll == CHECKPOINT_POLLS_MAX) {
+                    throw notYet;
+                }
+                pause(CHECKPOINT_POLL_INTERVAL);
+            }
+        }
+    }
+
+    private static void pause(Duration duration) throws InterruptedIOException {
+        try {
+            TimeUnit.NANOSECONDS.sleep(duration.toNanos());
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while waiting to fetch a replica");
+        }
+    }
+
+    @Override
+    public boolean isThrottled(GroupId group) {
+        return throttle.limits(group);
     }
 
     @Override
@@ -79,7 +126,13 @@ public final class RemoteReplicas implements ReplicaSource {
 
         @Override
         public ByteBuffer read(long baseOffset, int position, int length) throws IOException {
-            return BlockingCalls.await(peerClient.readSegment(broker, known, group, baseOffset, position, length));
+            if (isThrottled(group) && !brokers.isAssignedHere(group)) { // the rest of the file could take hours
+                throw new Gone("the reassignment of group " + group + " to this broker was canceled");
+            }
+            ReplicationThrottle.Grant grant = throttle.reserve(group, length);
+            pause(grant.delay());
+            return BlockingCalls.await(
+                    peerClient.readSegment(broker, known, group, baseOffset, position, grant.bytes()));
         }
 
         @Override

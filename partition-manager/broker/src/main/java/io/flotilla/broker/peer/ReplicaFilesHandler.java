@@ -7,6 +7,7 @@ import io.flotilla.broker.internal.v1.DescribeSegmentsRequest;
 import io.flotilla.broker.internal.v1.DescribeSegmentsResponse;
 import io.flotilla.broker.internal.v1.ReadSegmentRequest;
 import io.flotilla.broker.internal.v1.ReadSegmentResponse;
+import io.flotilla.broker.throttle.ReplicationThrottle;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.raftlog.catchup.ReplicaSource;
@@ -34,9 +35,12 @@ public final class ReplicaFilesHandler implements AutoCloseable {
 
     private final String clusterId;
     private final ReplicaExports exports;
+    private final ReplicationThrottle throttle;
     private final ThreadPoolExecutor threads;
 
-    public ReplicaFilesHandler(String clusterId, ReplicaExports exports) {
+    /** @param throttle of what this broker sends */
+    public ReplicaFilesHandler(String clusterId, ReplicaExports exports, ReplicationThrottle throttle) {
+        this.throttle = throttle;
         this.clusterId = clusterId;
         this.exports = exports;
         AtomicInteger number = new AtomicInteger();
@@ -70,10 +74,16 @@ public final class ReplicaFilesHandler implements AutoCloseable {
                     "cannot read " + request.getLength() + " bytes from byte " + request.getPosition() + " of segment "
                             + request.getBaseOffset() + "; ask for 1 to " + LENGTH_MAX);
         }
-        return run(() -> ReadSegmentResponse.newBuilder()
+        ReplicationThrottle.Grant grant = throttle.reserve(group, request.getLength());
+        Work<ReadSegmentResponse> read = () -> ReadSegmentResponse.newBuilder()
                 .setData(UnsafeByteOperations.unsafeWrap(
-                        exports.read(group, request.getBaseOffset(), request.getPosition(), request.getLength())))
-                .build());
+                        exports.read(group, request.getBaseOffset(), request.getPosition(), grant.bytes())))
+                .build();
+        return grant.delay().isZero()
+                ? run(read)
+                : new CompletableFuture<Work<ReadSegmentResponse>>()
+                        .completeOnTimeout(read, grant.delay().toNanos(), TimeUnit.NANOSECONDS)
+                        .thenCompose(this::run);
     }
 
     DescribeSegmentsResponse digests(DescribeSegmentsRequest request) {

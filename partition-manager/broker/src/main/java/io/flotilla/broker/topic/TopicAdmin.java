@@ -11,6 +11,7 @@ import io.flotilla.metadata.MetadataCommand.DeleteTopic;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome;
 import io.flotilla.metadata.Result;
+import io.flotilla.metadata.SettingScope;
 import io.flotilla.metadata.TextSetting;
 import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.TopicConfig;
@@ -23,12 +24,15 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Builds and submits the commands that change topics, adding this broker's defaults and timestamps. A future completes when this
@@ -40,13 +44,22 @@ public final class TopicAdmin {
     /** How long a response waits for the change to reach this broker's image. */
     private static final Duration LOCAL_APPLY_TIMEOUT = Duration.ofSeconds(5);
 
+    private final int self;
     private final ClusterMetadata metadata;
     private final TopicDefaults defaults;
     private final Clock clock;
     private final Executor executor;
 
-    /** @param clock stamps commands */
     public TopicAdmin(ClusterMetadata metadata, TopicDefaults defaults, Clock clock, Executor executor) {
+        this(-1, metadata, defaults, clock, executor);
+    }
+
+    /**
+     * @param self this broker's id
+     * @param clock stamps commands
+     */
+    public TopicAdmin(int self, ClusterMetadata metadata, TopicDefaults defaults, Clock clock, Executor executor) {
+        this.self = self;
         this.metadata = metadata;
         this.defaults = defaults;
         this.clock = clock;
@@ -64,12 +77,15 @@ public final class TopicAdmin {
      */
     public CreateTopic creation(
             UUID id, String name, int partitionCount, int replicationFactor, Map<String, String> config) {
+        Map<String, String> completed = completed(config);
         return new CreateTopic(
                 id,
                 name,
                 partitionCount == 0 ? defaults.partitionCount() : partitionCount,
                 replicationFactor == 0 ? defaults.replicationFactor() : replicationFactor,
-                completed(config));
+                completed,
+                brokerKeysIn(completed, config),
+                List.of());
     }
 
     /** Broker defaults that differ from the cluster's are stored with the topic, because all replicas must agree on them. */
@@ -79,14 +95,32 @@ public final class TopicAdmin {
         return config;
     }
 
+    /** Returns the names of the values that this broker has added. Below feature level 5 they count as the topic's own. */
+    private Set<String> brokerKeysIn(Map<String, String> completed, Map<String, String> written) {
+        return metadata.image().featureLevel() < FeatureLevels.FIFTH
+                ? Set.of()
+                : completed.keySet().stream()
+                        .filter(key -> !written.containsKey(key))
+                        .collect(Collectors.toSet());
+    }
+
     /** Converts values such as {@code 7d} and {@code 128MiB} to numbers. Unknown settings are left for the metadata to reject. */
     private static Map<String, String> inNumbers(Map<String, String> written) {
         Map<String, String> numbers = new HashMap<>(written);
-        numbers.replaceAll((key, value) -> TopicConfig.ofKey(key)
+        numbers.replaceAll(TopicAdmin::normalize);
+        return numbers;
+    }
+
+    /**
+     * Returns the stored form of a topic setting's value.
+     *
+     * @throws Refused INVALID_CONFIG if it cannot be parsed
+     */
+    public static String normalize(String key, String value) {
+        return TopicConfig.ofKey(key)
                 .map(setting -> Long.toString(numberIn(setting, value)))
                 .or(() -> TextSetting.ofKey(key).map(setting -> setting.normalize(value)))
-                .orElse(value));
-        return numbers;
+                .orElse(value);
     }
 
     private static long numberIn(TopicConfig setting, String value) {
@@ -117,6 +151,7 @@ public final class TopicAdmin {
                 different.put(setting.key(), Long.toString(value));
             }
         });
+        different.putAll(metadata.image().settings().topicDefaults(SettingScope.broker(self)));
         return different;
     }
 
@@ -134,7 +169,7 @@ public final class TopicAdmin {
                 set.put(key, value);
             }
         });
-        return new AlterTopicConfig(topic, set, remove);
+        return new AlterTopicConfig(topic, set, remove, brokerKeysIn(set, wanted));
     }
 
     /** Drops settings that have no effect, while the cluster's feature level is too low to store them. */
@@ -142,7 +177,7 @@ public final class TopicAdmin {
         Map<String, String> left = new HashMap<>(wanted);
         if (metadata.image().featureLevel() < FeatureLevels.THIRD) {
             wanted.forEach((key, value) -> TextSetting.ofKey(key)
-                    .filter(setting -> setting.effect() == TextSetting.Effect.IN_FORCE
+                    .filter(setting -> TopicConfig.keys().contains(key)
                             ? value.equals(setting.defaultValue())
                             : setting.validate(value, replicationFactor).isEmpty())
                     .ifPresent(setting -> left.remove(key)));
@@ -150,8 +185,23 @@ public final class TopicAdmin {
         return left;
     }
 
-    /** Builds the command that deletes a topic, without a grace period if {@code now} is true. */
+    /** Returns why this broker deletes no topics, if it does not. */
+    public Optional<String> deletionRefusal() {
+        return defaults.deletionEnabled()
+                ? Optional.empty()
+                : Optional.of(
+                        "topic deletion is disabled on broker " + self + "; restart it with delete.topic.enable=true");
+    }
+
+    /**
+     * Builds the command that deletes a topic, without a grace period if {@code now} is true.
+     *
+     * @throws Refused INVALID_REQUEST with {@code delete.topic.enable=false}
+     */
     public DeleteTopic deletion(String topic, boolean now) {
+        deletionRefusal().ifPresent(reason -> {
+            throw new Refused(ErrorCode.INVALID_REQUEST, reason, Map.of("topic", topic));
+        });
         long graceMillis = now ? 0 : defaults.deleteGrace().toMillis();
         return new DeleteTopic(topic, clock.millis(), graceMillis);
     }

@@ -3,6 +3,8 @@ package io.flotilla.broker.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.broker.internal.v1.DescribeReplicaRequest;
+import io.flotilla.broker.throttle.ReplicationThrottle;
+import io.flotilla.metadata.MetadataImage;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.raftlog.partition.replica.ReplicaExports;
@@ -29,7 +31,14 @@ class ReplicaFilesHandlerTest {
         List<CompletableFuture<ErrorCode>> errors = new ArrayList<>();
 
         try (ReplicaExports exports = withoutReplicas(released);
-                ReplicaFilesHandler served = new ReplicaFilesHandler("c", exports)) {
+                ReplicaFilesHandler served = new ReplicaFilesHandler(
+                        "c",
+                        exports,
+                        new ReplicationThrottle(
+                                ReplicationThrottle.Side.LEADER,
+                                1,
+                                () -> MetadataImage.empty("c"),
+                                System::nanoTime))) {
             for (int number = 0; number < 10 * ACCEPTED; number++) {
                 errors.add(served.describe(request).handle((response, failure) -> ((Refused) failure).code()));
             }

@@ -39,11 +39,12 @@ public final class TopicChanges {
     private final TopicAdmin admin;
 
     /**
+     * @param self this broker's id
      * @param clock stamps commands
      */
-    public TopicChanges(ClusterMetadata metadata, TopicDefaults defaults, Clock clock, Executor executor) {
+    public TopicChanges(int self, ClusterMetadata metadata, TopicDefaults defaults, Clock clock, Executor executor) {
         this.metadata = metadata;
-        this.admin = new TopicAdmin(metadata, defaults, clock, executor);
+        this.admin = new TopicAdmin(self, metadata, defaults, clock, executor);
     }
 
     CompletableFuture<Topic> create(CreateTopicRequest request) {

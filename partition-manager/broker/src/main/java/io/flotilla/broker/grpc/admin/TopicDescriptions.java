@@ -65,8 +65,14 @@ public final class TopicDescriptions {
                 .setName(topic.name())
                 .setTopicId(topic.idText())
                 .setReplicationFactor(topic.replicationFactor())
-                .putAllConfig(topic.config())
-                .putAllDefaults(TopicConfig.defaultsFor(topic.config()));
+                .putAllDefaults(TopicConfig.defaultsFor(topic.effectiveConfig()));
+        topic.effectiveConfig().forEach((key, value) -> {
+            if (topic.layers().isInherited(key)) {
+                description.putDefaults(key, value);
+            } else {
+                description.putConfig(key, value);
+            }
+        });
         topic.partitions()
                 .forEach(assignment -> description.addPartitions(
                         describe(assignment, PartitionStatus.of(image, topic, assignment, reports))));

@@ -31,6 +31,7 @@ import io.flotilla.protocol.v1.OperationServiceGrpc;
 import io.flotilla.protocol.v1.PartitionServiceGrpc;
 import io.flotilla.protocol.v1.PlanTopicChangeRequest;
 import io.flotilla.protocol.v1.ProducerServiceGrpc;
+import io.flotilla.protocol.v1.SettingsServiceGrpc;
 import io.flotilla.protocol.v1.TopicPartition;
 import io.flotilla.protocol.v1.TopicServiceGrpc;
 import java.io.IOException;
@@ -190,6 +191,10 @@ public final class RequiredPermissions {
                 .of(ClusterServiceGrpc.getDecommissionBrokerMethod(), onCluster(ALTER))
                 .of(ClusterServiceGrpc.getRebalanceClusterMethod(), onCluster(ALTER))
                 .of(ClusterServiceGrpc.getUpgradeClusterMethod(), onCluster(ALTER))
+                .of(SettingsServiceGrpc.getListSettingsMethod(), onCluster(DESCRIBE_CONFIGS))
+                .of(SettingsServiceGrpc.getAlterSettingsMethod(), onCluster(ALTER_CONFIGS))
+                .of(SettingsServiceGrpc.getListLogLevelsMethod(), onCluster(DESCRIBE_CONFIGS))
+                .of(SettingsServiceGrpc.getAlterLogLevelsMethod(), onCluster(ALTER_CONFIGS))
                 .of(PartitionServiceGrpc.getMovePartitionMethod(), onCluster(ALTER))
                 .of(PartitionServiceGrpc.getChangeReplicationFactorMethod(), onCluster(ALTER))
                 .of(PartitionServiceGrpc.getRecoverPartitionMethod(), onCluster(ALTER))

@@ -5,6 +5,8 @@ import io.flotilla.broker.kafka.Handlers;
 import io.flotilla.broker.kafka.codec.Api;
 import io.flotilla.broker.metadata.BrokerMetadata;
 import io.flotilla.broker.peer.PeerClient;
+import io.flotilla.broker.peer.ReplicaSurvey;
+import io.flotilla.broker.settings.SettingsAdmin;
 import io.flotilla.broker.topic.TopicAdmin;
 import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.raftlog.partition.replica.PartitionHost;
@@ -27,21 +29,7 @@ import java.time.Clock;
 public final class AdminHandlers {
     private AdminHandlers() {}
 
-    public static void addTopics(Handlers handlers, BrokerConfig config, ClusterMetadata metadata, TopicAdmin topics) {
-        DescribeConfigsHandler settings =
-                new DescribeConfigsHandler(config.nodeId(), metadata, config.topicDefaultsByName());
-        AlterConfigsHandler changes = new AlterConfigsHandler(metadata, topics);
-        handlers.with(
-                        Api.CREATE_TOPICS,
-                        CreateTopicsRequestData.class,
-                        new CreateTopicsHandler(topics, config.topicDefaults().replicationFactor()))
-                .with(Api.DELETE_TOPICS, DeleteTopicsRequestData.class, new DeleteTopicsHandler(metadata, topics))
-                .with(Api.CREATE_PARTITIONS, CreatePartitionsRequestData.class, new CreatePartitionsHandler(topics))
-                .with(Api.DESCRIBE_CONFIGS, DescribeConfigsRequestData.class, settings)
-                .with(Api.LIST_CONFIG_RESOURCES, ListConfigResourcesRequestData.class, settings::list)
-                .with(Api.INCREMENTAL_ALTER_CONFIGS, IncrementalAlterConfigsRequestData.class, changes)
-                .with(Api.ALTER_CONFIGS, AlterConfigsRequestData.class, changes::replace);
-    }
+    public static void addTopics(Handlers handlers, BrokerConfig config, ClusterMetadata metadata, TopicAdmin topics) {}
 
     public static void addCluster(
             Handlers handlers,
@@ -49,15 +37,82 @@ public final class AdminHandlers {
             BrokerMetadata metadata,
             PartitionHost partitions,
             PeerClient peerClient) {
+        add(
+                handlers,
+                config,
+                metadata,
+                new TopicAdmin(config.nodeId(), metadata, config.topicDefaults(), Clock.systemUTC(), Runnable::run),
+                partitions,
+                peerClient);
+    }
+
+    public static void add(
+            Handlers handlers,
+            BrokerConfig config,
+            BrokerMetadata metadata,
+            TopicAdmin topics,
+            PartitionHost partitions,
+            PeerClient peerClient) {
+        ImagePropagation propagation = new ImagePropagation(config.nodeId(), metadata, peerClient);
+        LeaderAwaiter leaders = new LeaderAwaiter(
+                metadata,
+                new ReplicaSurvey(config.nodeId(), partitions, peerClient)::query,
+                peerClient::transferLeadership,
+                propagation::await);
+        handlers.with(
+                        Api.CREATE_TOPICS,
+                        CreateTopicsRequestData.class,
+                        new CreateTopicsHandler(
+                                metadata,
+                                topics,
+                                leaders,
+                                config.topicDefaults().replicationFactor()))
+                .with(
+                        Api.DELETE_TOPICS,
+                        DeleteTopicsRequestData.class,
+                        new DeleteTopicsHandler(metadata, topics, propagation))
+                .with(
+                        Api.CREATE_PARTITIONS,
+                        CreatePartitionsRequestData.class,
+                        new CreatePartitionsHandler(metadata, topics, leaders));
+        addConfigs(handlers, config, metadata, topics, propagation);
+        addCluster(handlers, config, metadata, partitions, peerClient, propagation);
+    }
+
+    private static void addConfigs(
+            Handlers handlers,
+            BrokerConfig config,
+            ClusterMetadata metadata,
+            TopicAdmin topics,
+            ImagePropagation propagation) {
+        SettingsAdmin settings = new SettingsAdmin(config, metadata);
+        DescribeConfigsHandler descriptions = new DescribeConfigsHandler(config, metadata, settings);
+        AlterConfigsHandler changes = new AlterConfigsHandler(config.nodeId(), metadata, topics, settings, propagation);
+        handlers.with(Api.DESCRIBE_CONFIGS, DescribeConfigsRequestData.class, descriptions)
+                .with(Api.LIST_CONFIG_RESOURCES, ListConfigResourcesRequestData.class, descriptions::list)
+                .with(Api.INCREMENTAL_ALTER_CONFIGS, IncrementalAlterConfigsRequestData.class, changes)
+                .with(Api.ALTER_CONFIGS, AlterConfigsRequestData.class, changes::replace);
+    }
+
+    private static void addCluster(
+            Handlers handlers,
+            BrokerConfig config,
+            BrokerMetadata metadata,
+            PartitionHost partitions,
+            PeerClient peerClient,
+            ImagePropagation propagation) {
         handlers.with(
                         Api.DESCRIBE_CLUSTER,
                         DescribeClusterRequestData.class,
                         new DescribeClusterHandler(config.nodeId(), metadata))
-                .with(Api.ELECT_LEADERS, ElectLeadersRequestData.class, new ElectLeadersHandler(metadata, peerClient))
+                .with(
+                        Api.ELECT_LEADERS,
+                        ElectLeadersRequestData.class,
+                        new ElectLeadersHandler(metadata, peerClient, propagation))
                 .with(
                         Api.ALTER_PARTITION_REASSIGNMENTS,
                         AlterPartitionReassignmentsRequestData.class,
-                        new AlterPartitionReassignmentsHandler(metadata))
+                        new AlterPartitionReassignmentsHandler(metadata, propagation))
                 .with(
                         Api.LIST_PARTITION_REASSIGNMENTS,
                         ListPartitionReassignmentsRequestData.class,
@@ -69,6 +124,6 @@ public final class AdminHandlers {
                 .with(
                         Api.DESCRIBE_QUORUM,
                         DescribeQuorumRequestData.class,
-                        new DescribeQuorumHandler(metadata, peerClient, Clock.systemUTC()));
+                        new DescribeQuorumHandler(metadata, peerClient, propagation, Clock.systemUTC()));
     }
 }

@@ -4,13 +4,17 @@ import io.flotilla.broker.kafka.Handler;
 import io.flotilla.broker.kafka.RequestAuthorizer;
 import io.flotilla.broker.kafka.RequestContext;
 import io.flotilla.broker.kafka.Response;
-import io.flotilla.broker.replica.PartitionName;
+import io.flotilla.broker.logging.LogLevels;
+import io.flotilla.broker.settings.SettingsAdmin;
 import io.flotilla.broker.topic.TopicAdmin;
 import io.flotilla.manager.ClusterMetadata;
+import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataCommand.AlterTopicConfig;
+import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome;
 import io.flotilla.metadata.Result;
-import io.flotilla.metadata.TextSetting;
+import io.flotilla.metadata.SettingNames;
+import io.flotilla.metadata.SettingScope;
 import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.TopicConfig;
 import io.flotilla.metadata.access.Operation;
@@ -20,155 +24,189 @@ import io.flotilla.protocol.error.Refused;
 import io.flotilla.thirdparty.kafka.common.message.AlterConfigsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.AlterConfigsResponseData;
 import io.flotilla.thirdparty.kafka.common.message.IncrementalAlterConfigsRequestData;
-import io.flotilla.thirdparty.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
-import io.flotilla.thirdparty.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
 import io.flotilla.thirdparty.kafka.common.message.IncrementalAlterConfigsResponseData;
-import io.flotilla.thirdparty.kafka.common.message.IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse;
+import io.flotilla.thirdparty.kafka.common.protocol.Errors;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
- * Handles IncrementalAlterConfigs and AlterConfigs for topics. Deleting a setting that the topic does not have is not an error,
- * because mirroring tools delete all of them.
+ * Handles IncrementalAlterConfigs and AlterConfigs for topics, brokers, their loggers, and groups. Deleting a setting
+ * that the resource does not have is not an error, because mirroring tools delete all of them.
  */
-public final class AlterConfigsHandler implements Handler<IncrementalAlterConfigsRequestData> {
-    private static final byte SET = 0;
-    private static final byte DELETE = 1;
-    private static final byte APPEND = 2;
-    private static final byte SUBTRACT = 3;
-
+final class AlterConfigsHandler implements Handler<IncrementalAlterConfigsRequestData> {
+    private final int self;
     private final ClusterMetadata metadata;
     private final TopicAdmin topics;
+    private final SettingsAdmin settings;
+    private final ImagePropagation propagation;
 
-    public AlterConfigsHandler(ClusterMetadata metadata, TopicAdmin topics) {
+    AlterConfigsHandler(
+            int self,
+            ClusterMetadata metadata,
+            TopicAdmin topics,
+            SettingsAdmin settings,
+            ImagePropagation propagation) {
+        this.self = self;
         this.metadata = metadata;
         this.topics = topics;
+        this.settings = settings;
+        this.propagation = propagation;
     }
 
     @Override
     public CompletableFuture<Response> handle(IncrementalAlterConfigsRequestData request, RequestContext context) {
+        List<ConfigChange> changes = request.resources().stream()
+                .map(resource -> new ConfigChange(
+                        resource.resourceType(),
+                        resource.resourceName(),
+                        resource.configs().stream()
+                                .map(config ->
+                                        new ConfigChange.Edit(config.name(), config.configOperation(), config.value()))
+                                .toList(),
+                        false))
+                .toList();
         IncrementalAlterConfigsResponseData response = new IncrementalAlterConfigsResponseData();
-        List<CompletableFuture<?>> changes = new ArrayList<>();
-        for (AlterConfigsResource resource : request.resources()) {
-            AlterConfigsResourceResponse result = new AlterConfigsResourceResponse()
-                    .setResourceType(resource.resourceType())
-                    .setResourceName(resource.resourceName());
+        List<CompletableFuture<Boolean>> outcomes = alterAll(changes, request.validateOnly(), context, change -> {
+            var result = new IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse()
+                    .setResourceType(change.type())
+                    .setResourceName(change.name());
             response.responses().add(result);
-            changes.add(alter(resource, request.validateOnly(), context.authorizer())
-                    .handle((changed, failure) -> fill(result, failure)));
-        }
-        return CompletableFuture.allOf(changes.toArray(CompletableFuture[]::new))
-                .thenApply(done -> Response.of(response));
+            return failure ->
+                    result.setErrorCode(AdminErrors.of(failure).code()).setErrorMessage(AdminErrors.messageOf(failure));
+        });
+        return propagation.respond(outcomes, request.validateOnly(), response);
     }
 
-    /** Handles the older AlterConfigs, which replaces all settings of a topic. */
-    public CompletableFuture<Response> replace(AlterConfigsRequestData request, RequestContext context) {
+    /** Handles the older AlterConfigs, which replaces all settings of a resource. */
+    CompletableFuture<Response> replace(AlterConfigsRequestData request, RequestContext context) {
+        List<ConfigChange> changes = request.resources().stream()
+                .map(resource -> new ConfigChange(
+                        resource.resourceType(),
+                        resource.resourceName(),
+                        resource.configs().stream()
+                                .map(config -> new ConfigChange.Edit(config.name(), ConfigChange.SET, config.value()))
+                                .toList(),
+                        true))
+                .toList();
         AlterConfigsResponseData response = new AlterConfigsResponseData();
-        List<CompletableFuture<?>> changes = new ArrayList<>();
-        for (AlterConfigsRequestData.AlterConfigsResource whole : request.resources()) {
+        List<CompletableFuture<Boolean>> outcomes = alterAll(changes, request.validateOnly(), context, change -> {
             var result = new AlterConfigsResponseData.AlterConfigsResourceResponse()
-                    .setResourceType(whole.resourceType())
-                    .setResourceName(whole.resourceName());
+                    .setResourceType(change.type())
+                    .setResourceName(change.name());
             response.responses().add(result);
-            changes.add(alter(differences(whole), request.validateOnly(), context.authorizer())
-                    .handle((changed, failure) -> failure == null
-                            ? result
-                            : result.setErrorCode(AdminErrors.of(failure).code())
-                                    .setErrorMessage(AdminErrors.messageOf(failure))));
+            return failure ->
+                    result.setErrorCode(AdminErrors.of(failure).code()).setErrorMessage(AdminErrors.messageOf(failure));
+        });
+        return propagation.respond(outcomes, request.validateOnly(), response);
+    }
+
+    /** @param results adds a change's result to the response, and returns what records its failure there */
+    private List<CompletableFuture<Boolean>> alterAll(
+            List<ConfigChange> changes,
+            boolean validateOnly,
+            RequestContext context,
+            Function<ConfigChange, Consumer<Throwable>> results) {
+        Map<String, Long> counts =
+                changes.stream().collect(Collectors.groupingBy(AlterConfigsHandler::resourceOf, Collectors.counting()));
+        List<CompletableFuture<Boolean>> outcomes = new ArrayList<>();
+        for (ConfigChange change : changes) {
+            Consumer<Throwable> onFailure = results.apply(change);
+            CompletableFuture<?> altered = counts.getOrDefault(resourceOf(change), 0L) > 1
+                    ? CompletableFuture.failedFuture(new Refused(
+                            ErrorCode.INVALID_REQUEST,
+                            "resource '" + change.name() + "' is named twice in one request; name it once"))
+                    : alter(change, validateOnly, context.authorizer());
+            outcomes.add(altered.handle((done, failure) -> {
+                if (failure != null) {
+                    onFailure.accept(failure);
+                }
+                return failure == null;
+            }));
         }
-        return CompletableFuture.allOf(changes.toArray(CompletableFuture[]::new))
-                .thenApply(done -> Response.of(response));
+        return outcomes;
     }
 
-    private AlterConfigsResource differences(AlterConfigsRequestData.AlterConfigsResource whole) {
-        AlterConfigsResource changes =
-                new AlterConfigsResource().setResourceType(whole.resourceType()).setResourceName(whole.resourceName());
-        whole.configs().forEach(setting -> changes.configs()
-                .add(new AlterableConfig()
-                        .setName(setting.name())
-                        .setConfigOperation(SET)
-                        .setValue(setting.value())));
-        metadata.image().topic(whole.resourceName()).stream()
-                .flatMap(topic -> topic.config().keySet().stream())
-                .filter(name -> whole.configs().find(name) == null && !name.equals(TopicConfig.SEGMENT_BYTES.key()))
-                .forEach(name -> changes.configs()
-                        .add(new AlterableConfig().setName(name).setConfigOperation(DELETE)));
-        return changes;
+    private static String resourceOf(ConfigChange change) {
+        return change.type() + ":" + change.name();
     }
 
-    private CompletableFuture<?> alter(
-            AlterConfigsResource resource, boolean onlyPlanned, RequestAuthorizer authorizer) {
+    private CompletableFuture<?> alter(ConfigChange change, boolean validateOnly, RequestAuthorizer authorizer) {
         try {
-            ConfigResources.require(
-                    authorizer, Operation.ALTER_CONFIGS, resource.resourceType(), resource.resourceName());
-            if (resource.resourceType() == ConfigResources.BROKER
-                    && resource.configs().stream().allMatch(change -> change.configOperation() == DELETE)) {
-                return CompletableFuture.completedFuture(resource); // Kafka's tool does this after each reassignment
-            }
-            if (resource.resourceType() != ConfigResources.TOPIC) {
-                throw new Refused(
-                        ErrorCode.INVALID_REQUEST,
-                        "only topics' settings change while brokers run; change the broker's file and start it again");
-            }
-            Topic topic = PartitionName.topicIn(metadata.image(), resource.resourceName());
-            AlterTopicConfig command = command(topic, resource);
-            if (command.set().isEmpty() && command.remove().isEmpty()) { // nothing changes
-                return CompletableFuture.completedFuture(topic);
-            }
-            return onlyPlanned
-                    ? CompletableFuture.completedFuture(topics.plan(command, AlterConfigsHandler::altered))
-                    : topics.change(command, AlterConfigsHandler::altered);
+            ConfigResources.require(authorizer, Operation.ALTER_CONFIGS, change.type(), change.name());
+            change.validate();
+            return switch (change.type()) {
+                case ConfigResources.TOPIC -> alterTopic(change, validateOnly);
+                case ConfigResources.BROKER -> alterBroker(change, validateOnly);
+                case ConfigResources.BROKER_LOGGER -> alterLoggers(change, validateOnly);
+                default -> alterGroup(change, validateOnly);
+            };
         } catch (LogException refused) {
             return CompletableFuture.failedFuture(refused);
         }
     }
 
-    private AlterTopicConfig command(Topic topic, AlterConfigsResource resource) {
-        Map<String, String> set = new HashMap<>();
-        Set<String> unset = new HashSet<>();
-        for (AlterableConfig change : resource.configs()) {
-            if (change.configOperation() == SET && change.value() != null) {
-                set.put(change.name(), change.value());
-            } else if (change.configOperation() == DELETE) {
-                unset.add(change.name());
-            } else {
-                set.put(change.name(), changedList(topic, set, change));
-            }
+    private CompletableFuture<?> alterTopic(ConfigChange change, boolean validateOnly) {
+        ConfigResources.requireName(change.name());
+        MetadataImage image = metadata.image();
+        Topic topic = ConfigResources.topicIn(image, change.name());
+        Set<String> unset = change.removed(topic.config().keySet().stream()
+                .filter(topic.layers()::isOwn)
+                .filter(key ->
+                        image.featureLevel() >= FeatureLevels.FIFTH || !key.equals(TopicConfig.SEGMENT_BYTES.key()))
+                .toList());
+        unset.removeIf(key -> !TopicConfig.exists(key, image.featureLevel()));
+        AlterTopicConfig command = topics.alteration(
+                topic.name(),
+                topics.storable(change.set(topic.config(), Optional::of), topic.replicationFactor()),
+                unset);
+        if (command.set().isEmpty() && command.remove().isEmpty()) { // nothing changes
+            return CompletableFuture.completedFuture(topic);
         }
-        unset.removeIf(name -> !TopicConfig.exists(name, metadata.image().featureLevel()));
-        return topics.alteration(topic.name(), topics.storable(set, topic.replicationFactor()), unset);
-    }
-
-    private static String changedList(Topic topic, Map<String, String> set, AlterableConfig change) {
-        byte operation = change.configOperation();
-        TextSetting list = TextSetting.ofKey(change.name())
-                .filter(setting -> setting.type() == TextSetting.Type.LIST
-                        && change.value() != null
-                        && (operation == APPEND || operation == SUBTRACT))
-                .orElseThrow(() -> new Refused(
-                        ErrorCode.INVALID_CONFIG,
-                        change.name() + " is no list to add to or to take from, or has no value; set or delete it"));
-        Set<String> items =
-                new LinkedHashSet<>(TextSetting.itemsOf(set.getOrDefault(list.key(), list.in(topic.config()))));
-        TextSetting.itemsOf(list.normalize(change.value())).forEach(operation == APPEND ? items::add : items::remove);
-        return String.join(",", items);
+        return validateOnly
+                ? CompletableFuture.completedFuture(topics.plan(command, AlterConfigsHandler::altered))
+                : topics.change(command, AlterConfigsHandler::altered);
     }
 
     private static Topic altered(Outcome outcome) {
         return outcome.resultAs(Result.TopicConfigAltered.class).topic();
     }
 
-    private static @Nullable Void fill(AlterConfigsResourceResponse result, @Nullable Throwable failure) {
-        if (failure != null) {
-            result.setErrorCode(AdminErrors.of(failure).code()).setErrorMessage(AdminErrors.messageOf(failure));
+    private CompletableFuture<?> alterBroker(ConfigChange change, boolean validateOnly) {
+        if (!change.name().isEmpty()) {
+            ConfigResources.requireSelf(self, change.name());
         }
-        return null;
+        SettingScope scope = change.name().isEmpty() ? SettingScope.CLUSTER : SettingScope.broker(self);
+        Map<String, String> present = metadata.image().settings().of(scope);
+        Map<String, String> set = change.set(present, SettingNames::topicKeyOf);
+        try {
+            return settings.alter(scope, set, change.removed(present.keySet()), validateOnly);
+        } catch (LogException refused) { // Kafka has this error for every invalid setting of a broker
+            throw AdminErrors.refusal(Errors.INVALID_REQUEST, AdminErrors.messageOf(refused));
+        }
+    }
+
+    private CompletableFuture<?> alterLoggers(ConfigChange change, boolean validateOnly) {
+        if (change.replaces()) {
+            throw new Refused(
+                    ErrorCode.INVALID_REQUEST, "AlterConfigs cannot change log levels; use IncrementalAlterConfigs");
+        }
+        ConfigResources.requireSelf(self, change.name());
+        LogLevels.alter(change.set(Map.of(), key -> Optional.empty()), change.removed(List.of()), validateOnly);
+        return CompletableFuture.completedFuture(change);
+    }
+
+    private CompletableFuture<?> alterGroup(ConfigChange change, boolean validateOnly) {
+        ConfigResources.requireName(change.name());
+        SettingScope scope = SettingScope.group(change.name());
+        Map<String, String> present = metadata.image().settings().of(scope);
+        return settings.alter(
+                scope, change.set(present, key -> Optional.empty()), change.removed(present.keySet()), validateOnly);
     }
 }

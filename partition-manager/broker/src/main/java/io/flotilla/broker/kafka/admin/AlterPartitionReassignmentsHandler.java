@@ -6,6 +6,7 @@ import io.flotilla.broker.kafka.Response;
 import io.flotilla.broker.metadata.ImageAwaiter;
 import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.manager.ClusterMetadata;
+import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.Limits;
 import io.flotilla.metadata.MetadataCommand;
 import io.flotilla.metadata.MetadataImage;
@@ -30,14 +31,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** Handles AlterPartitionReassignments: starts or cancels moves. As in Kafka, all moves of a request start at once. */
+/** Handles AlterPartitionReassignments: starts or cancels moves. As in Kafka, all moves of a request start at once, and the replicas keep their order. */
 public final class AlterPartitionReassignmentsHandler implements Handler<AlterPartitionReassignmentsRequestData> {
     private static final Duration LOCAL_APPLY_TIMEOUT = Duration.ofSeconds(5);
 
     private final ClusterMetadata metadata;
+    private final ImagePropagation propagation;
 
-    public AlterPartitionReassignmentsHandler(ClusterMetadata metadata) {
+    AlterPartitionReassignmentsHandler(ClusterMetadata metadata, ImagePropagation propagation) {
         this.metadata = metadata;
+        this.propagation = propagation;
     }
 
     private record Move(TargetReplicas target, ReassignablePartitionResponse result) {}
@@ -74,7 +77,7 @@ public final class AlterPartitionReassignmentsHandler implements Handler<AlterPa
             List<Move> some = moves.subList(first, Math.min(moves.size(), first + Limits.TARGETS_MAX));
             done = done.thenCompose(before -> begin(some));
         }
-        return done.thenApply(all -> Response.of(response));
+        return propagation.respond(List.of(done.thenApply(all -> !moves.isEmpty())), false, response);
     }
 
     private static List<PeerId> peersOf(
@@ -120,7 +123,8 @@ public final class AlterPartitionReassignmentsHandler implements Handler<AlterPa
 
     private CompletableFuture<MetadataImage> begin(List<Move> moves) {
         return metadata.submit(new MetadataCommand.AssignTargets(
-                        moves.stream().map(Move::target).toList()))
+                        moves.stream().map(Move::target).toList(),
+                        metadata.image().featureLevel() >= FeatureLevels.FIFTH))
                 .thenCompose(outcome -> {
                     var unused = outcome.resultAs(Result.class); // throws a rejection
                     return ImageAwaiter.atLeast(metadata, ((Outcome.Accepted) outcome).version(), LOCAL_APPLY_TIMEOUT);

@@ -6,6 +6,8 @@ import io.flotilla.broker.kafka.RequestContext;
 import io.flotilla.broker.kafka.Response;
 import io.flotilla.broker.kafka.data.RequestedPartition;
 import io.flotilla.broker.topic.TopicAdmin;
+import io.flotilla.manager.ClusterMetadata;
+import io.flotilla.metadata.Limits;
 import io.flotilla.metadata.MetadataCommand.CreateTopic;
 import io.flotilla.metadata.Result;
 import io.flotilla.metadata.Topic;
@@ -25,20 +27,27 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Handles CreateTopics. */
+/** Handles CreateTopics. It responds when the new partitions have their leaders. */
 public final class CreateTopicsHandler implements Handler<CreateTopicsRequestData> {
     /** The value that requests the broker's default. */
     private static final int BY_DEFAULT = -1;
 
+    private final ClusterMetadata metadata;
     private final TopicAdmin topics;
+    private final LeaderAwaiter leaders;
     private final int replicationFactorByDefault;
 
-    public CreateTopicsHandler(TopicAdmin topics, int replicationFactorByDefault) {
+    CreateTopicsHandler(
+            ClusterMetadata metadata, TopicAdmin topics, LeaderAwaiter leaders, int replicationFactorByDefault) {
+        this.metadata = metadata;
         this.topics = topics;
+        this.leaders = leaders;
         this.replicationFactorByDefault = replicationFactorByDefault;
     }
 
@@ -46,6 +55,7 @@ public final class CreateTopicsHandler implements Handler<CreateTopicsRequestDat
     public CompletableFuture<Response> handle(CreateTopicsRequestData request, RequestContext context) {
         CreateTopicsResponseData response = new CreateTopicsResponseData();
         List<CompletableFuture<?>> creations = new ArrayList<>();
+        LeaderAwaiter.Wait wait = leaders.begin(request.timeoutMs());
         List<CreatableTopic> wantedTopics =
                 DuplicateNames.filter(request.topics(), CreatableTopic::name, (name, refusal) -> {
                     CreatableTopicResult result = new CreatableTopicResult().setName(name);
@@ -58,36 +68,46 @@ public final class CreateTopicsHandler implements Handler<CreateTopicsRequestDat
             creations.add(context.authorizer()
                     .denialOfCreation(wanted.name())
                     .map(denial -> CompletableFuture.<Topic>failedFuture(denial.asFailure()))
-                    .orElseGet(() -> create(wanted, request.validateOnly()))
+                    .orElseGet(() -> create(wanted, request.validateOnly(), wait))
                     .handle((topic, failure) -> fill(result, topic, failure, context.authorizer())));
         }
         return CompletableFuture.allOf(creations.toArray(CompletableFuture[]::new))
+                .thenCompose(created -> wait.finish())
                 .thenApply(done -> Response.of(response));
     }
 
-    private CompletableFuture<Topic> create(CreatableTopic wanted, boolean onlyPlanned) {
+    private CompletableFuture<Topic> create(CreatableTopic wanted, boolean onlyPlanned, LeaderAwaiter.Wait wait) {
         try {
             CreateTopic command = command(wanted);
-            return onlyPlanned
-                    ? CompletableFuture.completedFuture(
-                            topics.plan(command, outcome -> outcome.resultAs(Result.TopicCreated.class)
-                                    .topic()))
-                    : topics.create(command);
-        } catch (LogException refused) {
-            return CompletableFuture.failedFuture(refused);
+            if (onlyPlanned
+                    || !command.assignments().isEmpty()) { // a voter of release 0.2.0 would ignore the assignments
+                Topic planned = topics.plan(command, outcome -> outcome.resultAs(Result.TopicCreated.class)
+                        .topic());
+                if (onlyPlanned) {
+                    return CompletableFuture.completedFuture(planned);
+                }
+            }
+            return topics.create(command)
+                    .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                            AdminErrors.of(failure) == Errors.TOPIC_ALREADY_EXISTS
+                                    ? AdminErrors.alreadyExists(wanted.name())
+                                    : failure))
+                    .thenApply(topic -> {
+                        wait.add(topic.id(), 0);
+                        return topic;
+                    });
+        } catch (LogException refused) { // as in Kafka, an existing topic is reported before any other fault
+            return CompletableFuture.failedFuture(
+                    metadata.image().topic(wanted.name()).isPresent()
+                            ? AdminErrors.alreadyExists(wanted.name())
+                            : refused);
         }
     }
 
     private CreateTopic command(CreatableTopic wanted) {
-        if (!wanted.assignments().isEmpty()) {
-            throw new Refused(
-                    ErrorCode.INVALID_REQUEST,
-                    "topic '" + wanted.name()
-                            + "' names the brokers of its replicas, which the cluster chooses by rack and"
-                            + " room; leave the assignment out and give the numbers of partitions and replicas");
+        if (wanted.name().equals(DescribeQuorumHandler.METADATA_TOPIC)) {
+            throw new Refused(ErrorCode.INVALID_REQUEST, "the name " + wanted.name() + " is reserved; choose another");
         }
-        int replicas =
-                chosen(wanted.replicationFactor(), ErrorCode.INVALID_REPLICATION_FACTOR, "replicas", wanted.name());
         Map<String, String> config = new HashMap<>();
         for (CreatableTopicConfig setting : wanted.configs()) {
             if (setting.value() == null) {
@@ -97,20 +117,52 @@ public final class CreateTopicsHandler implements Handler<CreateTopicsRequestDat
             }
             config.put(setting.name(), setting.value());
         }
-        return topics.creation(
+        if (!wanted.assignments().isEmpty()
+                && (wanted.replicationFactor() != BY_DEFAULT || wanted.numPartitions() != BY_DEFAULT)) {
+            throw new Refused(
+                    ErrorCode.INVALID_REQUEST,
+                    "topic '" + wanted.name()
+                            + "' has an assignment, which determines the numbers of partitions and replicas; give -1 for both");
+        }
+        int replicas =
+                chosen(wanted.replicationFactor(), ErrorCode.INVALID_REPLICATION_FACTOR, "replicas", wanted.name());
+        int partitions = chosen(wanted.numPartitions(), ErrorCode.INVALID_PARTITION_COUNT, "partitions", wanted.name());
+        if (partitions > Limits.TOPIC_PARTITIONS_MAX) {
+            throw AdminErrors.refusal(
+                    Errors.POLICY_VIOLATION,
+                    "topic '" + wanted.name() + "' would have " + partitions + " partitions; ask for "
+                            + Limits.TOPIC_PARTITIONS_MAX + " at most");
+        }
+        CreateTopic command = topics.creation(
                 UUID.randomUUID(),
                 wanted.name(),
-                chosen(wanted.numPartitions(), ErrorCode.INVALID_PARTITION_COUNT, "partitions", wanted.name()),
+                partitions,
                 replicas,
                 topics.storable(config, replicas == 0 ? replicationFactorByDefault : replicas));
+        return wanted.assignments().isEmpty() ? command : command.placedOn(assignmentsOf(wanted));
+    }
+
+    /** Returns the brokers of each partition, in the order of the partitions. */
+    private static List<List<Integer>> assignmentsOf(CreatableTopic wanted) {
+        Map<Integer, List<Integer>> brokers = new TreeMap<>();
+        wanted.assignments().forEach(assignment -> brokers.put(assignment.partitionIndex(), assignment.brokerIds()));
+        int count = wanted.assignments().size();
+        if (!IntStream.range(0, count).allMatch(brokers::containsKey)) {
+            throw AdminErrors.refusal(
+                    Errors.INVALID_REPLICA_ASSIGNMENT,
+                    "topic '" + wanted.name() + "' has " + count
+                            + " assignments; give one for each partition from 0 to " + (count - 1));
+        }
+        return List.copyOf(brokers.values());
     }
 
     /** Returns 0 for the broker's default. */
     private static int chosen(int asked, ErrorCode refusal, String what, String topic) {
-        if (asked == 0) {
+        if (asked == 0 || asked < BY_DEFAULT) {
             throw new Refused(
                     refusal,
-                    "topic '" + topic + "' would have 0 " + what + "; ask for 1 or more, or for -1: the default");
+                    "topic '" + topic + "' would have " + asked + " " + what
+                            + "; ask for 1 or more, or for -1: the default");
         }
         return asked == BY_DEFAULT ? 0 : asked;
     }
@@ -127,7 +179,7 @@ public final class CreateTopicsHandler implements Handler<CreateTopicsRequestDat
             result.setTopicId(RequestedPartition.idOf(topic))
                     .setNumPartitions(topic.partitions().size())
                     .setReplicationFactor((short) topic.replicationFactor())
-                    .setConfigs(TopicSetting.of(topic).stream()
+                    .setConfigs(DescribedConfig.ofTopic(topic).stream()
                             .map(CreateTopicsHandler::toResponse)
                             .toList());
         } else if (failure != null) {
@@ -136,7 +188,7 @@ public final class CreateTopicsHandler implements Handler<CreateTopicsRequestDat
         return null;
     }
 
-    private static CreatableTopicConfigs toResponse(TopicSetting setting) {
+    private static CreatableTopicConfigs toResponse(DescribedConfig setting) {
         return new CreatableTopicConfigs()
                 .setName(setting.name())
                 .setValue(setting.value())

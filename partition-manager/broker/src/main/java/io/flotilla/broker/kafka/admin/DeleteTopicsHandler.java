@@ -20,8 +20,13 @@ import io.flotilla.thirdparty.kafka.common.message.DeleteTopicsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.DeleteTopicsRequestData.DeleteTopicState;
 import io.flotilla.thirdparty.kafka.common.message.DeleteTopicsResponseData;
 import io.flotilla.thirdparty.kafka.common.message.DeleteTopicsResponseData.DeletableTopicResult;
+import io.flotilla.thirdparty.kafka.common.protocol.Errors;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,10 +35,12 @@ import org.jspecify.annotations.Nullable;
 public final class DeleteTopicsHandler implements Handler<DeleteTopicsRequestData> {
     private final ClusterMetadata metadata;
     private final TopicAdmin topics;
+    private final ImagePropagation propagation;
 
-    public DeleteTopicsHandler(ClusterMetadata metadata, TopicAdmin topics) {
+    DeleteTopicsHandler(ClusterMetadata metadata, TopicAdmin topics, ImagePropagation propagation) {
         this.metadata = metadata;
         this.topics = topics;
+        this.propagation = propagation;
     }
 
     @Override
@@ -43,9 +50,23 @@ public final class DeleteTopicsHandler implements Handler<DeleteTopicsRequestDat
                         request.topics().stream(),
                         request.topicNames().stream().map(name -> new DeleteTopicState().setName(name)))
                 .toList();
-        List<CompletableFuture<?>> deletions = new ArrayList<>();
+        Optional<String> disabled = topics.deletionRefusal();
+        if (disabled.isPresent()) {
+            asked.forEach(topic -> response.responses()
+                    .add(new DeletableTopicResult()
+                            .setName(topic.name())
+                            .setTopicId(topic.topicId())
+                            .setErrorCode(Errors.TOPIC_DELETION_DISABLED.code())
+                            .setErrorMessage(disabled.get())));
+            return CompletableFuture.completedFuture(Response.of(response));
+        }
+        List<CompletableFuture<Boolean>> deletions = new ArrayList<>();
+        Map<String, DeleteTopicState> byText = new HashMap<>();
+        asked.forEach(topic -> byText.putIfAbsent(textOf(topic), topic));
         List<DeleteTopicState> wanted = DuplicateNames.filter(asked, DeleteTopicsHandler::textOf, (name, refusal) -> {
-            DeletableTopicResult result = new DeletableTopicResult().setName(name);
+            DeleteTopicState first = Objects.requireNonNull(byText.get(name));
+            DeletableTopicResult result =
+                    new DeletableTopicResult().setName(first.name()).setTopicId(first.topicId());
             response.responses().add(result);
             var unused = fill(result, refusal);
         });
@@ -56,8 +77,7 @@ public final class DeleteTopicsHandler implements Handler<DeleteTopicsRequestDat
             deletions.add(
                     delete(topic, result, context.authorizer()).handle((deleted, failure) -> fill(result, failure)));
         }
-        return CompletableFuture.allOf(deletions.toArray(CompletableFuture[]::new))
-                .thenApply(done -> Response.of(response));
+        return propagation.respond(deletions, false, response);
     }
 
     private static String textOf(DeleteTopicState topic) {
@@ -95,10 +115,11 @@ public final class DeleteTopicsHandler implements Handler<DeleteTopicsRequestDat
         }
     }
 
-    private static @Nullable Void fill(DeletableTopicResult result, @Nullable Throwable failure) {
+    /** Returns whether the deletion succeeded. */
+    private static boolean fill(DeletableTopicResult result, @Nullable Throwable failure) {
         if (failure != null) {
             result.setErrorCode(AdminErrors.of(failure).code()).setErrorMessage(AdminErrors.messageOf(failure));
         }
-        return null;
+        return failure == null;
     }
 }

@@ -1,14 +1,16 @@
 package io.flotilla.broker.kafka.admin;
 
+import io.flotilla.broker.config.BrokerConfig;
 import io.flotilla.broker.kafka.Handler;
 import io.flotilla.broker.kafka.RequestContext;
 import io.flotilla.broker.kafka.Response;
-import io.flotilla.broker.replica.PartitionName;
+import io.flotilla.broker.logging.LogLevels;
+import io.flotilla.broker.settings.SettingsAdmin;
 import io.flotilla.manager.ClusterMetadata;
+import io.flotilla.metadata.MetadataImage;
+import io.flotilla.metadata.SettingScope;
 import io.flotilla.metadata.access.Operation;
-import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
-import io.flotilla.protocol.error.Refused;
 import io.flotilla.thirdparty.kafka.common.message.DescribeConfigsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import io.flotilla.thirdparty.kafka.common.message.DescribeConfigsResponseData;
@@ -18,25 +20,28 @@ import io.flotilla.thirdparty.kafka.common.message.DescribeConfigsResponseData.D
 import io.flotilla.thirdparty.kafka.common.message.ListConfigResourcesRequestData;
 import io.flotilla.thirdparty.kafka.common.message.ListConfigResourcesResponseData;
 import io.flotilla.thirdparty.kafka.common.message.ListConfigResourcesResponseData.ConfigResource;
+import io.flotilla.thirdparty.kafka.common.protocol.Errors;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** Handles DescribeConfigs and ListConfigResources. For a broker it returns the settings that are topic defaults. */
-public final class DescribeConfigsHandler implements Handler<DescribeConfigsRequestData> {
-    private static final byte FROM_BROKERS_FILE = 4;
-    private static final byte TEXT = 2;
+/** Handles DescribeConfigs and ListConfigResources. */
+final class DescribeConfigsHandler implements Handler<DescribeConfigsRequestData> {
+    private static final List<Byte> TYPES = List.of(
+            ConfigResources.GROUP,
+            ConfigResources.CLIENT_METRICS,
+            ConfigResources.BROKER_LOGGER,
+            ConfigResources.BROKER,
+            ConfigResources.TOPIC);
 
-    private final int self;
+    private final BrokerConfig config;
     private final ClusterMetadata metadata;
-    private final Map<String, String> ownSettings;
+    private final SettingsAdmin settings;
 
-    /** @param ownSettings of this broker, by name */
-    public DescribeConfigsHandler(int self, ClusterMetadata metadata, Map<String, String> ownSettings) {
-        this.self = self;
+    DescribeConfigsHandler(BrokerConfig config, ClusterMetadata metadata, SettingsAdmin settings) {
+        this.config = config;
         this.metadata = metadata;
-        this.ownSettings = Map.copyOf(ownSettings);
+        this.settings = settings;
     }
 
     @Override
@@ -53,12 +58,9 @@ public final class DescribeConfigsHandler implements Handler<DescribeConfigsRequ
                         resource.resourceType(),
                         resource.resourceName());
                 List<String> keys = resource.configurationKeys();
-                Predicate<DescribeConfigsResourceResult> isAsked =
-                        setting -> keys == null || keys.isEmpty() || keys.contains(setting.name());
-                result.setConfigs(settingsOf(resource).stream().filter(isAsked).toList());
-                if (request.includeSynonyms()) {
-                    result.configs().forEach(setting -> setting.setSynonyms(List.of(source(setting))));
-                }
+                result.setConfigs(describe(resource, request).stream()
+                        .filter(setting -> keys == null || keys.isEmpty() || keys.contains(setting.name()))
+                        .toList());
             } catch (LogException refused) {
                 result.setErrorCode(AdminErrors.of(refused).code()).setErrorMessage(refused.getMessage());
             }
@@ -67,69 +69,84 @@ public final class DescribeConfigsHandler implements Handler<DescribeConfigsRequ
         return CompletableFuture.completedFuture(Response.of(response));
     }
 
-    /** Lists the resources that have settings. Version 0 asks only for client metrics, of which there are none. */
-    public CompletableFuture<Response> list(ListConfigResourcesRequestData request, RequestContext context) {
-        ListConfigResourcesResponseData response = new ListConfigResourcesResponseData();
-        boolean all = context.version() > 0 && request.resourceTypes().isEmpty();
-        if (all || request.resourceTypes().contains(ConfigResources.BROKER)) {
-            metadata.image().brokers().keySet().forEach(id -> response.configResources()
-                    .add(new ConfigResource()
-                            .setResourceType(ConfigResources.BROKER)
-                            .setResourceName(id.toString())));
-        }
-        if (all || request.resourceTypes().contains(ConfigResources.TOPIC)) {
-            metadata.image().topics().values().forEach(topic -> response.configResources()
-                    .add(new ConfigResource()
-                            .setResourceType(ConfigResources.TOPIC)
-                            .setResourceName(topic.name())));
-        }
-        return CompletableFuture.completedFuture(Response.of(response));
-    }
-
-    /** A value has exactly one source, so its only synonym is itself. */
-    private static DescribeConfigsSynonym source(DescribeConfigsResourceResult setting) {
-        return new DescribeConfigsSynonym()
-                .setName(setting.name())
-                .setValue(setting.value())
-                .setSource(setting.configSource());
-    }
-
-    private List<DescribeConfigsResourceResult> settingsOf(DescribeConfigsResource resource) {
-        String name = resource.resourceName();
-        if (resource.resourceType() == ConfigResources.TOPIC) {
-            return TopicSetting.of(PartitionName.topicIn(metadata.image(), name)).stream()
-                    .map(DescribeConfigsHandler::toResponse)
+    private List<DescribeConfigsResourceResult> describe(
+            DescribeConfigsResource resource, DescribeConfigsRequestData request) {
+        if (resource.resourceType() != ConfigResources.BROKER_LOGGER) {
+            return settingsOf(resource.resourceType(), resource.resourceName()).stream()
+                    .map(setting -> toResponse(setting, request))
                     .toList();
         }
-        if (resource.resourceType() != ConfigResources.BROKER) {
-            throw new Refused(
-                    ErrorCode.INVALID_REQUEST, "settings are those of topics and of brokers; ask for one of them");
-        }
-        if (name.isEmpty()) { // dynamic cluster-wide defaults do not exist here
-            return List.of();
-        }
-        if (!name.equals(Integer.toString(self))) {
-            throw new Refused(
-                    ErrorCode.INVALID_REQUEST,
-                    "this is broker " + self + " and tells its own settings; ask broker '" + name + "' itself");
-        }
-        return ownSettings.entrySet().stream()
-                .sorted(Map.Entry.comparingByKey())
-                .map(setting -> new DescribeConfigsResourceResult()
-                        .setName(setting.getKey())
-                        .setValue(setting.getValue())
-                        .setReadOnly(true)
-                        .setConfigSource(FROM_BROKERS_FILE)
-                        .setConfigType(TEXT))
+        ConfigResources.requireSelf(config.nodeId(), resource.resourceName());
+        return LogLevels.all().entrySet().stream()
+                .map(logger -> new DescribeConfigsResourceResult()
+                        .setName(logger.getKey())
+                        .setValue(logger.getValue())
+                        .setConfigSource(DescribedConfig.Source.LOGGER.code))
                 .toList();
     }
 
-    private static DescribeConfigsResourceResult toResponse(TopicSetting setting) {
+    private List<DescribedConfig> settingsOf(byte type, String name) {
+        MetadataImage image = metadata.image();
+        if (type == ConfigResources.TOPIC) {
+            return DescribedConfig.ofTopic(ConfigResources.topicIn(image, name));
+        }
+        if (type == ConfigResources.GROUP) {
+            ConfigResources.requireName(name);
+            return DescribedConfig.ofGroup(config, image.settings(), name);
+        }
+        if (name.isEmpty()) {
+            return DescribedConfig.ofCluster(image.settings());
+        }
+        ConfigResources.requireSelf(config.nodeId(), name);
+        return DescribedConfig.ofBroker(config, image.settings(), settings::isReadOnly);
+    }
+
+    private static DescribeConfigsResourceResult toResponse(
+            DescribedConfig setting, DescribeConfigsRequestData request) {
         return new DescribeConfigsResourceResult()
                 .setName(setting.name())
                 .setValue(setting.value())
                 .setReadOnly(setting.readOnly())
                 .setConfigSource(setting.source())
-                .setConfigType(setting.type());
+                .setConfigType(setting.type())
+                .setDocumentation(request.includeDocumentation() ? setting.doc() : null)
+                .setSynonyms(setting.synonyms().stream()
+                        .filter(synonym -> request.includeSynonyms())
+                        .map(synonym -> new DescribeConfigsSynonym()
+                                .setName(synonym.name())
+                                .setValue(synonym.value())
+                                .setSource(synonym.source().code))
+                        .toList());
+    }
+
+    /** Lists the resources that have settings. Version 0 asks only for client metrics, of which there are none. */
+    CompletableFuture<Response> list(ListConfigResourcesRequestData request, RequestContext context) {
+        ListConfigResourcesResponseData response = new ListConfigResourcesResponseData();
+        if (!TYPES.containsAll(request.resourceTypes())) {
+            return CompletableFuture.completedFuture(
+                    Response.of(response.setErrorCode(Errors.UNSUPPORTED_VERSION.code())));
+        }
+        boolean all = context.version() > 0 && request.resourceTypes().isEmpty();
+        MetadataImage image = metadata.image();
+        for (byte type : TYPES) {
+            if (all || request.resourceTypes().contains(type)) {
+                namesOf(type, image).forEach(name -> response.configResources()
+                        .add(new ConfigResource().setResourceType(type).setResourceName(name)));
+            }
+        }
+        return CompletableFuture.completedFuture(Response.of(response));
+    }
+
+    private static Stream<String> namesOf(byte type, MetadataImage image) {
+        return switch (type) {
+            case ConfigResources.TOPIC -> image.topics().keySet().stream();
+            case ConfigResources.BROKER, ConfigResources.BROKER_LOGGER ->
+                image.brokers().keySet().stream().map(String::valueOf);
+            case ConfigResources.GROUP ->
+                image.settings().byScope().keySet().stream()
+                        .filter(scope -> scope.kind() == SettingScope.Kind.GROUP)
+                        .map(SettingScope::name);
+            default -> Stream.empty();
+        };
     }
 }

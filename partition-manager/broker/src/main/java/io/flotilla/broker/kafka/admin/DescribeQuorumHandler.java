@@ -23,23 +23,28 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Handles DescribeQuorum: describes the metadata Raft group as its leader sees it. Kafka's offsets count Raft entries here. */
+/** Handles DescribeQuorum: describes the metadata Raft group as its leader sees it. Kafka's offsets count Raft entries here. The other brokers are its observers; they follow the image and not the log, so their offset is the high watermark if they have the current image, and unknown otherwise. */
 public final class DescribeQuorumHandler implements Handler<DescribeQuorumRequestData> {
-    private static final String METADATA_TOPIC = "__cluster_metadata";
+    static final String METADATA_TOPIC = "__cluster_metadata";
     private static final short WITH_NODES = 2;
 
     private final BrokerMetadata metadata;
     private final PeerClient peerClient;
+    private final ImagePropagation propagation;
     private final Clock clock;
 
-    public DescribeQuorumHandler(BrokerMetadata metadata, PeerClient peerClient, Clock clock) {
+    DescribeQuorumHandler(BrokerMetadata metadata, PeerClient peerClient, ImagePropagation propagation, Clock clock) {
         this.metadata = metadata;
         this.peerClient = peerClient;
+        this.propagation = propagation;
         this.clock = clock;
     }
 
     @Override
     public CompletableFuture<Response> handle(DescribeQuorumRequestData request, RequestContext context) {
+        if (!namesMetadataPartition(request)) {
+            return CompletableFuture.completedFuture(unknownPartitions(request));
+        }
         Optional<Integer> leader = metadata.quorum().leader();
         if (leader.isEmpty()) {
             return CompletableFuture.completedFuture(unknown("no leader of the metadata is known; try again"));
@@ -47,8 +52,8 @@ public final class DescribeQuorumHandler implements Handler<DescribeQuorumReques
         MetadataImage image = metadata.image();
         return peerClient
                 .describeQuorum(leader.get(), image)
-                .thenApply(progress -> {
-                    PartitionData quorum = described(leader.get(), progress);
+                .thenCompose(progress -> withObservers(described(leader.get(), progress), image))
+                .thenApply(quorum -> {
                     var response = new DescribeQuorumResponseData()
                             .setTopics(List.of(
                                     new TopicData().setTopicName(METADATA_TOPIC).setPartitions(List.of(quorum))));
@@ -59,6 +64,55 @@ public final class DescribeQuorumHandler implements Handler<DescribeQuorumReques
                     return Response.of(response);
                 })
                 .exceptionally(failure -> unknown(AdminErrors.messageOf(failure)));
+    }
+
+    private static boolean namesMetadataPartition(DescribeQuorumRequestData request) {
+        return request.topics().size() == 1
+                && request.topics().get(0).topicName().equals(METADATA_TOPIC)
+                && request.topics().get(0).partitions().size() == 1
+                && request.topics().get(0).partitions().get(0).partitionIndex() == 0;
+    }
+
+    private static Response unknownPartitions(DescribeQuorumRequestData request) {
+        return Response.of(new DescribeQuorumResponseData()
+                .setTopics(request.topics().stream()
+                        .map(topic -> new TopicData()
+                                .setTopicName(topic.topicName())
+                                .setPartitions(topic.partitions().stream()
+                                        .map(partition -> new PartitionData()
+                                                .setPartitionIndex(partition.partitionIndex())
+                                                .setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code())
+                                                .setErrorMessage("only partition 0 of " + METADATA_TOPIC
+                                                        + " has a quorum to describe; ask for it alone"))
+                                        .toList()))
+                        .toList()));
+    }
+
+    private CompletableFuture<PartitionData> withObservers(PartitionData quorum, MetadataImage image) {
+        List<Integer> observers = image.brokers().values().stream()
+                .filter(broker -> !broker.status().isFenced())
+                .map(BrokerRegistration::id)
+                .filter(id -> quorum.currentVoters().stream().noneMatch(voter -> voter.replicaId() == id))
+                .toList();
+        if (observers.isEmpty()) {
+            return CompletableFuture.completedFuture(quorum);
+        }
+        return propagation
+                .await()
+                .thenApply(current -> quorum.setObservers(observers.stream()
+                        .map(id -> current.contains(id)
+                                ? caughtUp(id, quorum.highWatermark())
+                                : new ReplicaState().setReplicaId(id).setLogEndOffset(-1))
+                        .toList()));
+    }
+
+    private ReplicaState caughtUp(int id, long highWatermark) {
+        long nowMillis = clock.millis();
+        return new ReplicaState()
+                .setReplicaId(id)
+                .setLogEndOffset(highWatermark)
+                .setLastFetchTimestamp(nowMillis)
+                .setLastCaughtUpTimestamp(nowMillis);
     }
 
     private static Response unknown(String why) {

@@ -4,6 +4,7 @@ import io.flotilla.broker.health.PartitionStatus;
 import io.flotilla.broker.kafka.Handler;
 import io.flotilla.broker.kafka.RequestContext;
 import io.flotilla.broker.kafka.Response;
+import io.flotilla.broker.metadata.ImageAwaiter;
 import io.flotilla.broker.peer.PeerClient;
 import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.manager.ClusterMetadata;
@@ -11,13 +12,16 @@ import io.flotilla.metadata.BrokerRegistration;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.PartitionAssignment;
 import io.flotilla.protocol.error.LogException;
+import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.raft.PeerId;
 import io.flotilla.thirdparty.kafka.common.message.ElectLeadersRequestData;
 import io.flotilla.thirdparty.kafka.common.message.ElectLeadersResponseData;
 import io.flotilla.thirdparty.kafka.common.message.ElectLeadersResponseData.PartitionResult;
 import io.flotilla.thirdparty.kafka.common.message.ElectLeadersResponseData.ReplicaElectionResult;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,14 +34,20 @@ import org.jspecify.annotations.Nullable;
 /** Handles ElectLeaders by transferring leadership to the preferred replicas. It never holds an unclean election. */
 public final class ElectLeadersHandler implements Handler<ElectLeadersRequestData> {
     private static final byte PREFERRED = 0;
+    private static final byte UNCLEAN = 1;
     private static final int TRANSFERS_MAX = 16;
+
+    /** How long the response waits for the new leaders to report to the metadata. */
+    private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(2);
 
     private final ClusterMetadata metadata;
     private final PeerClient peerClient;
+    private final ImagePropagation propagation;
 
-    public ElectLeadersHandler(ClusterMetadata metadata, PeerClient peerClient) {
+    ElectLeadersHandler(ClusterMetadata metadata, PeerClient peerClient, ImagePropagation propagation) {
         this.metadata = metadata;
         this.peerClient = peerClient;
+        this.propagation = propagation;
     }
 
     @Override
@@ -47,6 +57,11 @@ public final class ElectLeadersHandler implements Handler<ElectLeadersRequestDat
         CompletableFuture<?>[] lanes = new CompletableFuture<?>[TRANSFERS_MAX];
         Arrays.fill(lanes, CompletableFuture.completedFuture(image));
         int lane = 0;
+        Map<PartitionId, PartitionResult> transferred = new HashMap<>();
+        if (request.topicPartitions() != null) {
+            request.topicPartitions()
+                    .forEach(topic -> topics.put(topic.topic(), new ReplicaElectionResult().setTopic(topic.topic())));
+        }
         for (PartitionName name : asked(request, image)) {
             PartitionResult result = check(image, name, request.electionType()).setPartitionId(name.partition());
             ReplicaElectionResult topic = topics.computeIfAbsent(name.topic(), new ReplicaElectionResult()::setTopic);
@@ -54,13 +69,33 @@ public final class ElectLeadersHandler implements Handler<ElectLeadersRequestDat
                 topic.partitionResult().add(result);
             }
             if (result.errorCode() == Errors.NONE.code()) {
+                transferred.put(name.idIn(image), result);
                 lane = (lane + 1) % lanes.length;
                 lanes[lane] = lanes[lane].thenCompose(before -> transferLeadership(image, name, result));
             }
         }
-        return CompletableFuture.allOf(lanes)
-                .thenApply(done -> Response.of(
-                        new ElectLeadersResponseData().setReplicaElectionResults(List.copyOf(topics.values()))));
+        var response = new ElectLeadersResponseData().setReplicaElectionResults(List.copyOf(topics.values()));
+        if (!isKnown(request.electionType()) && context.version() > 0) {
+            response.setErrorCode(Errors.INVALID_REQUEST.code());
+        }
+        CompletableFuture<Boolean> reported = CompletableFuture.allOf(lanes)
+                .thenCompose(
+                        done -> ImageAwaiter.until(metadata, newer -> showsLeaders(newer, transferred), REPORT_TIMEOUT))
+                .thenApply(newer -> !transferred.isEmpty());
+        return propagation.respond(List.of(reported), false, response);
+    }
+
+    private static boolean isKnown(byte electionType) {
+        return electionType == PREFERRED || electionType == UNCLEAN;
+    }
+
+    private static boolean showsLeaders(MetadataImage image, Map<PartitionId, PartitionResult> transferred) {
+        return transferred.entrySet().stream()
+                .filter(transfer -> transfer.getValue().errorCode() == Errors.NONE.code())
+                .flatMap(transfer -> image.partition(transfer.getKey()).stream())
+                .allMatch(partition -> partition
+                        .leader()
+                        .equals(Optional.of(partition.wanted().get(0).nodeId())));
     }
 
     private static Set<PartitionName> asked(ElectLeadersRequestData request, MetadataImage image) {
@@ -77,6 +112,11 @@ public final class ElectLeadersHandler implements Handler<ElectLeadersRequestDat
 
     /** Returns a result without an error if the leadership should be transferred. */
     private static PartitionResult check(MetadataImage image, PartitionName name, byte electionType) {
+        if (!isKnown(electionType)) {
+            return result(
+                    Errors.INVALID_REQUEST,
+                    "there is no election of type " + electionType + "; ask for 0, the preferred one");
+        }
         PartitionAssignment partition;
         try {
             partition = name.assignmentIn(name.topicIn(image));

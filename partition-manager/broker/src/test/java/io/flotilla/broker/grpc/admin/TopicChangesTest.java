@@ -54,7 +54,7 @@ class TopicChangesTest {
 
     private final Rules metadata = new Rules();
     private final TopicChanges changes = new TopicChanges(
-            metadata, DEFAULTS, Clock.fixed(Instant.ofEpochMilli(40_000), ZoneOffset.UTC), Runnable::run);
+            1, metadata, DEFAULTS, Clock.fixed(Instant.ofEpochMilli(40_000), ZoneOffset.UTC), Runnable::run);
 
     /** The real rules in place of a cluster. */
     private static final class Rules implements ClusterMetadata {

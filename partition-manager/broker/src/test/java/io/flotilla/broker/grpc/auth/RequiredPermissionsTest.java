@@ -18,6 +18,7 @@ import io.flotilla.protocol.v1.GroupServiceGrpc;
 import io.flotilla.protocol.v1.OperationServiceGrpc;
 import io.flotilla.protocol.v1.PartitionServiceGrpc;
 import io.flotilla.protocol.v1.ProducerServiceGrpc;
+import io.flotilla.protocol.v1.SettingsServiceGrpc;
 import io.flotilla.protocol.v1.TopicServiceGrpc;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
@@ -78,6 +79,10 @@ class RequiredPermissionsTest {
             DecommissionBroker      | Alter cluster      | broker_id: 7
             RebalanceCluster        | Alter cluster      |
             UpgradeCluster          | Alter cluster      |
+            ListSettings            | DescribeConfigs cluster |
+            AlterSettings           | AlterConfigs cluster |
+            ListLogLevels           | DescribeConfigs cluster |
+            AlterLogLevels          | AlterConfigs cluster |
             MovePartition           | Alter cluster      | partition {topic: 't'}
             ChangeReplicationFactor | Alter cluster      | topic: 't'
             RecoverPartition        | Alter cluster      | partition {topic: 't'}
@@ -109,6 +114,7 @@ class RequiredPermissionsTest {
                     OperationServiceGrpc.getServiceDescriptor(),
                     PartitionServiceGrpc.getServiceDescriptor(),
                     ProducerServiceGrpc.getServiceDescriptor(),
+                    SettingsServiceGrpc.getServiceDescriptor(),
                     TopicServiceGrpc.getServiceDescriptor())
             .flatMap(service -> service.getMethods().stream())
             .collect(Collectors.toMap(method -> String.valueOf(method.getBareMethodName()), method -> method));

@@ -1,0 +1,245 @@
+package io.flotilla.broker.kafka.admin;
+
+import io.flotilla.broker.config.BrokerConfig;
+import io.flotilla.broker.config.BrokerConfig.DescribedSetting;
+import io.flotilla.broker.config.BrokerKeys;
+import io.flotilla.broker.config.ConfigKey;
+import io.flotilla.broker.settings.SettingsAdmin;
+import io.flotilla.metadata.LayeredConfig;
+import io.flotilla.metadata.RuntimeSettings;
+import io.flotilla.metadata.SettingNames;
+import io.flotilla.metadata.SettingScope;
+import io.flotilla.metadata.TextSetting;
+import io.flotilla.metadata.Topic;
+import io.flotilla.metadata.TopicConfig;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One setting as Kafka clients see it.
+ *
+ * @param type Kafka's code for the value's type
+ * @param synonyms every value that applies, the one in force first
+ */
+record DescribedConfig(String name, String value, boolean readOnly, byte type, List<Synonym> synonyms, String doc) {
+    private static final byte BOOLEAN = 1;
+    private static final byte STRING = 2;
+    private static final byte INT = 3;
+    private static final byte LONG = 5;
+    private static final byte FRACTION = 6;
+    private static final byte LIST = 7;
+
+    private static final String IN_FORCE = "Has the same meaning as in Kafka, within the limits in Flotilla's manual.";
+    private static final String NO_EFFECT = "Is stored and shown, and has no effect in Flotilla.";
+
+    /** Kafka's defaults for these are settings with other names and units, which it does not list on their own. */
+    private static final Set<String> WITHOUT_DEFAULT_SYNONYM =
+            Set.of("log.retention.ms", "log.roll.ms", "log.roll.jitter.ms", "log.flush.interval.ms");
+
+    /** Where a value comes from, with Kafka's code. */
+    enum Source {
+        TOPIC(1),
+        BROKER(2),
+        CLUSTER(3),
+        FILE(4),
+        DEFAULT(5),
+        LOGGER(6),
+        GROUP(8);
+
+        final byte code;
+
+        Source(int code) {
+            this.code = (byte) code;
+        }
+    }
+
+    /** A value under the name that it has at its source. */
+    record Synonym(String name, String value, Source source) {}
+
+    /** Returns Kafka's code for the origin of the value in force. */
+    byte source() {
+        return (synonyms.isEmpty() ? Source.DEFAULT : synonyms.get(0).source()).code;
+    }
+
+    /** Returns all settings that a topic can have, sorted by name. */
+    static List<DescribedConfig> ofTopic(Topic topic) {
+        return Stream.concat(
+                        Stream.of(TopicConfig.values()).map(TopicConfig::key),
+                        TextSetting.ALL.stream()
+                                .filter(setting -> isListed(setting, topic))
+                                .map(TextSetting::key))
+                .sorted()
+                .map(key -> ofTopic(topic, key))
+                .toList();
+    }
+
+    private static boolean isListed(TextSetting setting, Topic topic) {
+        return topic.config().containsKey(setting.key())
+                || !(setting.equals(TextSetting.INTERNAL_SEGMENT_BYTES)
+                        || setting.equals(TextSetting.TIMESTAMP_DIFFERENCE_MAX));
+    }
+
+    private static DescribedConfig ofTopic(Topic topic, String key) {
+        LayeredConfig layers = topic.layers();
+        String builtIn = key.equals(TextSetting.MIN_INSYNC_REPLICAS.key())
+                ? Integer.toString(TextSetting.majorityOf(topic.replicationFactor()))
+                : key.equals(TopicConfig.MAX_MESSAGE_BYTES.key())
+                                && !layers.effective().containsKey(key)
+                        ? Integer.toString(topic.settings().batchBytesMax())
+                        : builtInDefaultOf(key);
+        byte type = typeOfTopicSetting(key);
+        List<Synonym> synonyms = new ArrayList<>();
+        String written = layers.effective().getOrDefault(key, builtIn);
+        String value = type == FRACTION ? Double.toString(Double.parseDouble(written)) : written;
+        add(synonyms, key, layers.isOwn(key) ? value : null, Source.TOPIC);
+        SettingNames.brokerNameOf(key).ifPresent(name -> {
+            add(synonyms, name, layers.clusterDefaults().get(key), Source.CLUSTER);
+            add(
+                    synonyms,
+                    name,
+                    layers.brokerKeys().contains(key) ? layers.stored().get(key) : null,
+                    Source.FILE);
+            add(synonyms, name, WITHOUT_DEFAULT_SYNONYM.contains(name) ? null : builtIn, Source.DEFAULT);
+        });
+        boolean ignored = TextSetting.ofKey(key)
+                .filter(text -> text.effect() == TextSetting.Effect.NONE)
+                .isPresent();
+        return new DescribedConfig(key, value, false, type, synonyms, ignored ? NO_EFFECT : IN_FORCE);
+    }
+
+    /** Returns the settings that are set for all brokers, sorted by name. */
+    static List<DescribedConfig> ofCluster(RuntimeSettings settings) {
+        return settings.of(SettingScope.CLUSTER).entrySet().stream()
+                .map(set -> new DescribedConfig(
+                        set.getKey(),
+                        set.getValue(),
+                        false,
+                        typeOfBrokerSetting(set.getKey()),
+                        List.of(new Synonym(set.getKey(), set.getValue(), Source.CLUSTER)),
+                        docOfBrokerSetting(set.getKey())))
+                .toList();
+    }
+
+    /** Returns a broker's own settings, the defaults for topics, and whatever else was set at run time, sorted by name. */
+    static List<DescribedConfig> ofBroker(BrokerConfig config, RuntimeSettings settings, Predicate<String> isReadOnly) {
+        Map<String, DescribedSetting> file =
+                config.describe().stream().collect(Collectors.toMap(DescribedSetting::name, Function.identity()));
+        Map<String, String> own = settings.of(SettingScope.broker(config.nodeId()));
+        Map<String, String> shared = settings.of(SettingScope.CLUSTER);
+        return Stream.of(
+                        file.keySet(),
+                        SettingNames.TOPIC_DEFAULTS.keySet(),
+                        SettingNames.RATES,
+                        own.keySet(),
+                        shared.keySet())
+                .flatMap(Collection::stream)
+                .distinct()
+                .sorted()
+                .map(name -> {
+                    Optional<DescribedSetting> started = Optional.ofNullable(file.get(name));
+                    List<Synonym> synonyms = new ArrayList<>();
+                    add(synonyms, name, own.get(name), Source.BROKER);
+                    add(synonyms, name, shared.get(name), Source.CLUSTER);
+                    started.ifPresentOrElse(
+                            setting -> add(
+                                    synonyms, name, setting.value(), setting.explicit() ? Source.FILE : Source.DEFAULT),
+                            () -> add(synonyms, name, defaultOfBrokerSetting(name), Source.DEFAULT));
+                    byte type = started.filter(
+                                    setting -> SettingNames.topicKeyOf(name).isEmpty())
+                            .map(DescribedConfig::typeOf)
+                            .orElseGet(() -> typeOfBrokerSetting(name));
+                    return new DescribedConfig(
+                            name,
+                            synonyms.get(0).value(),
+                            isReadOnly.test(name),
+                            type,
+                            synonyms,
+                            started.map(DescribedSetting::doc).orElseGet(() -> docOfBrokerSetting(name)));
+                })
+                .toList();
+    }
+
+    /** Returns a group's settings. Each has a broker setting with the prefix {@code group.} as its default. */
+    static List<DescribedConfig> ofGroup(BrokerConfig config, RuntimeSettings settings, String group) {
+        return SettingNames.OF_GROUPS.stream()
+                .map(name -> {
+                    List<Synonym> synonyms = new ArrayList<>();
+                    add(synonyms, name, settings.of(SettingScope.group(group)).get(name), Source.GROUP);
+                    config.describe().stream()
+                            .filter(setting -> setting.name().equals("group." + name))
+                            .forEach(setting -> add(
+                                    synonyms,
+                                    setting.name(),
+                                    setting.value(),
+                                    setting.explicit() ? Source.FILE : Source.DEFAULT));
+                    return new DescribedConfig(name, synonyms.get(0).value(), false, INT, synonyms, IN_FORCE);
+                })
+                .toList();
+    }
+
+    private static void add(List<Synonym> synonyms, String name, @Nullable String value, Source source) {
+        if (value != null) {
+            synonyms.add(new Synonym(name, value, source));
+        }
+    }
+
+    private static String builtInDefaultOf(String topicKey) {
+        return TopicConfig.ofKey(topicKey)
+                .map(setting -> Long.toString(setting.defaultValue()))
+                .orElseGet(() -> TextSetting.ofKey(topicKey).orElseThrow().defaultValue());
+    }
+
+    private static @Nullable String defaultOfBrokerSetting(String name) {
+        return SettingNames.RATES.contains(name)
+                ? Long.toString(Long.MAX_VALUE)
+                : SettingNames.topicKeyOf(name)
+                        .map(DescribedConfig::builtInDefaultOf)
+                        .orElse(null);
+    }
+
+    private static String docOfBrokerSetting(String name) {
+        return SettingsAdmin.hasEffect(name) ? IN_FORCE : NO_EFFECT;
+    }
+
+    private static byte typeOfBrokerSetting(String name) {
+        return SettingNames.topicKeyOf(name)
+                .map(DescribedConfig::typeOfTopicSetting)
+                .orElse(SettingNames.RATES.contains(name) ? LONG : STRING);
+    }
+
+    private static byte typeOfTopicSetting(String key) {
+        return TopicConfig.ofKey(key)
+                .map(setting -> setting.max() <= Integer.MAX_VALUE ? INT : LONG)
+                .orElseGet(() -> typeOf(TextSetting.ofKey(key).orElseThrow()));
+    }
+
+    private static byte typeOf(TextSetting setting) {
+        return switch (setting.type()) {
+            case BOOLEAN -> BOOLEAN;
+            case INT -> INT;
+            case LONG -> LONG;
+            case FRACTION -> FRACTION;
+            case TEXT -> STRING;
+            case LIST -> LIST;
+        };
+    }
+
+    private static byte typeOf(DescribedSetting setting) {
+        if (setting.type() == ConfigKey.Type.INTEGER) {
+            return BrokerKeys.ALL.stream()
+                            .anyMatch(key -> key.name().equals(setting.name()) && key.max() <= Integer.MAX_VALUE)
+                    ? INT
+                    : LONG;
+        }
+        return setting.value().equalsIgnoreCase("true") || setting.value().equalsIgnoreCase("false") ? BOOLEAN : STRING;
+    }
+}
