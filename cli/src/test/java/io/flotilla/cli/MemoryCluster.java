@@ -28,6 +28,7 @@ import io.flotilla.client.RecordMetadata;
 import io.flotilla.client.RecoverableReplica;
 import io.flotilla.client.ReplicaDescription;
 import io.flotilla.client.ReplicaRole;
+import io.flotilla.client.RuntimeSetting;
 import io.flotilla.client.TopicDescription;
 import io.flotilla.client.TopicPartition;
 import io.flotilla.client.TopicSummary;
@@ -71,6 +72,8 @@ public final class MemoryCluster implements ClusterClient, Admin {
     private BrokerAvailability availability = BrokerAvailability.IN_SERVICE;
     private int featureLevel = 1;
     private int leaders = 1;
+    private List<RuntimeSetting> settings =
+            List.of(new RuntimeSetting(OptionalInt.of(BROKER_ID), "message.max.bytes", "2048"));
     private boolean keepsLeading;
     private boolean isOlder;
     private final Set<TopicPartition> silent = new HashSet<>();
@@ -95,6 +98,29 @@ public final class MemoryCluster implements ClusterClient, Admin {
         return log(partition).stream()
                 .filter(record -> Arrays.equals(record.key(), key))
                 .reduce((older, newer) -> newer);
+    }
+
+    @Override
+    public List<RuntimeSetting> settings() {
+        return settings;
+    }
+
+    @Override
+    public List<RuntimeSetting> planSettings(OptionalInt brokerId, Map<String, String> set, Collection<String> unset) {
+        return set.entrySet().stream()
+                .map(setting -> new RuntimeSetting(brokerId, setting.getKey(), setting.getValue()))
+                .toList();
+    }
+
+    @Override
+    public List<RuntimeSetting> alterSettings(OptionalInt brokerId, Map<String, String> set, Collection<String> unset) {
+        settings = planSettings(brokerId, set, unset);
+        return settings;
+    }
+
+    @Override
+    public Map<String, String> alterLogLevels(int brokerId, Map<String, String> set, Collection<String> unset) {
+        return set;
     }
 
     @Override

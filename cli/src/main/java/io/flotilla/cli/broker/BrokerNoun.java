@@ -16,6 +16,7 @@ public final class BrokerNoun {
                 "Start, describe, drain and decommission brokers.",
                 new BrokerList(terminal, connector),
                 new BrokerShow(terminal, connector),
+                new BrokerLogLevel(terminal, connector),
                 new BrokerDrain(terminal, connector),
                 new BrokerUndrain(terminal, connector),
                 new BrokerDecommission(terminal, connector));

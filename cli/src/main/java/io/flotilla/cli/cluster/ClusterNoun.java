@@ -13,8 +13,10 @@ public final class ClusterNoun {
     public static CommandLine create(Terminal terminal, ClusterClient.Connector connector) {
         return Noun.of(
                 "cluster",
-                "Describe, rebalance and upgrade the cluster.",
+                "Describe, configure, rebalance and upgrade the cluster.",
                 new ClusterShow(terminal, connector),
+                new ClusterSettings(terminal, connector),
+                new ClusterAlter(terminal, connector),
                 new ClusterRebalance(terminal, connector),
                 new ClusterUpgrade(terminal, connector));
     }

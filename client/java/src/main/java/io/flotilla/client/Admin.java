@@ -63,7 +63,7 @@ public interface Admin {
      * Changes some of a topic's settings, keeps the others, and returns the topic with all of them. Brokers apply the
      * change almost immediately.
      *
-     * @param set the new values by name; {@code segment.bytes} cannot be changed
+     * @param set the new values by name; {@code segment.bytes} can be changed from feature level 5
      * @param unset the names of the settings to reset to the responding broker's defaults; a setting that is not set is
      *     not an error
      * @throws io.flotilla.protocol.error.LogException UNKNOWN_TOPIC, INVALID_CONFIG, or INVALID_REQUEST if a setting is
@@ -319,6 +319,60 @@ public interface Admin {
      *     INVALID_REQUEST if it is lower than the cluster's
      */
     int upgradeCluster(OptionalInt featureLevel);
+
+    /**
+     * Lists the settings that were changed at run time: those of the cluster, then those of each broker.
+     *
+     * @throws io.flotilla.protocol.error.LogException UNSUPPORTED_VERSION from older brokers
+     */
+    default List<RuntimeSetting> settings() {
+        throw new UnsupportedOperationException("this Admin has no run-time settings");
+    }
+
+    /**
+     * Changes defaults for topics, such as {@code log.retention.ms}, or replication throttles, and returns all run-time
+     * settings. A default of the cluster applies at once to every topic that has no value of its own.
+     *
+     * @param brokerId empty for the whole cluster
+     * @param unset the names of the settings to remove; a setting that is not set is not an error
+     * @throws io.flotilla.protocol.error.LogException INVALID_CONFIG; INVALID_REQUEST for an unknown broker or below
+     *     feature level 5; UNSUPPORTED_VERSION from older brokers
+     */
+    default List<RuntimeSetting> alterSettings(
+            OptionalInt brokerId, Map<String, String> set, Collection<String> unset) {
+        throw new UnsupportedOperationException("this Admin has no run-time settings");
+    }
+
+    /**
+     * A dry run of {@link #alterSettings}: returns the settings as they would be.
+     *
+     * @throws io.flotilla.protocol.error.LogException as {@code alterSettings} does
+     */
+    default List<RuntimeSetting> planSettings(OptionalInt brokerId, Map<String, String> set, Collection<String> unset) {
+        throw new UnsupportedOperationException("this Admin has no run-time settings");
+    }
+
+    /**
+     * Returns the level in force of each of a broker's loggers, sorted by name.
+     *
+     * @throws io.flotilla.protocol.error.LogException as {@link #describeBroker(int)} does; UNSUPPORTED_VERSION from older
+     *     brokers
+     */
+    default Map<String, String> logLevels(int brokerId) {
+        throw new UnsupportedOperationException("this Admin has no log levels");
+    }
+
+    /**
+     * Changes log levels of a broker until it restarts, and returns all its levels.
+     *
+     * @param set ERROR, WARN, INFO, DEBUG or TRACE, by logger: {@code root}, a package or a class
+     * @param unset the loggers that take their parent's level again
+     * @throws io.flotilla.protocol.error.LogException as {@link #logLevels} does; INVALID_CONFIG for an unknown logger or
+     *     level
+     */
+    default Map<String, String> alterLogLevels(int brokerId, Map<String, String> set, Collection<String> unset) {
+        throw new UnsupportedOperationException("this Admin has no log levels");
+    }
 
     /** Lists the running operations and the last 100 finished ones, oldest first. */
     List<OperationDescription> operations();

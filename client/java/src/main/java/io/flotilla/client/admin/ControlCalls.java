@@ -2,17 +2,21 @@ package io.flotilla.client.admin;
 
 import io.flotilla.client.AccessOperation;
 import io.flotilla.client.AccessResource;
+import io.flotilla.client.BrokerAddress;
 import io.flotilla.client.BrokerDescription;
 import io.flotilla.client.ClientSettings;
 import io.flotilla.client.OperationDescription;
 import io.flotilla.client.OperationPlan;
 import io.flotilla.client.RecoverableReplica;
+import io.flotilla.client.RuntimeSetting;
 import io.flotilla.client.TopicPartition;
 import io.flotilla.client.transport.BlockingCalls;
 import io.flotilla.client.transport.BrokerCalls;
 import io.flotilla.client.transport.WirePartition;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
+import io.flotilla.protocol.v1.AlterLogLevelsRequest;
+import io.flotilla.protocol.v1.AlterSettingsRequest;
 import io.flotilla.protocol.v1.CancelOperationRequest;
 import io.flotilla.protocol.v1.ChangeReplicationFactorRequest;
 import io.flotilla.protocol.v1.CheckPermissionRequest;
@@ -20,9 +24,12 @@ import io.flotilla.protocol.v1.ClusterServiceGrpc;
 import io.flotilla.protocol.v1.DecommissionBrokerRequest;
 import io.flotilla.protocol.v1.DecommissionJob;
 import io.flotilla.protocol.v1.DescribeClusterRequest;
+import io.flotilla.protocol.v1.DescribeClusterResponse;
 import io.flotilla.protocol.v1.DrainBrokerRequest;
 import io.flotilla.protocol.v1.GetOperationRequest;
+import io.flotilla.protocol.v1.ListLogLevelsRequest;
 import io.flotilla.protocol.v1.ListOperationsRequest;
+import io.flotilla.protocol.v1.ListSettingsRequest;
 import io.flotilla.protocol.v1.MovePartitionRequest;
 import io.flotilla.protocol.v1.OperationServiceGrpc;
 import io.flotilla.protocol.v1.PartitionServiceGrpc;
@@ -33,11 +40,16 @@ import io.flotilla.protocol.v1.RecoverPartitionRequest;
 import io.flotilla.protocol.v1.RecoverPartitionResponse;
 import io.flotilla.protocol.v1.RestartPartitionEmptyRequest;
 import io.flotilla.protocol.v1.RestartPartitionEmptyResponse;
+import io.flotilla.protocol.v1.SettingsServiceGrpc;
 import io.flotilla.protocol.v1.UpgradeClusterRequest;
 import io.grpc.MethodDescriptor;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.UUID;
 
 /**
@@ -185,6 +197,52 @@ final class ControlCalls {
         return call(ClusterServiceGrpc.getUpgradeClusterMethod(), request).getFeatureLevel();
     }
 
+    List<RuntimeSetting> settings() {
+        return settingsOf(
+                callIfSupported(SettingsServiceGrpc.getListSettingsMethod(), ListSettingsRequest.getDefaultInstance())
+                        .getSettingsList());
+    }
+
+    List<RuntimeSetting> alterSettings(
+            OptionalInt brokerId, Map<String, String> set, Collection<String> unset, boolean dryRun) {
+        AlterSettingsRequest.Builder request = AlterSettingsRequest.newBuilder()
+                .setDryRun(dryRun)
+                .putAllSet(set)
+                .addAllUnset(unset);
+        brokerId.ifPresent(request::setBrokerId);
+        return settingsOf(callIfSupported(SettingsServiceGrpc.getAlterSettingsMethod(), request.build())
+                .getSettingsList());
+    }
+
+    private static List<RuntimeSetting> settingsOf(List<io.flotilla.protocol.v1.RuntimeSetting> messages) {
+        return messages.stream()
+                .map(setting -> new RuntimeSetting(
+                        setting.hasBrokerId() ? OptionalInt.of(setting.getBrokerId()) : OptionalInt.empty(),
+                        setting.getName(),
+                        setting.getValue()))
+                .toList();
+    }
+
+    Map<String, String> logLevels(BrokerAddress broker) {
+        return sorted(callIfSupported(
+                        broker, SettingsServiceGrpc.getListLogLevelsMethod(), ListLogLevelsRequest.getDefaultInstance())
+                .getLevelsMap());
+    }
+
+    Map<String, String> alterLogLevels(BrokerDescription broker, Map<String, String> set, Collection<String> unset) {
+        AlterLogLevelsRequest request = AlterLogLevelsRequest.newBuilder()
+                .setBrokerId(broker.brokerId())
+                .putAllSet(set)
+                .addAllUnset(unset)
+                .build();
+        return sorted(callIfSupported(broker.address(), SettingsServiceGrpc.getAlterLogLevelsMethod(), request)
+                .getLevelsMap());
+    }
+
+    private static Map<String, String> sorted(Map<String, String> levels) {
+        return Collections.unmodifiableMap(new TreeMap<>(levels));
+    }
+
     List<OperationDescription> operations() {
         return call(OperationServiceGrpc.getListOperationsMethod(), ListOperationsRequest.getDefaultInstance())
                 .getOperationsList()
@@ -221,14 +279,30 @@ final class ControlCalls {
      * timeout.
      */
     private <Q, R> R callIfSupported(MethodDescriptor<Q, R> method, Q request) {
-        int level = call(ClusterServiceGrpc.getDescribeClusterMethod(), DescribeClusterRequest.getDefaultInstance())
-                .getSupportedFeatureLevel();
-        if (level < NEWER_METHODS_LEVEL) {
+        requireSupport(
+                call(ClusterServiceGrpc.getDescribeClusterMethod(), DescribeClusterRequest.getDefaultInstance()),
+                method);
+        return call(method, request);
+    }
+
+    /** Makes one attempt at one broker. */
+    private <Q, R> R callIfSupported(BrokerAddress broker, MethodDescriptor<Q, R> method, Q request) {
+        requireSupport(
+                BlockingCalls.await(calls.call(
+                        broker,
+                        ClusterServiceGrpc.getDescribeClusterMethod(),
+                        DescribeClusterRequest.getDefaultInstance(),
+                        settings.attemptTimeout())),
+                method);
+        return BlockingCalls.await(calls.call(broker, method, request, settings.attemptTimeout()));
+    }
+
+    private static void requireSupport(DescribeClusterResponse responder, MethodDescriptor<?, ?> method) {
+        if (responder.getSupportedFeatureLevel() < NEWER_METHODS_LEVEL) {
             throw new Refused(
                     ErrorCode.UNSUPPORTED_VERSION,
                     "the broker's release does not have " + method.getBareMethodName()
                             + "; nothing was changed. Upgrade the brokers to 0.3.0 or later");
         }
-        return call(method, request);
     }
 }

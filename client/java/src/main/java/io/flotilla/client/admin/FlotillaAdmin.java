@@ -16,6 +16,7 @@ import io.flotilla.client.OperationDescription;
 import io.flotilla.client.OperationPlan;
 import io.flotilla.client.Position;
 import io.flotilla.client.RecoverableReplica;
+import io.flotilla.client.RuntimeSetting;
 import io.flotilla.client.TopicDescription;
 import io.flotilla.client.TopicPartition;
 import io.flotilla.client.TopicSummary;
@@ -297,8 +298,12 @@ public final class FlotillaAdmin implements Admin {
 
     @Override
     public BrokerStatus describeBroker(int brokerId) {
+        return describeBroker(broker(brokerId).address());
+    }
+
+    private BrokerDescription broker(int brokerId) {
         List<BrokerDescription> brokers = describeCluster().brokers();
-        BrokerDescription broker = brokers.stream()
+        return brokers.stream()
                 .filter(known -> known.brokerId() == brokerId)
                 .findFirst()
                 .orElseThrow(() -> new Refused(
@@ -307,7 +312,6 @@ public final class FlotillaAdmin implements Admin {
                                 + brokers.stream()
                                         .map(BrokerDescription::brokerId)
                                         .toList()));
-        return describeBroker(broker.address());
     }
 
     @Override
@@ -410,6 +414,31 @@ public final class FlotillaAdmin implements Admin {
     @Override
     public int upgradeCluster(OptionalInt featureLevel) {
         return control.upgrade(featureLevel);
+    }
+
+    @Override
+    public List<RuntimeSetting> settings() {
+        return control.settings();
+    }
+
+    @Override
+    public List<RuntimeSetting> alterSettings(OptionalInt brokerId, Map<String, String> set, Collection<String> unset) {
+        return control.alterSettings(brokerId, set, unset, false);
+    }
+
+    @Override
+    public List<RuntimeSetting> planSettings(OptionalInt brokerId, Map<String, String> set, Collection<String> unset) {
+        return control.alterSettings(brokerId, set, unset, true);
+    }
+
+    @Override
+    public Map<String, String> logLevels(int brokerId) {
+        return control.logLevels(broker(brokerId).address());
+    }
+
+    @Override
+    public Map<String, String> alterLogLevels(int brokerId, Map<String, String> set, Collection<String> unset) {
+        return control.alterLogLevels(broker(brokerId), set, unset);
     }
 
     @Override
