@@ -5,15 +5,17 @@ import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome;
 import io.flotilla.metadata.Outcome.Rejected;
 import io.flotilla.metadata.Result;
+import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.group.CommittedOffset;
 import io.flotilla.metadata.group.ConsumerGroup;
 import io.flotilla.metadata.group.GroupChange;
 import io.flotilla.metadata.group.GroupCommand;
 import io.flotilla.metadata.group.GroupEntry;
-import io.flotilla.metadata.group.GroupMember;
+import io.flotilla.metadata.group.GroupLimits;
 import io.flotilla.metadata.group.GroupRebalancer;
 import io.flotilla.metadata.group.GroupResult;
 import io.flotilla.metadata.group.Groups;
+import io.flotilla.metadata.group.OffsetExpiry;
 import io.flotilla.metadata.group.SubscribedTopics;
 import io.flotilla.raftlog.partition.PartitionId;
 import java.util.ArrayList;
@@ -22,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -33,12 +36,17 @@ import java.util.stream.Collectors;
  * {@link Transition}.
  */
 final class GroupTransition implements GroupCommand.Cases<Applied> {
+    /** In Kafka a group has this epoch before its first member joins. */
+    private static final int KAFKA_FIRST_EPOCH = 1;
+
     private final MetadataImage image;
     private final Groups before;
+    private final GroupValidator validator;
 
     private GroupTransition(MetadataImage image, Groups before) {
         this.image = image;
         this.before = before;
+        this.validator = new GroupValidator(before, image.featureLevel());
     }
 
     static Applied apply(MetadataImage image, Groups before, GroupCommand command) {
@@ -58,7 +66,7 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
     public Applied join(GroupCommand.Join command) {
         GroupEntry entry =
                 before.group(command.group()).orElseGet(() -> GroupEntry.empty(command.group(), command.atMillis()));
-        Optional<Rejected> refusal = GroupValidator.validateJoin(before, entry, command);
+        Optional<Rejected> refusal = validator.validateJoin(entry, command);
         if (refusal.isPresent()) {
             return rejected(refusal.get());
         }
@@ -75,21 +83,75 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
     }
 
     @Override
+    public Applied kafkaJoin(GroupCommand.KafkaJoin command) {
+        GroupCommand.Join join = command.join();
+        long atMillis = join.atMillis();
+        GroupEntry entry = before.group(join.group()).orElseGet(() -> GroupEntry.empty(join.group(), atMillis));
+        if (command.upgraded().isPresent() && !entry.isServerAssigned()) {
+            Optional<Rejected> outdated =
+                    GroupValidator.validateUpgrade(entry, command.upgraded().get());
+            if (outdated.isPresent()) {
+                return rejected(outdated.get());
+            }
+            entry = entry.withGeneration(command.upgraded().get(), "a member uses the consumer protocol", atMillis);
+        } else if (entry.group().epoch() == 0) {
+            entry = entry.with(entry.group().withEpoch(KAFKA_FIRST_EPOCH), atMillis);
+        }
+        Optional<Rejected> refusal = validator.validateJoin(entry, command);
+        if (refusal.isPresent()) {
+            return rejected(refusal.get());
+        }
+        ConsumerGroup group = entry.group();
+        SubscribedTopics topics = topicsOf(group, join.topics());
+        return changed(
+                entry,
+                join.member().isClassic()
+                        ? GroupRebalancer.joinClassic(
+                                group, topics, join.member(), join.topics(), command.owned(), atMillis)
+                        : GroupRebalancer.join(group, topics, join.member(), join.topics(), atMillis),
+                atMillis);
+    }
+
+    @Override
+    public Applied downgrade(GroupCommand.Downgrade command) {
+        Groups after = before.group(command.group())
+                .filter(GroupEntry::isServerAssigned)
+                .flatMap(entry -> entry.group()
+                        .classicGeneration()
+                        .map(generation -> rebalanced(
+                                before, entry.downgraded(generation, command.keepAssignment(), command.atMillis()))))
+                .orElse(before);
+        return accepted(after, new GroupResult.Changed(0, 0));
+    }
+
+    @Override
     public Applied storeGeneration(GroupCommand.StoreGeneration command) {
         GroupEntry generation = command.generation();
         GroupEntry entry = before.group(generation.name())
                 .orElseGet(() -> GroupEntry.empty(generation.name(), command.atMillis()));
-        Optional<Rejected> refusal = GroupValidator.validateGeneration(before, entry, generation);
+        Optional<Rejected> refusal = validator.validateGeneration(entry, generation);
+        // The same generation again has only replaced a static member.
+        boolean replaced = generation.group().epoch() == entry.group().epoch() && isFifthLevel();
         return refusal.isPresent()
                 ? rejected(refusal.get())
                 : accepted(
-                        before.with(entry.withGeneration(generation, command.reason(), command.atMillis())),
-                        new GroupResult.Changed(1, 0));
+                        rebalanced(before, entry.withGeneration(generation, command.reason(), command.atMillis())),
+                        new GroupResult.Changed(replaced ? 0 : 1, 0));
+    }
+
+    private boolean isFifthLevel() {
+        return image.featureLevel() >= FeatureLevels.FIFTH;
+    }
+
+    /** Stores a group whose history may have grown. */
+    private Groups rebalanced(Groups groups, GroupEntry entry) {
+        boolean crowded = groups.size() > GroupLimits.GROUPS_WITH_HISTORY_MAX && isFifthLevel();
+        return groups.with(crowded ? entry.withLastRebalanceOnly() : entry);
     }
 
     @Override
     public Applied subscribe(GroupCommand.Subscribe command) {
-        Optional<Rejected> refusal = GroupValidator.validateTopics(before, command.topics());
+        Optional<Rejected> refusal = validator.validateSubscription(command);
         if (refusal.isPresent()) {
             return rejected(refusal.get());
         }
@@ -141,7 +203,8 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
     private Applied changed(GroupEntry entry, GroupChange change, long atMillis) {
         if (change instanceof GroupChange.Done done) {
             int rebalances = done.group().epoch() - entry.group().epoch();
-            return accepted(before.with(entry.with(done.group(), atMillis)), new GroupResult.Changed(rebalances, 0));
+            return accepted(
+                    rebalanced(before, entry.with(done.group(), atMillis)), new GroupResult.Changed(rebalances, 0));
         }
         if (change instanceof GroupChange.InstanceInUse inUse) {
             return rejected(GroupValidator.instanceInUse(entry.name(), inUse.instanceId(), inUse.memberId()));
@@ -154,7 +217,12 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
         Groups after = before;
         int rebalances = 0;
         int removed = 0;
-        for (GroupEntry entry : before.all()) {
+        List<GroupEntry> entries = command.groups().isEmpty()
+                ? before.all()
+                : command.groups().stream()
+                        .flatMap(name -> before.group(name).stream())
+                        .toList();
+        for (GroupEntry entry : entries) {
             ConsumerGroup group = entry.group();
             ConsumerGroup followed =
                     group.members().isEmpty() || entry.classic().isPresent()
@@ -165,7 +233,7 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
                     .collect(Collectors.toSet());
             if (!followed.equals(group)) {
                 rebalances += followed.epoch() - group.epoch();
-                after = after.with(withoutOffsets(entry.with(followed, command.atMillis()), gone));
+                after = rebalanced(after, withoutOffsets(entry.with(followed, command.atMillis()), gone));
             } else if (!gone.isEmpty()) {
                 after = after.with(withoutOffsets(entry, gone));
             }
@@ -182,7 +250,7 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
         for (GroupCommand.Commit commit : command.commits()) {
             GroupEntry entry =
                     after.group(commit.group()).orElseGet(() -> GroupEntry.empty(commit.group(), command.atMillis()));
-            Optional<Rejected> refusal = GroupValidator.validateCommit(after, entry, commit);
+            Optional<Rejected> refusal = new GroupValidator(after, image.featureLevel()).validateCommit(entry, commit);
             if (refusal.isPresent()) {
                 results.add(
                         new GroupResult.CommitResult(Optional.of(refusal.get().code()), List.of()));
@@ -190,16 +258,23 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
             }
             List<Integer> fenced = new ArrayList<>();
             Map<PartitionId, CommittedOffset> committed = new HashMap<>();
+            OptionalLong retentionMillis = commit.kafka().stream()
+                    .mapToLong(GroupCommand.KafkaCommit::retentionMillis)
+                    .findFirst();
+            boolean allFenced = commit.kafka().isPresent()
+                    && !commit.positions().stream()
+                            .allMatch(position -> mayCommit(entry, commit, position.partition()));
             for (int i = 0; i < commit.positions().size(); i++) {
                 GroupCommand.Position position = commit.positions().get(i);
-                if (mayCommit(entry, commit, position.partition())) {
+                if (!allFenced && mayCommit(entry, commit, position.partition())) {
                     committed.put(
                             position.partition(),
                             new CommittedOffset(
                                     position.offset(),
                                     position.leaderEpoch(),
                                     position.metadata(),
-                                    command.atMillis()));
+                                    command.atMillis(),
+                                    retentionMillis));
                 } else {
                     fenced.add(i);
                 }
@@ -216,19 +291,24 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
         if (commit.member().isPresent() && entry.classic().isPresent()) { // only its members know the assignment
             return commit.member().get().epoch() == entry.group().epoch();
         }
-        return commit.member().isEmpty()
-                || entry.group()
-                        .member(commit.member().get().id())
-                        .filter(member -> member.mayCommit(
-                                partition, commit.member().get().epoch()))
-                        .isPresent();
+        if (commit.member().isEmpty()) {
+            return true;
+        }
+        int epoch = commit.member().get().epoch();
+        return entry.group()
+                .member(commit.member().get().id())
+                .filter(member -> member.mayCommit(partition, epoch)
+                        || commit.kafka()
+                                .filter(kafka -> kafka.currentEpoch() || epoch == member.epoch())
+                                .isPresent())
+                .isPresent();
     }
 
     @Override
     public Applied resetOffsets(GroupCommand.ResetOffsets command) {
         GroupEntry entry =
                 before.group(command.group()).orElseGet(() -> GroupEntry.empty(command.group(), command.atMillis()));
-        Optional<Rejected> refusal = GroupValidator.validateReset(before, entry);
+        Optional<Rejected> refusal = validator.validateReset(entry);
         if (refusal.isPresent()) {
             return rejected(refusal.get());
         }
@@ -261,12 +341,12 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
         if (entry.isEmpty()) {
             return rejected(GroupValidator.unknownGroup(command.group()));
         }
-        Set<String> read = subscriptionsOf(entry.get().group());
+        Set<String> read = entry.get().group().topics();
         Set<PartitionId> partitions = Set.copyOf(command.partitions());
         boolean inUse = partitions.stream().anyMatch(partition -> image.topic(partition.topicId())
                 .filter(topic -> read.contains(topic.name()))
                 .isPresent());
-        if (inUse || readsUnknown(entry.get())) {
+        if (inUse || entry.get().hasUnknownSubscriptions()) {
             return rejected(GroupValidator.notEmpty(entry.get()));
         }
         GroupEntry after = withoutOffsets(entry.get(), partitions);
@@ -278,7 +358,7 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
     private GroupEntry withoutOffsets(GroupEntry entry, Set<PartitionId> partitions) {
         GroupEntry left = entry.withoutOffsets(partitions);
         boolean looksOlder = !left.hasMembers() && left.idleSinceMillis() < entry.idleSinceMillis();
-        return looksOlder && image.featureLevel() >= FeatureLevels.FIFTH
+        return looksOlder && isFifthLevel()
                 ? new GroupEntry(left.group(), left.offsets(), entry.idleSinceMillis(), left.classic())
                 : left;
     }
@@ -299,24 +379,24 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
         return accepted(after, new GroupResult.Changed(0, removed));
     }
 
-    /** Members of a classic group need not disclose their subscriptions, and those of large groups are not stored. */
-    private static boolean readsUnknown(GroupEntry entry) {
-        return entry.classic().isPresent()
-                && entry.group().members().values().stream()
-                        .anyMatch(member -> member.topics().isEmpty());
-    }
-
-    private static Set<String> subscriptionsOf(ConsumerGroup group) {
-        Set<String> names = new TreeSet<>();
-        for (GroupMember member : group.members().values()) {
-            names.addAll(member.topics());
+    @Override
+    public Applied expireOffsets(GroupCommand.ExpireOffsets command) {
+        OffsetExpiry expiry = new OffsetExpiry(command.retentionMillis(), command.atMillis(), id -> image.topic(id)
+                .map(Topic::name));
+        Groups after = before;
+        for (String name : command.groups()) {
+            Optional<GroupEntry> entry = after.group(name);
+            if (entry.isPresent()) {
+                GroupEntry left = withoutOffsets(entry.get(), expiry.expiredIn(entry.get()));
+                after = left.isUnused() ? after.without(name) : after.with(left);
+            }
         }
-        return names;
+        return accepted(after, new GroupResult.Changed(0, before.size() - after.size()));
     }
 
     /** Returns the existing topics among the members' subscriptions and {@code more}. */
     private SubscribedTopics topicsOf(ConsumerGroup group, Collection<String> more) {
-        Set<String> names = subscriptionsOf(group);
+        Set<String> names = new TreeSet<>(group.topics());
         names.addAll(more);
         Map<String, SubscribedTopics.Partitions> existing = new HashMap<>();
         for (String name : names) {

@@ -1,7 +1,10 @@
 package io.flotilla.metadata.core;
 
+import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.Limits;
 import io.flotilla.metadata.Outcome.Rejected;
+import io.flotilla.metadata.group.EncodedSize;
+import io.flotilla.metadata.group.GroupCapacity;
 import io.flotilla.metadata.group.GroupCommand;
 import io.flotilla.metadata.group.GroupEntry;
 import io.flotilla.metadata.group.GroupLimits;
@@ -13,7 +16,15 @@ import java.util.Set;
 
 /** Validates consumer group commands and builds their rejections. */
 final class GroupValidator {
-    private GroupValidator() {}
+    private final Groups groups;
+    private final GroupCapacity capacity;
+    private final boolean takesKafkaNames;
+
+    GroupValidator(Groups groups, int featureLevel) {
+        this.groups = groups;
+        this.takesKafkaNames = featureLevel >= FeatureLevels.FIFTH;
+        this.capacity = featureLevel >= FeatureLevels.FIFTH ? GroupCapacity.LARGE : GroupCapacity.SMALL;
+    }
 
     static Rejected unknownGroup(String group) {
         return new Rejected(
@@ -47,55 +58,85 @@ final class GroupValidator {
     }
 
     /** A late generation would undo a later one. The current one may be stored again, with a member under a new id. */
-    static Optional<Rejected> validateGeneration(Groups groups, GroupEntry entry, GroupEntry generation) {
+    Optional<Rejected> validateGeneration(GroupEntry entry, GroupEntry generation) {
         int epoch = generation.group().epoch();
-        boolean goesOn = entry.hasMembers() && entry.classic().isPresent();
-        if (entry.hasMembers() && !goesOn) {
+        if (entry.isServerAssigned()) {
             return Optional.of(notEmpty(entry));
         }
-        if (epoch < entry.group().epoch() || (epoch == entry.group().epoch() && !goesOn)) {
-            return Rejections.conflict(
-                    "group '" + entry.name() + "' is at generation "
-                            + entry.group().epoch() + " and cannot go to " + epoch,
-                    Map.of(
-                            "group",
-                            entry.name(),
-                            "epoch",
-                            Integer.toString(entry.group().epoch())));
+        if (epoch < entry.group().epoch() || (epoch == entry.group().epoch() && !entry.isClassic())) {
+            return outdated(entry, epoch);
         }
         if (!generation.hasMembers()) {
             return Optional.empty();
+        }
+        if (takesKafkaNames) {
+            return validateKafkaGroup(entry);
         }
         return generation.group().members().keySet().stream()
                 .map(id -> validateName("member id", id, GroupLimits.MEMBER_ID_LENGTH_MAX))
                 .flatMap(Optional::stream)
                 .findFirst()
-                .or(() -> validateName("group", entry.name(), GroupLimits.NAME_LENGTH_MAX))
-                .or(() -> validateCapacity(groups, entry));
+                .or(() -> validateGroup(entry));
     }
 
-    static Optional<Rejected> validateJoin(Groups groups, GroupEntry entry, GroupCommand.Join command) {
-        if (entry.hasMembers() && entry.classic().isPresent()) {
+    /** If a later generation is stored, its members may be reading other partitions than the upgrade says. */
+    static Optional<Rejected> validateUpgrade(GroupEntry entry, GroupEntry upgraded) {
+        int generation = upgraded.group().classicGeneration().orElse(-1);
+        return generation < entry.group().epoch() ? outdated(entry, generation) : Optional.empty();
+    }
+
+    private static Optional<Rejected> outdated(GroupEntry entry, int generation) {
+        int epoch = entry.group().epoch();
+        return Rejections.conflict(
+                "group '" + entry.name() + "' is at generation " + epoch + " and cannot go to " + generation,
+                Map.of("group", entry.name(), "epoch", Integer.toString(epoch)));
+    }
+
+    Optional<Rejected> validateJoin(GroupEntry entry, GroupCommand.Join command) {
+        return validateMembership(entry, command, GroupLimits.MEMBERS_MAX)
+                .or(() -> validateTopics(command.topics()))
+                .or(() -> validateName("group", command.group(), GroupLimits.NAME_LENGTH_MAX))
+                .or(() -> validateName("member id", command.member().id(), GroupLimits.MEMBER_ID_LENGTH_MAX))
+                .or(() -> validateCapacity(entry));
+    }
+
+    Optional<Rejected> validateJoin(GroupEntry entry, GroupCommand.KafkaJoin command) {
+        boolean replaces = command.join()
+                .member()
+                .instanceId()
+                .flatMap(entry.group()::instance)
+                .isPresent();
+        int membersMax = replaces ? Integer.MAX_VALUE : Math.min(command.membersMax(), GroupLimits.MEMBERS_MAX);
+        return validateMembership(entry, command.join(), membersMax).or(() -> validateKafkaGroup(entry));
+    }
+
+    private static Optional<Rejected> validateMembership(GroupEntry entry, GroupCommand.Join command, int membersMax) {
+        if (entry.isClassic()) {
             return Optional.of(notEmpty(entry));
         }
         boolean isMember = entry.group().member(command.member().id()).isPresent();
         if (command.returning() && !isMember) {
             return Optional.of(unknownMember(command.group(), command.member().id()));
         }
-        if (!isMember && entry.group().members().size() >= GroupLimits.MEMBERS_MAX) {
+        if (!isMember && entry.group().members().size() >= membersMax) {
             return Optional.of(new Rejected(
                     ErrorCode.GROUP_FULL,
                     "group '" + entry.name() + "' has "
                             + entry.group().members().size() + " members, which is as many as there can be",
-                    Map.of("group", entry.name(), "members_max", Integer.toString(GroupLimits.MEMBERS_MAX))));
+                    Map.of("group", entry.name(), "members_max", Integer.toString(membersMax))));
         }
-        return validateTopics(groups, command.topics())
-                .or(() -> validateName("group", command.group(), GroupLimits.NAME_LENGTH_MAX))
-                .or(() -> validateName("member id", command.member().id(), GroupLimits.MEMBER_ID_LENGTH_MAX))
-                .or(() -> validateCapacity(groups, entry));
+        return Optional.empty();
     }
 
-    static Optional<Rejected> validateTopics(Groups groups, Set<String> topics) {
+    Optional<Rejected> validateSubscription(GroupCommand.Subscribe command) {
+        boolean ofKafka = groups.group(command.group())
+                .flatMap(entry -> entry.group().member(command.memberId()))
+                .flatMap(member -> member.info().kafka())
+                .isPresent();
+        return ofKafka ? rejection(capacity.reached(groups)) : validateTopics(command.topics());
+    }
+
+    private Optional<Rejected> validateTopics(Set<String> topics) {
         if (topics.size() > GroupLimits.SUBSCRIPTION_TOPICS_MAX) {
             return Rejections.refused(
                     "a subscription to " + topics.size() + " topics is above the limit of "
@@ -106,10 +147,10 @@ final class GroupValidator {
                 .map(topic -> validateName("topic", topic, Limits.TOPIC_NAME_LENGTH_MAX))
                 .flatMap(Optional::stream)
                 .findFirst()
-                .or(() -> full(groups));
+                .or(() -> rejection(capacity.reached(groups)));
     }
 
-    static Optional<Rejected> validateName(String what, String name, int lengthMax) {
+    private static Optional<Rejected> validateName(String what, String name, int lengthMax) {
         boolean bad =
                 name.isEmpty() || name.length() > lengthMax || name.chars().anyMatch(Character::isISOControl);
         return bad
@@ -120,7 +161,7 @@ final class GroupValidator {
                 : Optional.empty();
     }
 
-    static Optional<Rejected> validateCommit(Groups groups, GroupEntry entry, GroupCommand.Commit commit) {
+    Optional<Rejected> validateCommit(GroupEntry entry, GroupCommand.Commit commit) {
         if (commit.member().isPresent()) {
             String id = commit.member().get().id();
             if (entry.group().member(id).isEmpty()) {
@@ -129,8 +170,11 @@ final class GroupValidator {
         } else if (entry.hasMembers()) {
             return Optional.of(notEmpty(entry));
         }
+        if (commit.kafka().isPresent()) { // the listener has checked the metadata against its setting
+            return validateKafkaGroup(entry);
+        }
         Optional<GroupCommand.Position> large = commit.positions().stream()
-                .filter(position -> utf8Length(position.metadata()) > GroupLimits.METADATA_BYTES_MAX)
+                .filter(position -> EncodedSize.utf8Length(position.metadata()) > GroupLimits.METADATA_BYTES_MAX)
                 .findFirst();
         if (large.isPresent()) {
             return Optional.of(new Rejected(
@@ -139,39 +183,37 @@ final class GroupValidator {
                             + GroupLimits.METADATA_BYTES_MAX + " bytes; shorten it",
                     Map.of("max_bytes", Integer.toString(GroupLimits.METADATA_BYTES_MAX))));
         }
-        return validateName("group", commit.group(), GroupLimits.NAME_LENGTH_MAX)
-                .or(() -> validateCapacity(groups, entry));
+        return validateGroup(entry);
     }
 
-    private static int utf8Length(String text) {
-        return text.codePoints()
-                .map(point -> point < 0x80 ? 1 : point < 0x800 ? 2 : point < 0x10000 ? 3 : 4)
-                .sum();
+    Optional<Rejected> validateReset(GroupEntry entry) {
+        return entry.hasMembers() ? Optional.of(notEmpty(entry)) : validateGroup(entry);
     }
 
-    static Optional<Rejected> validateReset(Groups groups, GroupEntry entry) {
-        return entry.hasMembers()
-                ? Optional.of(notEmpty(entry))
+    /** A group that exists may have a name that only a Kafka client can give. */
+    private Optional<Rejected> validateGroup(GroupEntry entry) {
+        return takesKafkaNames && groups.group(entry.name()).isPresent()
+                ? validateCapacity(entry)
                 : validateName("group", entry.name(), GroupLimits.NAME_LENGTH_MAX)
-                        .or(() -> validateCapacity(groups, entry));
+                        .or(() -> validateCapacity(entry));
     }
 
-    private static Optional<Rejected> validateCapacity(Groups groups, GroupEntry entry) {
-        if (groups.size() >= GroupLimits.GROUPS_MAX
-                && groups.group(entry.name()).isEmpty()) {
-            return Rejections.conflict(
-                    "there are " + groups.size() + " consumer groups, which is as many as there can be; delete some",
-                    Map.of("groups_max", Integer.toString(GroupLimits.GROUPS_MAX)));
-        }
-        return full(groups);
+    /** Malformed UTF-8 grows when it is decoded, and a name that no response can hold would break every listing. */
+    private Optional<Rejected> validateKafkaGroup(GroupEntry entry) {
+        int bytes = EncodedSize.utf8Length(entry.name());
+        return bytes > GroupLimits.KAFKA_NAME_BYTES_MAX
+                ? Rejections.refused(
+                        "the name of the group has " + bytes + " bytes; shorten it to "
+                                + GroupLimits.KAFKA_NAME_BYTES_MAX,
+                        Map.of("max_bytes", Integer.toString(GroupLimits.KAFKA_NAME_BYTES_MAX)))
+                : validateCapacity(entry);
     }
 
-    private static Optional<Rejected> full(Groups groups) {
-        return groups.bytes() < GroupLimits.BYTES_MAX
-                ? Optional.empty()
-                : Rejections.conflict(
-                        "members and offsets of the consumer groups take " + groups.bytes()
-                                + " bytes, which is as much as there can be; delete groups, or commit shorter metadata",
-                        Map.of("bytes_max", Long.toString(GroupLimits.BYTES_MAX)));
+    private Optional<Rejected> validateCapacity(GroupEntry entry) {
+        return rejection(capacity.reachedFor(groups, entry.name()));
+    }
+
+    private static Optional<Rejected> rejection(Optional<GroupCapacity.Reached> limit) {
+        return limit.flatMap(reached -> Rejections.conflict(reached.message(), reached.details()));
     }
 }

@@ -1,13 +1,29 @@
 package io.flotilla.metadata.group;
 
+import java.util.OptionalLong;
+
 /**
  * A group's committed offset for a partition.
  *
- * @param offset the next record to process, 0 or more
+ * @param offset the next record to process. A Kafka client may commit a negative one, which stands for no position
  * @param leaderEpoch the epoch of the last processed record; {@link #UNKNOWN_EPOCH} if the committer gave none
  * @param metadata arbitrary text from the committer
  * @param atMillis the cluster time of the commit, in milliseconds since the epoch
+ * @param retentionMillis present if it expires by itself ({@link OffsetExpiry}): the period that its committer requested,
+ *     or {@link #BROKER_RETENTION}
  */
-public record CommittedOffset(long offset, int leaderEpoch, String metadata, long atMillis) {
+public record CommittedOffset(
+        long offset, int leaderEpoch, String metadata, long atMillis, OptionalLong retentionMillis) {
     public static final int UNKNOWN_EPOCH = -1;
+    public static final long BROKER_RETENTION = -1;
+
+    /** Creates an offset that expires with its group. */
+    public CommittedOffset(long offset, int leaderEpoch, String metadata, long atMillis) {
+        this(offset, leaderEpoch, metadata, atMillis, OptionalLong.empty());
+    }
+
+    /** Returns whether it says where to continue reading. */
+    public boolean isPosition() {
+        return offset >= 0;
+    }
 }

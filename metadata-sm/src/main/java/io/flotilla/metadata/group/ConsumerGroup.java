@@ -23,7 +23,7 @@ import lombok.With;
  */
 public record ConsumerGroup(
         String name,
-        int epoch,
+        @With int epoch,
         AssignorKind assignor,
         @With(AccessLevel.PACKAGE) SortedMap<String, GroupMember> members,
         Map<String, Set<PartitionId>> target,
@@ -63,7 +63,8 @@ public record ConsumerGroup(
         return Optional.ofNullable(members.get(id));
     }
 
-    Optional<GroupMember> instance(String instanceId) {
+    /** Returns the static member with this instance id. */
+    public Optional<GroupMember> instance(String instanceId) {
         return members.values().stream()
                 .filter(member -> member.info().instanceId().equals(Optional.of(instanceId)))
                 .findFirst();
@@ -85,8 +86,32 @@ public record ConsumerGroup(
         return reached ? State.STABLE : State.RECONCILING;
     }
 
+    /**
+     * Returns whether a classic member must rejoin: to release partitions, to advance to the group epoch, or to receive
+     * the rest of its target assignment, now that no other member holds any of it.
+     */
+    public boolean awaitsRejoin(GroupMember member) {
+        if (!member.revoking().isEmpty() || member.epoch() < epoch) {
+            return true;
+        }
+        List<PartitionId> missing = targetOf(member.id()).stream()
+                .filter(partition -> !member.holds(partition))
+                .toList();
+        return !missing.isEmpty()
+                && members.values().stream().noneMatch(other -> missing.stream().anyMatch(other::holds));
+    }
+
+    /**
+     * Returns the generation with which the group can continue under the classic protocol: the epoch of its members, if
+     * all of them are classic and have the same one.
+     */
+    public Optional<Integer> classicGeneration() {
+        return members.values().stream().findFirst().map(GroupMember::epoch).filter(first -> members.values().stream()
+                .allMatch(member -> member.info().isClassic() && member.epoch() == first));
+    }
+
     /** All members' topics. */
-    Set<String> topics() {
+    public Set<String> topics() {
         Set<String> names = new TreeSet<>();
         members.values().forEach(member -> names.addAll(member.topics()));
         return names;
@@ -130,6 +155,16 @@ public record ConsumerGroup(
                 generation.members(),
                 generation.target(),
                 with(new Rebalance(generation.epoch(), atMillis, reason)));
+    }
+
+    ConsumerGroup withLastRebalanceOnly() {
+        return new ConsumerGroup(
+                name,
+                epoch,
+                assignor,
+                members,
+                target,
+                rebalances.subList(Math.max(0, rebalances.size() - 1), rebalances.size()));
     }
 
     private List<Rebalance> with(Rebalance last) {

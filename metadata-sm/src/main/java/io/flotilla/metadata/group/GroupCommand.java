@@ -45,6 +45,12 @@ public sealed interface GroupCommand {
         R expire(Expire command);
 
         R storeGeneration(StoreGeneration command);
+
+        R kafkaJoin(KafkaJoin command);
+
+        R downgrade(Downgrade command);
+
+        R expireOffsets(ExpireOffsets command);
     }
 
     /**
@@ -67,6 +73,53 @@ public sealed interface GroupCommand {
         @Override
         public <R> R match(Cases<R> cases) {
             return cases.join(this);
+        }
+    }
+
+    /**
+     * Joins a Kafka client of either protocol to a server-assigned group. From feature level 5 on.
+     *
+     * @param membersMax the configured limit of the group's size
+     * @param owned the partitions that a classic member is still reading
+     * @param upgraded present if the group is classic and becomes server-assigned with this join: its members, each at
+     *     the current generation and with all the partitions that it may be reading
+     */
+    record KafkaJoin(Join join, int membersMax, List<PartitionId> owned, Optional<GroupEntry> upgraded)
+            implements GroupCommand {
+        public KafkaJoin {
+            owned = List.copyOf(owned);
+        }
+
+        public KafkaJoin upgrading(GroupEntry members) {
+            return new KafkaJoin(join, membersMax, owned, Optional.of(members));
+        }
+
+        @Override
+        public KafkaJoin stampedAt(long millis) {
+            return new KafkaJoin(join.stampedAt(millis), membersMax, owned, upgraded);
+        }
+
+        @Override
+        public <R> R match(Cases<R> cases) {
+            return cases.kafkaJoin(this);
+        }
+    }
+
+    /**
+     * Makes a server-assigned group classic if it has a {@link ConsumerGroup#classicGeneration}, and otherwise changes
+     * nothing. From feature level 5 on.
+     *
+     * @param keepAssignment whether a stable group continues without a rebalance
+     */
+    record Downgrade(String group, boolean keepAssignment, long atMillis) implements GroupCommand {
+        @Override
+        public Downgrade stampedAt(long millis) {
+            return new Downgrade(group, keepAssignment, millis);
+        }
+
+        @Override
+        public <R> R match(Cases<R> cases) {
+            return cases.downgrade(this);
         }
     }
 
@@ -114,11 +167,24 @@ public sealed interface GroupCommand {
         }
     }
 
-    /** Rebalances groups for new topics and partitions, and removes the offsets of purged topics. */
-    record FollowTopics(long atMillis) implements GroupCommand {
+    /**
+     * Rebalances groups for new topics and partitions, and removes the offsets of purged topics.
+     *
+     * @param groups empty for all groups, which is required below feature level 5
+     */
+    record FollowTopics(List<String> groups, long atMillis) implements GroupCommand {
+        public FollowTopics {
+            groups = List.copyOf(groups);
+        }
+
+        /** For all groups. */
+        public FollowTopics(long atMillis) {
+            this(List.of(), atMillis);
+        }
+
         @Override
         public FollowTopics stampedAt(long millis) {
-            return new FollowTopics(millis);
+            return new FollowTopics(groups, millis);
         }
 
         @Override
@@ -148,12 +214,28 @@ public sealed interface GroupCommand {
      * One offset commit.
      *
      * @param member empty for a commit from outside the group, which only a group without members accepts
+     * @param kafka present for a Kafka client, from feature level 5 on
      */
-    record Commit(String group, Optional<Committer> member, List<Position> positions) {
+    record Commit(String group, Optional<Committer> member, List<Position> positions, Optional<KafkaCommit> kafka) {
         public Commit {
             positions = List.copyOf(positions);
         }
+
+        /** Creates a commit under the rules of the gRPC API. */
+        public Commit(String group, Optional<Committer> member, List<Position> positions) {
+            this(group, member, positions, Optional.empty());
+        }
     }
+
+    /**
+     * Puts a commit under Kafka's rules: a member with its current epoch may commit any partition, a commit is accepted
+     * or fenced as a whole, and its offsets expire individually.
+     *
+     * @param currentEpoch whether the commit has the last epoch that the coordinator sent to the member, which may have
+     *     advanced since
+     * @param retentionMillis see {@link CommittedOffset}
+     */
+    record KafkaCommit(boolean currentEpoch, long retentionMillis) {}
 
     /** @param epoch the member epoch that the member last received */
     record Committer(String id, int epoch) {}
@@ -225,7 +307,7 @@ public sealed interface GroupCommand {
         }
     }
 
-    /** Deletes those of the groups that have no members and have been idle since before a time. */
+    /** Deletes those of the groups that have no members and have been idle since before a time. Below feature level 5. */
     record Expire(List<String> groups, long idleSinceMillis) implements GroupCommand {
         public Expire {
             groups = List.copyOf(groups);
@@ -234,6 +316,27 @@ public sealed interface GroupCommand {
         @Override
         public <R> R match(Cases<R> cases) {
             return cases.expire(this);
+        }
+    }
+
+    /**
+     * Removes the expired offsets of these groups, and those of the groups that are then unused. From feature level 5 on.
+     *
+     * @param retentionMillis see {@link OffsetExpiry}
+     */
+    record ExpireOffsets(List<String> groups, long retentionMillis, long atMillis) implements GroupCommand {
+        public ExpireOffsets {
+            groups = List.copyOf(groups);
+        }
+
+        @Override
+        public ExpireOffsets stampedAt(long millis) {
+            return new ExpireOffsets(groups, retentionMillis, millis);
+        }
+
+        @Override
+        public <R> R match(Cases<R> cases) {
+            return cases.expireOffsets(this);
         }
     }
 }

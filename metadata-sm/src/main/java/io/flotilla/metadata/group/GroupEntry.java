@@ -2,6 +2,7 @@ package io.flotilla.metadata.group;
 
 import io.flotilla.raftlog.partition.PartitionId;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -15,7 +16,7 @@ import java.util.TreeMap;
  * @param offsets its committed offsets
  * @param emptySinceMillis the cluster time since which it has had no members, in milliseconds since the epoch; 0 while
  *     it has some. When its newest offset is removed, this moves up to the time of that commit
- * @param classic present if its members use the classic protocol
+ * @param classic present if it is a classic group, or was one when its last member left at feature level 5 or later
  */
 public record GroupEntry(
         ConsumerGroup group,
@@ -41,6 +42,28 @@ public record GroupEntry(
         return !group.members().isEmpty();
     }
 
+    /** Returns whether it has members, and they compute the assignment. */
+    public boolean isClassic() {
+        return hasMembers() && classic.isPresent();
+    }
+
+    /** Returns whether it has members, and the coordinator computes the assignment. */
+    public boolean isServerAssigned() {
+        return hasMembers() && classic.isEmpty();
+    }
+
+    /** Returns whether it has neither members nor offsets. */
+    public boolean isUnused() {
+        return !hasMembers() && offsets.isEmpty();
+    }
+
+    /** Members of a classic group need not disclose their subscriptions, and those of large groups are not stored. */
+    public boolean hasUnknownSubscriptions() {
+        return classic.isPresent()
+                && group.members().values().stream()
+                        .anyMatch(member -> member.topics().isEmpty());
+    }
+
     /** Returns the last time at which a now empty group had a member or a commit. */
     public long idleSinceMillis() {
         return offsets.values().stream().mapToLong(CommittedOffset::atMillis).reduce(emptySinceMillis, Math::max);
@@ -58,6 +81,35 @@ public record GroupEntry(
      */
     public GroupEntry withGeneration(GroupEntry generation, String reason, long atMillis) {
         return with(group.withGeneration(generation.group(), atMillis, reason), generation.classic(), atMillis);
+    }
+
+    /**
+     * Returns the entry as a classic group. Unless it keeps its assignment it has no leader, and must rebalance.
+     *
+     * @param generation see {@link ConsumerGroup#classicGeneration}
+     * @param keepAssignment applies only to a stable group whose members were all told the same protocol
+     */
+    public GroupEntry downgraded(int generation, boolean keepAssignment, long atMillis) {
+        List<String> preferred = group.members().values().stream()
+                .map(member -> member.info().classicProtocols().get(0))
+                .distinct()
+                .toList();
+        ClassicProtocol protocol =
+                keepAssignment && preferred.size() == 1 && group.state() == ConsumerGroup.State.STABLE
+                        ? new ClassicProtocol(
+                                ClassicProtocol.CONSUMER_TYPE,
+                                preferred.get(0),
+                                group.members().firstKey(),
+                                Collections.emptySortedMap())
+                        : ClassicProtocol.ofType(ClassicProtocol.CONSUMER_TYPE);
+        return with(
+                group.withGeneration(group.withEpoch(generation), atMillis, "all members use the classic protocol"),
+                Optional.of(protocol),
+                atMillis);
+    }
+
+    public GroupEntry withLastRebalanceOnly() {
+        return new GroupEntry(group.withLastRebalanceOnly(), offsets, emptySinceMillis, classic);
     }
 
     private GroupEntry with(ConsumerGroup changed, Optional<ClassicProtocol> protocol, long atMillis) {

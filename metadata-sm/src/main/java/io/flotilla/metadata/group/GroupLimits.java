@@ -4,7 +4,17 @@ package io.flotilla.metadata.group;
  * The limits that the rules enforce, so that no command can grow the groups beyond what every voter can keep in memory.
  */
 public final class GroupLimits {
+    /** Groups below feature level 5; see {@link GroupCapacity}. */
     public static final int GROUPS_MAX = 10_000;
+
+    /** With more groups than this, a group that changes keeps only its last rebalance, to leave space for offsets. */
+    public static final int GROUPS_WITH_HISTORY_MAX = 10_000;
+
+    /**
+     * The name that a Kafka client gives to a group, in bytes of UTF-8: the longest string of its protocol. From feature
+     * level 5 on it replaces, for these clients, the limits below on names, ids, subscriptions and metadata.
+     */
+    public static final int KAFKA_NAME_BYTES_MAX = Short.MAX_VALUE;
 
     /** Members of one group, including static members that have left temporarily. */
     public static final int MEMBERS_MAX = 1_000;
@@ -25,7 +35,7 @@ public final class GroupLimits {
     public static final int COMMIT_PARTITIONS_MAX = 1_000;
 
     /**
-     * The size of all groups together, by the estimates below: about 250,000 committed offsets. A metadata snapshot
+     * The size of all groups together below feature level 5, by the estimates below: about 250,000 committed offsets. A metadata snapshot
      * includes them and is sent between voters in one message; LimitsTest checks that the groups encode to less than 52
      * MiB.
      */

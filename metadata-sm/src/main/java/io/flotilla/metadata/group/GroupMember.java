@@ -91,6 +91,11 @@ public record GroupMember(
         return new GroupMember(successor, topics, epoch, version + 1, owned, Collections.emptySortedMap(), false);
     }
 
+    /** Returns the member after it has rejoined, which a classic member does in every rebalance. */
+    GroupMember rejoinedAs(MemberInfo current) {
+        return new GroupMember(current, topics, epoch, version, owned, revoking, away);
+    }
+
     GroupMember leftTemporarily() {
         return new GroupMember(info, topics, epoch, version, owned, Collections.emptySortedMap(), true);
     }

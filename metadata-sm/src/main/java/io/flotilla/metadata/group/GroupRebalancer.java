@@ -1,6 +1,7 @@
 package io.flotilla.metadata.group;
 
 import io.flotilla.raftlog.partition.PartitionId;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -20,13 +21,17 @@ import java.util.TreeMap;
  * those partitions. A member with nothing left to revoke then receives its target partitions that no other member
  * holds. So a partition never has two readers, a member continues to read the partitions that it keeps, and each
  * partition changes owner at most once per target.
+ *
+ * <p>A member that uses the classic protocol learns its epoch and partitions only when it rejoins. It therefore
+ * acknowledges revocations, advances and receives partitions only in {@link #joinClassic}.
  */
 public final class GroupRebalancer {
     private GroupRebalancer() {}
 
     /**
      * Adds a member. If it is already in the group, for example because the response was lost, its subscription is
-     * updated. A static member whose predecessor has left temporarily replaces it without a rebalance.
+     * updated. A static member whose predecessor has left temporarily replaces it without a rebalance. If either of
+     * them is classic, it does so at any time, since that protocol has no way to leave temporarily.
      *
      * @param atMillis the cluster time, in milliseconds since the epoch
      */
@@ -35,13 +40,14 @@ public final class GroupRebalancer {
         String memberId = info.id();
         Optional<GroupMember> itself = group.member(memberId);
         if (itself.isPresent()) {
-            ConsumerGroup back = itself.get().away() ? group.with(itself.get().replacedBy(info)) : group;
+            boolean restarted = itself.get().away() || itself.get().info().isClassic();
+            ConsumerGroup back = restarted ? group.with(itself.get().replacedBy(info)) : group;
             return subscribe(back, topics, memberId, names, atMillis);
         }
         Optional<GroupMember> predecessor = info.instanceId().flatMap(group::instance);
         if (predecessor.isPresent()) {
             GroupMember former = predecessor.get();
-            if (!former.away()) {
+            if (!former.away() && !former.info().isClassic() && !info.isClassic()) {
                 return new GroupChange.InstanceInUse(info.instanceId().orElseThrow(), former.id());
             }
             ConsumerGroup succeeded = group.replaceStaticMember(former.id(), former.replacedBy(info));
@@ -49,6 +55,31 @@ public final class GroupRebalancer {
         }
         GroupMember member = GroupMember.joining(info, names);
         return new GroupChange.Done(rebalance(group.with(member), topics, atMillis, memberId + " has joined"));
+    }
+
+    /**
+     * Handles the JoinGroup request of a classic member, which may be new.
+     *
+     * @param owned the partitions that it is still reading
+     */
+    public static GroupChange joinClassic(
+            ConsumerGroup group,
+            SubscribedTopics topics,
+            MemberInfo info,
+            Set<String> names,
+            Collection<PartitionId> owned,
+            long atMillis) {
+        GroupChange change = group.member(info.id())
+                .map(known -> subscribe(group.with(known.rejoinedAs(info)), topics, info.id(), names, atMillis))
+                .orElseGet(() -> join(group, topics, info, names, atMillis));
+        if (!(change instanceof GroupChange.Done done)) {
+            return change;
+        }
+        GroupMember member = done.group().member(info.id()).orElseThrow();
+        boolean released =
+                owned.stream().noneMatch(partition -> member.revoking().containsKey(partition));
+        ConsumerGroup joined = released ? done.group().with(member.acknowledged(member.version())) : done.group();
+        return new GroupChange.Done(reconcile(joined, Set.of(info.id())));
     }
 
     /** Changes a member's subscription. */
@@ -138,6 +169,11 @@ public final class GroupRebalancer {
     }
 
     private static ConsumerGroup reconcile(ConsumerGroup group) {
+        return reconcile(group, Set.of());
+    }
+
+    /** @param joining the ids of the classic members that may advance */
+    private static ConsumerGroup reconcile(ConsumerGroup group, Set<String> joining) {
         SortedMap<String, GroupMember> members = new TreeMap<>();
         Set<PartitionId> held = new HashSet<>();
         group.members().forEach((id, member) -> {
@@ -148,7 +184,7 @@ public final class GroupRebalancer {
         });
         // Target assignments are disjoint, so no two members can receive the same partition here.
         members.replaceAll((id, member) -> {
-            if (!member.revoking().isEmpty()) {
+            if (!member.revoking().isEmpty() || (member.info().isClassic() && !joining.contains(id))) {
                 return member;
             }
             Set<PartitionId> more = new LinkedHashSet<>(group.targetOf(id));

@@ -11,11 +11,13 @@
  *   <li>An {@link io.flotilla.metadata.group.Assignor} computes the target assignment:
  *       {@link io.flotilla.metadata.group.UniformAssignor} or {@link io.flotilla.metadata.group.RangeAssignor}.
  *   <li>In a group with the {@link io.flotilla.metadata.group.ClassicProtocol} the members compute the assignment, and
- *       these rules only store the result.
+ *       these rules only store the result. During a migration the group is server-assigned, and its classic members are
+ *       marked by their {@link io.flotilla.metadata.group.KafkaMember}.
  *   <li>{@link io.flotilla.metadata.group.Groups} holds all groups with their committed offsets, each as a
  *       {@link io.flotilla.metadata.group.GroupEntry}. A {@link io.flotilla.metadata.group.GroupCommand} requests a
  *       change, {@code core} applies it, and a {@link io.flotilla.metadata.group.GroupResult} reports the result.
- *       {@link io.flotilla.metadata.group.GroupLimits} has the limits.
+ *       {@link io.flotilla.metadata.group.GroupLimits} and {@link io.flotilla.metadata.group.GroupCapacity} have the
+ *       limits, and {@link io.flotilla.metadata.group.OffsetExpiry} decides when offsets expire.
  * </ul>
  *
  * <p>Pure: no clock, randomness, thread, file or logger, so that replay repeats history exactly.

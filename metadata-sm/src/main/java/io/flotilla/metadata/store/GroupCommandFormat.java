@@ -10,12 +10,16 @@ import io.flotilla.metadata.v1.CommitState;
 import io.flotilla.metadata.v1.CommittedOffsetState;
 import io.flotilla.metadata.v1.DeleteGroupCommand;
 import io.flotilla.metadata.v1.DeleteOffsetsCommand;
+import io.flotilla.metadata.v1.DowngradeGroupCommand;
 import io.flotilla.metadata.v1.ExpireGroupsCommand;
+import io.flotilla.metadata.v1.ExpireOffsetsCommand;
 import io.flotilla.metadata.v1.FollowTopicsCommand;
 import io.flotilla.metadata.v1.GroupsChangedResult;
 import io.flotilla.metadata.v1.GroupsCommand;
 import io.flotilla.metadata.v1.GroupsResult;
 import io.flotilla.metadata.v1.JoinGroupCommand;
+import io.flotilla.metadata.v1.KafkaCommitState;
+import io.flotilla.metadata.v1.KafkaJoinCommand;
 import io.flotilla.metadata.v1.LeaveGroupCommand;
 import io.flotilla.metadata.v1.OffsetsCommittedResult;
 import io.flotilla.metadata.v1.OffsetsResetResult;
@@ -43,15 +47,13 @@ final class GroupCommandFormat {
      */
     static GroupCommand commandOf(GroupsCommand message) throws IOException {
         return switch (message.getChangeCase()) {
-            case JOIN -> {
-                JoinGroupCommand join = message.getJoin();
-                yield new GroupCommand.Join(
-                        join.getGroup(),
-                        GroupFormat.infoOf(join.getMember()),
-                        new TreeSet<>(join.getTopicsList()),
-                        join.getReturning(),
-                        join.getAtMillis());
-            }
+            case JOIN -> joinOf(message.getJoin());
+            case KAFKA_JOIN -> joinOf(message.getKafkaJoin());
+            case DOWNGRADE ->
+                new GroupCommand.Downgrade(
+                        message.getDowngrade().getGroup(),
+                        message.getDowngrade().getKeepAssignment(),
+                        message.getDowngrade().getAtMillis());
             case SUBSCRIBE -> {
                 SubscribeCommand subscribe = message.getSubscribe();
                 yield new GroupCommand.Subscribe(
@@ -75,7 +77,9 @@ final class GroupCommandFormat {
                         leave.getAtMillis());
             }
             case FOLLOW_TOPICS ->
-                new GroupCommand.FollowTopics(message.getFollowTopics().getAtMillis());
+                new GroupCommand.FollowTopics(
+                        message.getFollowTopics().getGroupsList(),
+                        message.getFollowTopics().getAtMillis());
             case COMMIT_OFFSETS -> commitsOf(message.getCommitOffsets());
             case RESET_OFFSETS -> {
                 ResetOffsetsCommand reset = message.getResetOffsets();
@@ -96,6 +100,11 @@ final class GroupCommandFormat {
             case EXPIRE ->
                 new GroupCommand.Expire(
                         message.getExpire().getGroupsList(), message.getExpire().getIdleSinceMillis());
+            case EXPIRE_OFFSETS -> {
+                ExpireOffsetsCommand expire = message.getExpireOffsets();
+                yield new GroupCommand.ExpireOffsets(
+                        expire.getGroupsList(), expire.getRetentionMillis(), expire.getAtMillis());
+            }
             case SETTLE ->
                 new GroupCommand.StoreGeneration(
                         GroupFormat.entryOf(
@@ -107,6 +116,26 @@ final class GroupCommandFormat {
                 throw new IOException(
                         "a change of consumer groups is of a kind this broker does not know: run a newer broker");
         };
+    }
+
+    private static GroupCommand.Join joinOf(JoinGroupCommand message) {
+        return new GroupCommand.Join(
+                message.getGroup(),
+                GroupFormat.infoOf(message.getMember()),
+                new TreeSet<>(message.getTopicsList()),
+                message.getReturning(),
+                message.getAtMillis());
+    }
+
+    private static GroupCommand joinOf(KafkaJoinCommand message) {
+        TopicTable topics = TopicTable.of(message.getTopicIdsList());
+        return new GroupCommand.KafkaJoin(
+                joinOf(message.getJoin()),
+                message.getMembersMax(),
+                GroupFormat.partitionsOf(message.getOwnedList(), topics),
+                message.hasUpgraded()
+                        ? Optional.of(GroupFormat.entryOf(message.getUpgraded(), topics))
+                        : Optional.empty());
     }
 
     private static GroupCommand commitsOf(CommitOffsetsCommand message) {
@@ -130,7 +159,12 @@ final class GroupCommandFormat {
                                 position.getOffset(),
                                 position.getLeaderEpochPlusOne() - 1,
                                 position.getMetadata()))
-                        .toList());
+                        .toList(),
+                message.hasKafka()
+                        ? Optional.of(new GroupCommand.KafkaCommit(
+                                message.getKafka().getCurrentEpoch(),
+                                message.getKafka().getRetentionMillis()))
+                        : Optional.empty());
     }
 
     static GroupsResult messageOf(GroupResult result) {
@@ -182,11 +216,33 @@ final class GroupCommandFormat {
     private record Encoding(GroupsCommand.Builder message) implements GroupCommand.Cases<GroupsCommand.Builder> {
         @Override
         public GroupsCommand.Builder join(GroupCommand.Join command) {
-            return message.setJoin(JoinGroupCommand.newBuilder()
+            return message.setJoin(messageOf(command));
+        }
+
+        @Override
+        public GroupsCommand.Builder kafkaJoin(GroupCommand.KafkaJoin command) {
+            TopicTable.Builder topics = new TopicTable.Builder();
+            KafkaJoinCommand.Builder join = KafkaJoinCommand.newBuilder()
+                    .setJoin(messageOf(command.join()))
+                    .setMembersMax(command.membersMax());
+            command.owned().forEach(partition -> join.addOwned(GroupFormat.messageOf(partition, topics)));
+            command.upgraded().ifPresent(entry -> join.setUpgraded(GroupFormat.messageOf(entry, topics)));
+            return message.setKafkaJoin(join.addAllTopicIds(topics.table()));
+        }
+
+        @Override
+        public GroupsCommand.Builder downgrade(GroupCommand.Downgrade command) {
+            return message.setDowngrade(DowngradeGroupCommand.newBuilder()
                     .setGroup(command.group())
-                    .setMember(GroupFormat.messageOf(command.member()))
-                    .addAllTopics(command.topics())
-                    .setReturning(command.returning())
+                    .setKeepAssignment(command.keepAssignment())
+                    .setAtMillis(command.atMillis()));
+        }
+
+        @Override
+        public GroupsCommand.Builder expireOffsets(GroupCommand.ExpireOffsets command) {
+            return message.setExpireOffsets(ExpireOffsetsCommand.newBuilder()
+                    .addAllGroups(command.groups())
+                    .setRetentionMillis(command.retentionMillis())
                     .setAtMillis(command.atMillis()));
         }
 
@@ -219,7 +275,9 @@ final class GroupCommandFormat {
 
         @Override
         public GroupsCommand.Builder followTopics(GroupCommand.FollowTopics command) {
-            return message.setFollowTopics(FollowTopicsCommand.newBuilder().setAtMillis(command.atMillis()));
+            return message.setFollowTopics(FollowTopicsCommand.newBuilder()
+                    .addAllGroups(command.groups())
+                    .setAtMillis(command.atMillis()));
         }
 
         @Override
@@ -231,9 +289,22 @@ final class GroupCommandFormat {
             return message.setCommitOffsets(commits.addAllTopicIds(topics.table()));
         }
 
+        private static JoinGroupCommand.Builder messageOf(GroupCommand.Join command) {
+            return JoinGroupCommand.newBuilder()
+                    .setGroup(command.group())
+                    .setMember(GroupFormat.messageOf(command.member()))
+                    .addAllTopics(command.topics())
+                    .setReturning(command.returning())
+                    .setAtMillis(command.atMillis());
+        }
+
         private static CommitState messageOf(GroupCommand.Commit commit, TopicTable.Builder topics) {
             CommitState.Builder state = CommitState.newBuilder().setGroup(commit.group());
             commit.member().ifPresent(member -> state.setMemberId(member.id()).setMemberEpoch(member.epoch()));
+            commit.kafka()
+                    .ifPresent(kafka -> state.setKafka(KafkaCommitState.newBuilder()
+                            .setCurrentEpoch(kafka.currentEpoch())
+                            .setRetentionMillis(kafka.retentionMillis())));
             commit.positions()
                     .forEach(position -> state.addPositions(GroupFormat.messageOf(
                             position.partition(),

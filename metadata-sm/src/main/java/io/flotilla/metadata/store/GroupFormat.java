@@ -8,6 +8,7 @@ import io.flotilla.metadata.group.ConsumerGroup;
 import io.flotilla.metadata.group.GroupEntry;
 import io.flotilla.metadata.group.GroupMember;
 import io.flotilla.metadata.group.Groups;
+import io.flotilla.metadata.group.KafkaMember;
 import io.flotilla.metadata.group.MemberInfo;
 import io.flotilla.metadata.group.OpaqueBytes;
 import io.flotilla.metadata.v1.ClassicProtocolState;
@@ -18,6 +19,7 @@ import io.flotilla.metadata.v1.GroupEntryState;
 import io.flotilla.metadata.v1.GroupMemberState;
 import io.flotilla.metadata.v1.GroupsState;
 import io.flotilla.metadata.v1.HeldPartitionState;
+import io.flotilla.metadata.v1.KafkaMemberState;
 import io.flotilla.metadata.v1.MemberInfoState;
 import io.flotilla.metadata.v1.RebalanceState;
 import io.flotilla.raftlog.partition.PartitionId;
@@ -26,6 +28,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -123,7 +126,10 @@ final class GroupFormat {
                                 state.getOffset(),
                                 state.getLeaderEpochPlusOne() - 1,
                                 state.getMetadata(),
-                                state.getAtMillis())));
+                                state.getAtMillis(),
+                                state.hasRetentionMillis()
+                                        ? OptionalLong.of(state.getRetentionMillis())
+                                        : OptionalLong.empty())));
         return new GroupEntry(
                 group,
                 offsets,
@@ -170,15 +176,20 @@ final class GroupFormat {
     }
 
     static MemberInfoState messageOf(MemberInfo info) {
-        return MemberInfoState.newBuilder()
+        MemberInfoState.Builder message = MemberInfoState.newBuilder()
                 .setId(info.id())
                 .setInstanceId(info.instanceId().orElse(""))
                 .setClientId(info.clientId())
                 .setHost(info.host())
                 .setAssignor(messageOf(info.assignor()))
                 .setSessionTimeoutMillis(info.sessionTimeoutMillis())
-                .setRevocationTimeoutMillis(info.revocationTimeoutMillis())
-                .build();
+                .setRevocationTimeoutMillis(info.revocationTimeoutMillis());
+        info.kafka()
+                .ifPresent(kafka -> message.setKafka(KafkaMemberState.newBuilder()
+                        .setRackId(kafka.rackId())
+                        .addAllClassicProtocols(kafka.classicProtocols())
+                        .setClassicVersion(kafka.classicVersion())));
+        return message.build();
     }
 
     static MemberInfo infoOf(MemberInfoState message) {
@@ -189,7 +200,12 @@ final class GroupFormat {
                 message.getHost(),
                 assignorOf(message.getAssignor()),
                 message.getSessionTimeoutMillis(),
-                message.getRevocationTimeoutMillis());
+                message.getRevocationTimeoutMillis(),
+                message.hasKafka() ? Optional.of(kafkaOf(message.getKafka())) : Optional.empty());
+    }
+
+    private static KafkaMember kafkaOf(KafkaMemberState message) {
+        return new KafkaMember(message.getRackId(), message.getClassicProtocolsList(), message.getClassicVersion());
     }
 
     private static GroupAssignorState messageOf(Optional<AssignorKind> kind) {
@@ -213,14 +229,15 @@ final class GroupFormat {
     }
 
     static CommittedOffsetState messageOf(PartitionId partition, CommittedOffset offset, TopicTable.Builder topics) {
-        return CommittedOffsetState.newBuilder()
+        CommittedOffsetState.Builder message = CommittedOffsetState.newBuilder()
                 .setTopic(topics.indexOf(partition.topicId()))
                 .setPartition(partition.partition())
                 .setOffset(offset.offset())
                 .setLeaderEpochPlusOne(offset.leaderEpoch() + 1)
                 .setMetadata(offset.metadata())
-                .setAtMillis(offset.atMillis())
-                .build();
+                .setAtMillis(offset.atMillis());
+        offset.retentionMillis().ifPresent(message::setRetentionMillis);
+        return message.build();
     }
 
     static HeldPartitionState.Builder messageOf(PartitionId partition, TopicTable.Builder topics) {

@@ -6,6 +6,7 @@ import static io.flotilla.metadata.Fixtures.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataCommand;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome;
@@ -20,6 +21,7 @@ import io.flotilla.metadata.group.GroupEntry;
 import io.flotilla.metadata.group.GroupMember;
 import io.flotilla.metadata.group.GroupResult;
 import io.flotilla.metadata.group.Groups;
+import io.flotilla.metadata.group.KafkaMember;
 import io.flotilla.metadata.group.MemberInfo;
 import io.flotilla.metadata.group.OpaqueBytes;
 import io.flotilla.protocol.error.ErrorCode;
@@ -42,7 +44,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class GroupFormatTest {
-    private static final MetadataImage IMAGE = imageAfter(broker(1), topic("t", 5, 1), topic("u", 3, 1));
+    private static final MetadataImage IMAGE =
+            imageAfter(broker(1), topic("t", 5, 1), topic("u", 3, 1)).withFeatureLevel(FeatureLevels.FIFTH);
 
     private static PartitionId partition(Random random) {
         String name = random.nextBoolean() ? "t" : "u";
@@ -53,7 +56,7 @@ class GroupFormatTest {
         String group = "g" + random.nextInt(3);
         String member = "m" + random.nextInt(6);
         TreeSet<String> topics = new TreeSet<>(random.nextBoolean() ? List.of("t", "u") : List.of("u", "none"));
-        return switch (random.nextInt(14)) {
+        return switch (random.nextInt(20)) {
             case 0, 1, 2 ->
                 new GroupCommand.Join(
                         group,
@@ -72,7 +75,11 @@ class GroupFormatTest {
             case 4, 5 -> new GroupCommand.Acknowledge(group, member, random.nextInt(10));
             case 6 -> new GroupCommand.Leave(group, member, random.nextBoolean(), "why", random.nextInt(1_000));
             case 12, 13 -> settle(random, group);
-            case 7 -> new GroupCommand.FollowTopics(random.nextInt(1_000));
+            case 7 ->
+                new GroupCommand.FollowTopics(random.nextBoolean() ? List.of() : List.of(group), random.nextInt(1_000));
+            case 14, 15, 16 -> kafkaJoin(random, group, member, topics);
+            case 17 -> new GroupCommand.Downgrade(group, random.nextBoolean(), random.nextInt(1_000));
+            case 18 -> new GroupCommand.ExpireOffsets(List.of(group), random.nextInt(500), random.nextInt(1_000));
             case 8 -> GroupCommand.ResetOffsets.of(group, Map.of(partition(random), 3L), random.nextInt(1_000));
             case 9 -> new GroupCommand.DeleteOffsets(group, List.of(partition(random)));
             case 10 ->
@@ -83,7 +90,19 @@ class GroupFormatTest {
         };
     }
 
-    private static GroupCommand settle(Random random, String group) {
+    private static GroupCommand kafkaJoin(Random random, String group, String member, TreeSet<String> topics) {
+        KafkaMember kafka =
+                random.nextBoolean() ? KafkaMember.inRack("r") : new KafkaMember("", List.of("range", "sticky"), 3);
+        MemberInfo info =
+                new MemberInfo(member, Optional.empty(), "client", "host", Optional.empty(), 1, 2, Optional.of(kafka));
+        return new GroupCommand.KafkaJoin(
+                new GroupCommand.Join(group, info, topics, false, random.nextInt(1_000)),
+                random.nextInt(8),
+                List.of(partition(random)),
+                random.nextInt(4) == 0 ? Optional.of(settle(random, group).generation()) : Optional.empty());
+    }
+
+    private static GroupCommand.StoreGeneration settle(Random random, String group) {
         int epoch = random.nextInt(30);
         TreeMap<String, GroupMember> members = new TreeMap<>();
         TreeMap<String, ClassicProtocol.MemberMetadata> words = new TreeMap<>();
@@ -130,7 +149,10 @@ class GroupFormatTest {
                             ? Optional.of(new GroupCommand.Committer(member, random.nextInt(5)))
                             : Optional.empty(),
                     List.of(new GroupCommand.Position(
-                            partition(random), random.nextLong() >>> 1, random.nextInt(4) - 1, "meta"))));
+                            partition(random), random.nextLong(), random.nextInt(4) - 2, "meta")),
+                    random.nextBoolean()
+                            ? Optional.of(new GroupCommand.KafkaCommit(random.nextBoolean(), random.nextInt(3) - 1))
+                            : Optional.empty()));
         }
         return new GroupCommand.CommitOffsets(commits, random.nextInt(1_000));
     }
@@ -163,6 +185,11 @@ class GroupFormatTest {
         Snapshot snapshot = new Snapshot(new LogPosition(1, 2), IMAGE, groups, false);
         Snapshot read = SnapshotFile.decode(SnapshotFile.encode(snapshot));
         assertThat(read).isEqualTo(snapshot);
+        assertThat((long) GroupFormat.messageOf(groups).toBuilder()
+                        .clearTopicIds()
+                        .build()
+                        .getSerializedSize())
+                .isLessThanOrEqualTo(groups.encodedBytes());
         assertThat(SnapshotFile.encode(read)).as("the same bytes again").isEqualTo(SnapshotFile.encode(snapshot));
         return read.groups();
     }
