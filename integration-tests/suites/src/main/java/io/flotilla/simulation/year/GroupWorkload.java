@@ -61,7 +61,7 @@ final class GroupWorkload {
 
     void start() {
         time.repeat(() -> between(random, ofMinutes(10), ofHours(6)), () -> join("group-" + names++));
-        // This group has no members, never expires, and commits for topics that are purged later.
+        // This group has no members, and commits for topics that are purged later. Without offsets it is removed early.
         time.repeat(
                 () -> between(random, ofHours(1), ofHours(12)),
                 () -> commit(group("backup"), topics.kept().get(topics.kept().size() - 1)));
@@ -130,7 +130,9 @@ final class GroupWorkload {
             } else if (actual.group(group.name).isPresent()) {
                 IDLE.requireNotLate(group.lastActive, now, () -> "idle group " + group.name + " is still there");
             } else {
-                IDLE.requireNotEarly(group.lastActive, now, () -> "idle group " + group.name + " expired");
+                if (topics.kept().stream().map(TopicWorkload::id).anyMatch(group.offsets::containsKey)) {
+                    IDLE.requireNotEarly(group.lastActive, now, () -> "idle group " + group.name + " expired");
+                }
                 groups.remove(group.name);
                 expired++;
             }

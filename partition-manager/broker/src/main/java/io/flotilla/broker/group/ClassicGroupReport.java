@@ -10,7 +10,7 @@ import java.util.Map;
  *
  * @param type the protocol type, such as {@code consumer}
  * @param protocol the chosen assignor; empty during a rebalance
- * @param memberMetadata each member's subscription and assignment, by member id; empty during a rebalance
+ * @param memberMetadata each member's subscription and assignment, by member id; during a rebalance only its last assignment
  */
 public record ClassicGroupReport(
         GroupStatus status,

@@ -27,9 +27,9 @@ final class CommitBatcher {
     private static final int ENTRY_BYTES = 512 << 10;
 
     private static final int POSITION_BYTES = 40;
-    private static final int COMMIT_BYTES = 200;
+    private static final int COMMIT_BYTES = 40;
 
-    /** The worst-case size of a metadata character in UTF-8. */
+    /** The worst-case size of a character in UTF-8. */
     private static final int CHARACTER_BYTES_MAX = 3;
 
     private final GroupStore store;
@@ -80,7 +80,8 @@ final class CommitBatcher {
     }
 
     private static int bytesOf(Commit commit) {
-        int bytes = COMMIT_BYTES;
+        int memberIdLength = commit.member().map(member -> member.id().length()).orElse(0);
+        int bytes = COMMIT_BYTES + CHARACTER_BYTES_MAX * (commit.group().length() + memberIdLength);
         for (var position : commit.positions()) {
             bytes += POSITION_BYTES + CHARACTER_BYTES_MAX * position.metadata().length();
         }

@@ -12,14 +12,18 @@ import java.util.function.Supplier;
  * Rejects a member's commit that arrives after a later one. A client that times out sends its next commit while the abandoned
  * attempt may still be in the network or in a queue.
  *
- * <p>Sequence numbers are kept in memory, one for each current member. A new coordinator starts without them: attempts that
+ * <p>Sequence numbers are kept in memory, and those of departed members are dropped whenever their number has doubled. A new coordinator starts without them: attempts that
  * were sent to its predecessor fail there.
  *
  * <p>Threading: safe for all threads.
  */
 final class CommitOrder {
+    /** The number of tracked members at which those that have left are first dropped. */
+    private static final int REMEMBERED_MIN = 1_000;
+
     // Guarded by this.
     private final Map<MemberKey, Long> highest = new HashMap<>();
+    private int rememberedMax = REMEMBERED_MIN;
 
     /**
      * Fails with CONFLICT if the member has sent a higher sequence number.
@@ -39,8 +43,11 @@ final class CommitOrder {
         return enqueue.get();
     }
 
-    /** Forgets members that have left. */
+    /** Forgets members that have left, if there may be many. */
     synchronized void retain(Predicate<MemberKey> isMember) {
-        highest.keySet().removeIf(isMember.negate());
+        if (highest.size() > rememberedMax) {
+            highest.keySet().removeIf(isMember.negate());
+            rememberedMax = Math.max(REMEMBERED_MIN, 2 * highest.size());
+        }
     }
 }

@@ -15,6 +15,7 @@ public final class CoordinatorLookup {
     private final BrokerMetadata metadata;
     private final Optional<GroupCoordinator> coordinator;
     private final Optional<GroupLag> lag;
+    private volatile GroupUpgrader upgrader = GroupUpgrader.NONE;
 
     /**
      * @param coordinator empty if this broker is never the coordinator
@@ -39,9 +40,14 @@ public final class CoordinatorLookup {
         return own;
     }
 
-    /** Makes the coordinator's views of groups include the rebalances of the Kafka listener. */
-    public void include(ClassicGroupReports reports) {
+    /** Makes the coordinator's views of groups, and its joins, take account of the Kafka listener's classic groups. */
+    public void include(ClassicGroupReports reports, GroupUpgrader classicGroups) {
+        upgrader = classicGroups;
         coordinator.ifPresent(own -> own.views().include(reports));
+    }
+
+    public GroupUpgrader upgrader() {
+        return upgrader;
     }
 
     /** Calls the coordinator. Fails as {@link #coordinator} or the call does. */

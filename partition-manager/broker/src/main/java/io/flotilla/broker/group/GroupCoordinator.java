@@ -1,5 +1,8 @@
 package io.flotilla.broker.group;
 
+import io.flotilla.broker.group.upkeep.GroupUpkeep;
+import io.flotilla.broker.group.upkeep.TopicChangeDetector;
+import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataCommand;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Result;
@@ -24,6 +27,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
@@ -51,12 +55,6 @@ public final class GroupCoordinator implements AutoCloseable {
     /** A tick this late means that the process or machine was paused and could not receive heartbeats. */
     private static final Duration PROCESS_PAUSE_MIN = Duration.ofSeconds(2);
 
-    /** How often idle groups are expired. */
-    private static final Duration EXPIRY_INTERVAL = Duration.ofMinutes(1);
-
-    /** The most groups expired by one command. */
-    private static final int EXPIRED_PER_COMMAND_MAX = 1_000;
-
     private final GroupStore store;
     private final GroupSettings settings;
     private final SteadyClock clock;
@@ -72,11 +70,12 @@ public final class GroupCoordinator implements AutoCloseable {
     // Guarded by this.
     private final MemberTimeouts members = new MemberTimeouts();
     private final TopicChangeDetector topics = new TopicChangeDetector();
+    private final GroupUpkeep upkeep;
     private final Map<String, Map<String, MemberSession>> sessions = new HashMap<>();
     private final Set<MemberKey> leaving = new HashSet<>();
     private long term;
     private boolean coordinating;
-    private long expiryDueMillis;
+    private CompletableFuture<?> upkeepInFlight = CompletableFuture.completedFuture(null);
     private long lastTickMillis;
 
     /** Creates a coordinator whose owner calls {@link #tick}. */
@@ -87,6 +86,8 @@ public final class GroupCoordinator implements AutoCloseable {
         this.sessionClock = sessionClock;
         this.rebalanceLog = new RebalanceLog(sessionClock::millis);
         this.commits = new CommitBatcher(store, clock, settings.commitsWaitingMax());
+        this.upkeep =
+                new GroupUpkeep(settings.offsetsRetention(), settings.kafka().expiryInterval(), settings::downgrades);
     }
 
     /**
@@ -152,7 +153,7 @@ public final class GroupCoordinator implements AutoCloseable {
             coordinating = leads;
             term = now.term();
             lastTickMillis = nowMillis(); // there were no ticks before
-            expiryDueMillis = lastTickMillis + EXPIRY_INTERVAL.toMillis();
+            upkeep.reset(lastTickMillis);
         }
         LOG.info(
                 leads
@@ -177,6 +178,11 @@ public final class GroupCoordinator implements AutoCloseable {
 
     public MetadataImage image() {
         return store.image();
+    }
+
+    /** Returns whether every voter knows the commands for Kafka's rules and for migration. */
+    public boolean isAtFifthLevel() {
+        return image().featureLevel() >= FeatureLevels.FIFTH;
     }
 
     /** Returns the views used to list and describe groups. */
@@ -288,6 +294,16 @@ public final class GroupCoordinator implements AutoCloseable {
         members.heartbeat(key, nowMillis());
     }
 
+    /** Records the epoch in a response to a member that polls. Its stored epoch may advance before it polls again. */
+    public synchronized void recordSentEpoch(MemberKey key, int epoch) {
+        members.sent(key, epoch, nowMillis());
+    }
+
+    /** Returns the last epoch that this coordinator has sent to a member that polls. */
+    public synchronized OptionalInt sentEpoch(MemberKey key) {
+        return members.sentEpoch(key);
+    }
+
     /** Returns the error for a client that is not a member. */
     public static Refused unknownMember(MemberKey key) {
         return new Refused(
@@ -329,7 +345,22 @@ public final class GroupCoordinator implements AutoCloseable {
                         key.group(),
                         new GroupCommand.Leave(
                                 key.group(), key.memberId(), keepPlace, key.memberId() + " has left", clock.millis()))
-                .thenApply(done -> null);
+                .thenCompose(done -> downgradeIfDue(key.group(), false));
+    }
+
+    /**
+     * Makes a group classic if only classic members are left. It never fails, since the next tick would retry.
+     *
+     * @param keepAssignment see {@link GroupCommand.Downgrade}
+     */
+    public CompletableFuture<Void> downgradeIfDue(String group, boolean keepAssignment) {
+        boolean due = groups().group(group)
+                .filter(entry -> entry.isServerAssigned() && settings.downgrades(entry.group()))
+                .isPresent();
+        return due
+                ? propose(new GroupCommand.Downgrade(group, keepAssignment, clock.millis()))
+                        .handle((done, failure) -> null)
+                : CompletableFuture.completedFuture(null);
     }
 
     /** Commits offsets, batched with concurrent commits. */
@@ -418,11 +449,13 @@ public final class GroupCoordinator implements AutoCloseable {
         if (!isCoordinator()) {
             return;
         }
+        MetadataImage image = store.image(); // first: a group that changes later has seen these topics
         Groups groups = store.groups();
         long now = nowMillis();
         List<MemberTimeouts.Overdue> overdue;
-        boolean follow;
-        boolean expire;
+        boolean topicsChanged;
+        List<GroupCommand> commands;
+        CompletableFuture<Void> proposed = new CompletableFuture<>();
         synchronized (this) {
             if (now - lastTickMillis > PROCESS_PAUSE_MIN.toMillis()) {
                 LOG.warn("stood still and heard of no member of a consumer group millis={}", now - lastTickMillis);
@@ -432,18 +465,35 @@ public final class GroupCoordinator implements AutoCloseable {
             overdue = members.overdue(groups, now).stream()
                     .filter(member -> leaving.add(member.member()))
                     .toList();
-            follow = topics.changed(store.image()) && groups.size() > 0;
-            expire = now >= expiryDueMillis && !settings.offsetsRetention().isZero();
-            expiryDueMillis = expire ? now + EXPIRY_INTERVAL.toMillis() : expiryDueMillis;
+            topicsChanged = upkeepInFlight.isDone() && topics.changed(image);
+            commands = upkeepInFlight.isDone()
+                    ? upkeep.commands(groups, image, topicsChanged, now, clock.millis())
+                    : List.of();
+            upkeepInFlight = commands.isEmpty() ? upkeepInFlight : proposed;
         }
         rebalanceLog.follow(groups);
         overdue.forEach(this::remove);
-        if (follow) {
-            follow();
-        }
-        if (expire) {
-            expire(groups);
-        }
+        var unused = CompletableFuture.allOf(
+                        commands.stream().map(this::proposeUpkeep).toArray(CompletableFuture[]::new))
+                .whenComplete((done, failure) -> {
+                    if (failure != null) {
+                        synchronized (this) {
+                            topics.reset(); // the next tick retries; expiry waits for its next check
+                        }
+                    }
+                    proposed.complete(null);
+                    if (topicsChanged) { // they also match their patterns again
+                        allSessions().forEach(MemberSession::membershipChanged);
+                    }
+                });
+    }
+
+    private CompletableFuture<GroupResult> proposeUpkeep(GroupCommand command) {
+        return propose(command).whenComplete((result, failure) -> {
+            if (!(command instanceof GroupCommand.FollowTopics) && result instanceof GroupResult.Changed changed) {
+                rebalanceLog.countRemovedGroups(changed.removed());
+            }
+        });
     }
 
     private void remove(MemberTimeouts.Overdue overdue) {
@@ -457,31 +507,6 @@ public final class GroupCoordinator implements AutoCloseable {
             }
             sessionsOf(key.group()).forEach(MemberSession::membershipChanged);
         });
-    }
-
-    private void follow() {
-        var unused = propose(new GroupCommand.FollowTopics(clock.millis())).whenComplete((done, failure) -> {
-            if (failure != null) {
-                synchronized (this) {
-                    topics.reset();
-                }
-            } else {
-                allSessions().forEach(MemberSession::membershipChanged);
-            }
-        });
-    }
-
-    private void expire(Groups groups) {
-        long idleSinceMillis = clock.millis() - settings.offsetsRetention().toMillis();
-        List<String> idle = groups.all().stream()
-                .filter(entry -> !entry.hasMembers() && entry.idleSinceMillis() < idleSinceMillis)
-                .map(GroupEntry::name)
-                .limit(EXPIRED_PER_COMMAND_MAX)
-                .toList();
-        if (!idle.isEmpty()) {
-            LOG.info("forgets idle consumer groups count={} first={}", idle.size(), RebalanceLog.quoted(idle.get(0)));
-            var unused = propose(new GroupCommand.Expire(idle, idleSinceMillis));
-        }
     }
 
     @Override

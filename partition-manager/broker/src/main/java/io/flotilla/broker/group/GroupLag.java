@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Computes consumer group lag, in records and in time, from offsets that it requests from partition leaders: on demand for one
- * group, and periodically for all groups for the metrics. A value that is unavailable, for example because a leader does not
+ * group, and periodically for the metrics. A value that is unavailable, for example because a leader does not
  * respond, is reported as unknown.
  *
  * <p>Threading: every method may be called by any thread.
@@ -31,6 +31,9 @@ public final class GroupLag implements AutoCloseable {
 
     /** The most record timestamps requested from one leader at a time. The rest wait for a later request. */
     private static final int TIMESTAMP_QUERIES_MAX = 10_000;
+
+    /** The most groups, in name order, whose lag is refreshed for the metrics. */
+    static final int REFRESHED_GROUPS_MAX = 10_000;
 
     /** Requests offsets and timestamps from the leader of some partitions. */
     @FunctionalInterface
@@ -105,9 +108,13 @@ public final class GroupLag implements AutoCloseable {
             return;
         }
         MetadataImage image = coordinator.image();
-        List<GroupEntry> groups = coordinator.groups().all();
+        List<GroupEntry> all = coordinator.groups().all();
+        List<GroupEntry> groups = all.stream()
+                .filter(entry -> !entry.isUnused())
+                .limit(REFRESHED_GROUPS_MAX)
+                .toList();
         StartPolicies starts = coordinator.starts();
-        starts.retain(groups);
+        starts.retain(all);
         // In a fixed order, the groups past the limit of one request would never be queried.
         List<GroupEntry> shuffled = new ArrayList<>(groups);
         Collections.shuffle(shuffled);

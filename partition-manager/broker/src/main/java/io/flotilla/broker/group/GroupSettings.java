@@ -1,5 +1,6 @@
 package io.flotilla.broker.group;
 
+import io.flotilla.metadata.group.ConsumerGroup;
 import java.time.Duration;
 
 /**
@@ -64,6 +65,13 @@ public record GroupSettings(
     public Duration heartbeatInterval(Duration ofSession) {
         Duration most = ofSession.dividedBy(HEARTBEATS_PER_SESSION);
         return heartbeatInterval.compareTo(most) < 0 ? heartbeatInterval : most;
+    }
+
+    /** Returns whether a server-assigned group is due to become classic. */
+    boolean downgrades(ConsumerGroup group) {
+        return kafka.migrationPolicy().allowsDowngrade()
+                && group.members().size() <= kafka.classicMembersMax()
+                && group.classicGeneration().isPresent();
     }
 
     private static Duration within(Duration min, Duration wanted, Duration max) {

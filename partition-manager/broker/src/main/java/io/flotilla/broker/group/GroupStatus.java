@@ -52,7 +52,9 @@ public record GroupStatus(State state, String reason, List<String> waitingFor) {
                                 .map(ConsumerGroup.Rebalance::reason)
                                 .reduce("", (older, newer) -> newer),
                         group.members().values().stream()
-                                .filter(member -> !member.revoking().isEmpty())
+                                .filter(member -> member.info().isClassic()
+                                        ? group.awaitsRejoin(member)
+                                        : !member.revoking().isEmpty())
                                 .map(GroupMember::id)
                                 .toList());
         };

@@ -1,5 +1,6 @@
 package io.flotilla.broker.group;
 
+import io.flotilla.metadata.group.ClassicProtocol;
 import io.flotilla.metadata.group.ConsumerGroup;
 import io.flotilla.metadata.group.GroupEntry;
 import io.flotilla.metadata.group.GroupMember;
@@ -13,18 +14,23 @@ import java.util.Optional;
  *
  * @param entry empty if the group is not stored yet
  * @param classic empty if it has no classic members
+ * @param keepsType whether an empty group has the type of its last members, as it does from feature level 5 on
  */
-public record GroupView(String name, Optional<GroupEntry> entry, Optional<ClassicGroupReport> classic) {
-    private static final String CONSUMERS = "consumer";
-
-    /** The group type of classic groups and of empty groups. */
-    private static final String CLASSIC = "classic";
-
-    /** Returns the group if the coordinator assigns its partitions. */
+public record GroupView(
+        String name, Optional<GroupEntry> entry, Optional<ClassicGroupReport> classic, boolean keepsType) {
+    /** Returns the group if it has members, and the coordinator assigns their partitions. */
     public Optional<ConsumerGroup> serverAssigned() {
         return classic.isPresent()
                 ? Optional.empty()
-                : entry.filter(known -> known.hasMembers() && known.classic().isEmpty())
+                : entry.filter(GroupEntry::isServerAssigned).map(GroupEntry::group);
+    }
+
+    /** Returns the group if the coordinator assigns its partitions, or did so for its last members. */
+    public Optional<ConsumerGroup> ofConsumerType() {
+        return classic.isPresent() || !keepsType
+                ? serverAssigned()
+                : entry.filter(known ->
+                                known.classic().isEmpty() && known.group().epoch() > 0)
                         .map(GroupEntry::group);
     }
 
@@ -32,14 +38,16 @@ public record GroupView(String name, Optional<GroupEntry> entry, Optional<Classi
         return classic.isPresent() || serverAssigned().isPresent();
     }
 
+    /** Returns Kafka's group type. A group that never had members is classic. */
     public String kind() {
-        return serverAssigned().isPresent() ? CONSUMERS : CLASSIC;
+        return ofConsumerType().isPresent() ? "consumer" : "classic";
     }
 
-    /** Returns the protocol type; empty if there are no members. */
+    /** Returns the protocol type; empty if it never had members. */
     public String type() {
         return classic.map(ClassicGroupReport::type)
-                .orElseGet(() -> serverAssigned().isPresent() ? CONSUMERS : "");
+                .or(() -> entry.flatMap(GroupEntry::classic).map(ClassicProtocol::type))
+                .orElseGet(() -> ofConsumerType().isPresent() ? ClassicProtocol.CONSUMER_TYPE : "");
     }
 
     public GroupStatus status() {

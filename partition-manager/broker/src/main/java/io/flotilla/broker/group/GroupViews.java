@@ -25,10 +25,15 @@ public final class GroupViews {
         classic = reports;
     }
 
-    /** Returns all groups, by name. */
+    /** Returns all groups, by name. From feature level 5 on, those without members and offsets are left out. */
     public List<GroupView> all(Groups stored) {
         SortedSet<String> names = new TreeSet<>(classic.names(coordinator));
-        stored.all().forEach(entry -> names.add(entry.name()));
+        boolean withUnused = !coordinator.isAtFifthLevel();
+        stored.forEach(entry -> {
+            if (withUnused || !entry.isUnused()) {
+                names.add(entry.name());
+            }
+        });
         return names.stream().flatMap(name -> find(stored, name).stream()).toList();
     }
 
@@ -37,6 +42,6 @@ public final class GroupViews {
         Optional<ClassicGroupReport> classicGroup = classic.report(coordinator, name);
         return entry.isEmpty() && classicGroup.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new GroupView(name, entry, classicGroup));
+                : Optional.of(new GroupView(name, entry, classicGroup, coordinator.isAtFifthLevel()));
     }
 }

@@ -61,11 +61,16 @@ final class LagRules {
 
     /** Returns the position of the next record to process. The first existing record may have a higher offset. */
     private static Optional<RecordPosition> next(GroupEntry group, PartitionId partition, StartPolicy start) {
-        CommittedOffset committed = group.offsets().get(partition);
+        CommittedOffset committed = committed(group, partition);
         if (committed != null) {
             return Optional.of(new RecordPosition(partition, committed.offset()));
         }
         return start == StartPolicy.BEGINNING ? Optional.of(new RecordPosition(partition, 0)) : Optional.empty();
+    }
+
+    private static @Nullable CommittedOffset committed(GroupEntry group, PartitionId partition) {
+        CommittedOffset committed = group.offsets().get(partition);
+        return committed != null && committed.isPosition() ? committed : null;
     }
 
     /** Returns the next positions of all groups. */
@@ -87,7 +92,7 @@ final class LagRules {
 
     private static PartitionLag lag(
             GroupEntry group, PartitionId partition, StartPolicy start, PartitionOffsets reported, long nowMillis) {
-        CommittedOffset committed = group.offsets().get(partition);
+        CommittedOffset committed = committed(group, partition);
         OptionalLong records = records(committed, start, known(reported.logStarts(), partition), reported, partition);
         OptionalLong millis = records.equals(OptionalLong.of(0))
                 ? records

@@ -13,6 +13,9 @@ public sealed interface RebalanceEvent {
     /** The coordinator removes a member that has exceeded one of its timeouts. */
     record MemberRemoved(String reason) implements RebalanceEvent {}
 
+    /** A classic member is rejected because of a limit. Its response has no place for the reason. */
+    record MemberRejected(String reason) implements RebalanceEvent {}
+
     /** @param epoch the generation of a classic group */
     record Completed(int epoch, int memberCount) implements RebalanceEvent {}
 

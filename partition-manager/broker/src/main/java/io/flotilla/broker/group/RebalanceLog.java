@@ -32,6 +32,7 @@ final class RebalanceLog {
     private final Map<String, Integer> linesByGroup = new HashMap<>();
     private int lines;
     private long suppressed;
+    private long removedGroups;
     private long periodStartMillis;
     private Groups logged = Groups.NONE;
 
@@ -53,8 +54,10 @@ final class RebalanceLog {
     /** Logs what has happened to server-assigned groups since the last call. Must be called periodically. */
     synchronized void follow(Groups groups) {
         endPeriodIfDue();
-        groups.all().forEach(entry -> RebalanceEvent.between(logged.group(entry.name()), entry)
-                .forEach(event -> log(entry.name(), event)));
+        for (String name : groups.changedSince(logged)) {
+            groups.group(name).ifPresent(entry -> RebalanceEvent.between(logged.group(name), entry)
+                    .forEach(event -> log(name, event)));
+        }
         logged = groups;
     }
 
@@ -71,10 +74,17 @@ final class RebalanceLog {
             output.accept("rebalance started group=" + name + " reason=" + quoted(started.reason()));
         } else if (event instanceof RebalanceEvent.MemberRemoved removed) {
             output.accept("member removed group=" + name + " reason=" + quoted(removed.reason()));
+        } else if (event instanceof RebalanceEvent.MemberRejected rejected) {
+            output.accept("member rejected group=" + name + " reason=" + quoted(rejected.reason()));
         } else if (event instanceof RebalanceEvent.Completed completed) {
             output.accept("rebalance completed group=" + name + " epoch=" + completed.epoch() + " members="
                     + completed.memberCount());
         }
+    }
+
+    /** Counts expired and unused groups, for one line a minute. */
+    synchronized void countRemovedGroups(int count) {
+        removedGroups += count;
     }
 
     private void endPeriodIfDue() {
@@ -86,6 +96,10 @@ final class RebalanceLog {
             output.accept("too many rebalances to log; `flotilla group show` lists a group's last ten suppressedLines="
                     + suppressed);
         }
+        if (removedGroups > 0) {
+            output.accept("removed expired and unused consumer groups count=" + removedGroups);
+        }
+        removedGroups = 0;
         periodStartMillis = nowMillis;
         linesByGroup.clear();
         lines = 0;

@@ -4,7 +4,7 @@
  * <p>{@link io.flotilla.broker.group.GroupCoordinator} takes requests from members and tools, replicates them through the
  * metadata group, and notifies members of the resulting rebalances. Liveness is tracked in memory only
  * ({@code MemberTimeouts}). Members, assignments and offsets are replicated, so the next leader continues with them.
- * {@link io.flotilla.broker.group.Subscription} resolves a member's topic pattern to names, again whenever topics are
+ * {@link io.flotilla.broker.group.subscription.Subscription} resolves a member's topic pattern to names, again whenever topics are
  * created or deleted. {@code CommitBatcher} combines the commits of many members into one entry.
  *
  * <pre>{@code
@@ -20,8 +20,9 @@
  *       that reconnects with the same id keeps its partitions, without a log entry.
  *   <li>Sessions are timed by {@code LeaseClock}, which includes the time that a machine was suspended. A coordinator that
  *       was paused restarts all members' timeouts.
- *   <li>The coordinator proposes {@code FollowTopics} when topics are created, deleted or extended. A group without
- *       members and commits expires after {@code offsets.retention.minutes}; other groups never do.
+ *   <li>{@code upkeep} finds the commands that the coordinator proposes by itself: after topics are created, deleted or
+ *       extended, when offsets are older than {@code offsets.retention.minutes}, and when a group has neither members
+ *       nor offsets.
  *   <li>Both protocols and the metrics take a group's state and members from {@code GroupViews}. {@code RebalanceLog}
  *       logs rebalances of classic and server-assigned groups.
  *   <li>{@link io.flotilla.broker.group.GroupLag} asks the partition leaders for high watermarks and for the timestamp at

@@ -10,6 +10,7 @@ import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.group.CommittedOffset;
 import io.flotilla.metadata.group.GroupEntry;
 import io.flotilla.metadata.group.Groups;
+import io.flotilla.protocol.time.LeaseClock;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.raft.Leadership;
 import io.flotilla.raftlog.raft.PeerId;
@@ -92,6 +93,28 @@ class GroupLagTest {
             assertThat(millis).hasValue(NOW - 1_000);
         } finally {
             timer.shutdownNow();
+        }
+    }
+
+    @Test
+    void shouldRefreshOnlyTheFirstOfTenTimesTheGroupsThatItReports() {
+        Groups groups = Groups.NONE;
+        CommittedOffset end = new CommittedOffset(END, CommittedOffset.UNKNOWN_EPOCH, "", 0);
+        for (int group = 0; group < 10 * GroupLag.REFRESHED_GROUPS_MAX; group++) {
+            groups = groups.with(GroupEntry.empty("g" + group, 0).withOffsets(Map.of(TOPIC.partitionId(0), end)));
+        }
+        FixedStore store = new FixedStore(MetadataImage.of("c", 1, 0, List.of(), List.of(TOPIC)), groups);
+        Duration second = Duration.ofSeconds(1);
+        GroupSettings settings = new GroupSettings(second, second, second, second, second, Duration.ZERO, 1);
+
+        try (GroupCoordinator coordinator = new GroupCoordinator(store, settings, () -> NOW, LeaseClock.system());
+                GroupLag lag = new GroupLag(
+                        coordinator,
+                        (broker, image, partitions, positions) -> ends(partitions, positions),
+                        Clock.fixed(Instant.ofEpochMilli(NOW), ZoneOffset.UTC))) {
+            lag.refresh();
+
+            assertThat(lag.lags()).hasSize(GroupLag.REFRESHED_GROUPS_MAX);
         }
     }
 

@@ -2,14 +2,17 @@ package io.flotilla.broker.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.metadata.group.ClassicProtocol;
 import io.flotilla.metadata.group.ConsumerGroup;
 import io.flotilla.metadata.group.GroupChange;
 import io.flotilla.metadata.group.GroupEntry;
 import io.flotilla.metadata.group.GroupMember;
 import io.flotilla.metadata.group.GroupRebalancer;
 import io.flotilla.metadata.group.Groups;
+import io.flotilla.metadata.group.KafkaMember;
 import io.flotilla.metadata.group.MemberInfo;
 import io.flotilla.metadata.group.SubscribedTopics;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -100,6 +103,34 @@ class MemberTimeoutsTest {
 
         assertThat(clock.overdue(groups(), told + REVOCATION))
                 .containsExactly(new MemberTimeouts.Overdue(A, "a has not given up 2 partitions within 5.0 s"));
+    }
+
+    @Test
+    void shouldRemoveAClassicMemberThatDoesNotRejoinHoweverAliveItIs() {
+        MemberInfo info = new MemberInfo("a", Optional.empty(), "", "", Optional.empty(), SESSION, REVOCATION)
+                .withKafka(Optional.of(new KafkaMember("", List.of("range"), 0)));
+        group = done(GroupRebalancer.join(group, TOPICS, info, Set.of("t"), 0));
+        Groups waiting = groups();
+        for (long now = 0; now < REVOCATION; now += 500) {
+            clock.heartbeat(A, now);
+            assertThat(clock.overdue(waiting, now)).as("at %d", now).isEmpty();
+        }
+
+        assertThat(clock.overdue(waiting, REVOCATION))
+                .containsExactly(new MemberTimeouts.Overdue(A, "a has not rejoined within 5.0 s"));
+    }
+
+    @Test
+    void shouldRestartTheSessionsOfAGroupThatIsUpgraded() {
+        join("a");
+        GroupEntry upgraded = groups().group("g").orElseThrow();
+        GroupEntry classic = new GroupEntry(
+                group.withEpoch(0), upgraded.offsets(), 0, Optional.of(ClassicProtocol.ofType("consumer")));
+        clock.heartbeat(A, 0);
+        assertThat(clock.overdue(Groups.NONE.with(classic), 10 * SESSION)).isEmpty();
+
+        assertThat(clock.overdue(Groups.NONE.with(upgraded), 10 * SESSION)).isEmpty();
+        assertThat(clock.overdue(Groups.NONE.with(upgraded), 11 * SESSION)).hasSize(1);
     }
 
     @Test

@@ -150,24 +150,26 @@ final class GroupDescriptions {
                 .build());
     }
 
-    /** Empty if the topic is gone. */
+    /** Empty if the topic is gone, or if a Kafka client has committed a negative offset. */
     static Optional<io.flotilla.protocol.v1.CommittedOffset> committed(
             MetadataImage image, PartitionId partition, CommittedOffset offset) {
-        return image.topic(partition.topicId()).map(topic -> {
-            io.flotilla.protocol.v1.CommittedOffset.Builder committed =
-                    io.flotilla.protocol.v1.CommittedOffset.newBuilder()
-                            .setPartition(TopicPartition.newBuilder()
-                                    .setTopic(topic.name())
-                                    .setPartition(partition.partition()))
-                            .setTopicId(topic.idText())
-                            .setOffset(offset.offset())
-                            .setMetadata(offset.metadata())
-                            .setCommittedAt(WireTimes.timestamp(offset.atMillis()));
-            if (offset.leaderEpoch() != CommittedOffset.UNKNOWN_EPOCH) {
-                committed.setLeaderEpoch(offset.leaderEpoch());
-            }
-            return committed.build();
-        });
+        return image.topic(partition.topicId())
+                .filter(topic -> offset.isPosition())
+                .map(topic -> {
+                    io.flotilla.protocol.v1.CommittedOffset.Builder committed =
+                            io.flotilla.protocol.v1.CommittedOffset.newBuilder()
+                                    .setPartition(TopicPartition.newBuilder()
+                                            .setTopic(topic.name())
+                                            .setPartition(partition.partition()))
+                                    .setTopicId(topic.idText())
+                                    .setOffset(offset.offset())
+                                    .setMetadata(offset.metadata())
+                                    .setCommittedAt(WireTimes.timestamp(offset.atMillis()));
+                    if (offset.leaderEpoch() > CommittedOffset.UNKNOWN_EPOCH) {
+                        committed.setLeaderEpoch(offset.leaderEpoch());
+                    }
+                    return committed.build();
+                });
     }
 
     private static GroupState state(GroupStatus.State state) {

@@ -2,8 +2,8 @@ package io.flotilla.broker.grpc.group;
 
 import io.flotilla.broker.group.GroupSettings;
 import io.flotilla.broker.group.StartPolicy;
-import io.flotilla.broker.group.Subscription;
-import io.flotilla.broker.group.TopicPattern;
+import io.flotilla.broker.group.subscription.Subscription;
+import io.flotilla.broker.group.subscription.TopicPattern;
 import io.flotilla.broker.grpc.wire.WireIds;
 import io.flotilla.broker.grpc.wire.WireTimes;
 import io.flotilla.broker.replica.PartitionName;

@@ -6,7 +6,7 @@ import io.flotilla.broker.group.CoordinatorLookup;
 import io.flotilla.broker.group.GroupCoordinator;
 import io.flotilla.broker.group.MemberKey;
 import io.flotilla.broker.group.MemberSession;
-import io.flotilla.broker.group.Subscription;
+import io.flotilla.broker.group.subscription.Subscription;
 import io.flotilla.broker.grpc.auth.CallAuthorizer;
 import io.flotilla.broker.grpc.wire.ErrorResponses;
 import io.flotilla.broker.grpc.wire.WireTimes;

@@ -2,6 +2,7 @@ package io.flotilla.broker.kafka.group;
 
 import io.flotilla.broker.kafka.Denial;
 import io.flotilla.broker.kafka.Handler;
+import io.flotilla.broker.kafka.ListenerName;
 import io.flotilla.broker.kafka.RequestAuthorizer;
 import io.flotilla.broker.kafka.RequestContext;
 import io.flotilla.broker.kafka.Response;
@@ -33,12 +34,15 @@ public final class FindCoordinatorHandler implements Handler<FindCoordinatorRequ
 
     @Override
     public CompletableFuture<Response> handle(FindCoordinatorRequestData request, RequestContext context) {
-        Coordinator found = coordinator(request.keyType());
+        Coordinator found = coordinator(request.keyType(), context.listener());
         FindCoordinatorResponseData response = new FindCoordinatorResponseData();
         if (context.version() < MANY) {
             Coordinator reported = toResponse(found, request.keyType(), request.key(), context.authorizer());
             response.setErrorCode(reported.errorCode())
-                    .setErrorMessage(reported.errorMessage())
+                    .setErrorMessage(
+                            reported.errorCode() == Errors.NONE.code()
+                                    ? Errors.NONE.message()
+                                    : reported.errorMessage())
                     .setNodeId(reported.nodeId())
                     .setHost(reported.host())
                     .setPort(reported.port());
@@ -61,12 +65,13 @@ public final class FindCoordinatorHandler implements Handler<FindCoordinatorRequ
                 .orElseGet(found::duplicate);
     }
 
-    private Coordinator coordinator(byte keyType) {
+    private Coordinator coordinator(byte keyType, ListenerName listener) {
         if (keyType != GROUP) { // no transactions; all clients treat this error as fatal
-            return noCoordinator(Errors.INVALID_REQUEST);
+            return noCoordinator(Errors.INVALID_REQUEST)
+                    .setErrorMessage("only consumer groups have a coordinator, and key type " + keyType + " has none");
         }
         Optional<KafkaNodes.Node> leader =
-                metadata.quorum().leader().flatMap(id -> KafkaNodes.node(metadata.image(), id));
+                metadata.quorum().leader().flatMap(id -> KafkaNodes.node(metadata.image(), id, listener));
         return leader.map(node -> new Coordinator()
                         .setNodeId(node.id())
                         .setHost(node.host())

@@ -1,8 +1,12 @@
 package io.flotilla.broker.kafka.group;
 
 import io.flotilla.broker.kafka.Denial;
+import io.flotilla.metadata.group.ConsumerGroup;
+import io.flotilla.metadata.group.GroupMember;
+import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 
 /** Maps failures to Kafka errors for group members. Consumers treat most errors as fatal, so only a few are used. */
@@ -13,6 +17,26 @@ public final class GroupErrors {
     public static Throwable causeOf(Throwable failure) {
         Throwable cause = failure.getCause();
         return failure instanceof CompletionException && cause != null ? cause : failure;
+    }
+
+    public static boolean hasCode(Throwable failure, ErrorCode code) {
+        return causeOf(failure) instanceof LogException refused && refused.code() == code;
+    }
+
+    /** Checks that a request comes from a member of a server-assigned group, and not from a replaced static member. */
+    public static Errors ofMember(ConsumerGroup group, String memberId, Optional<String> instanceId) {
+        Optional<GroupMember> member = group.member(memberId);
+        if (member.filter(known ->
+                        instanceId.isEmpty() || known.info().instanceId().equals(instanceId))
+                .isPresent()) {
+            return Errors.NONE;
+        }
+        return instanceId.flatMap(group::instance).isPresent() ? Errors.FENCED_INSTANCE_ID : Errors.UNKNOWN_MEMBER_ID;
+    }
+
+    /** Returns the error for an offset request with another epoch than that of this member of a server-assigned group. */
+    public static Errors ofOutdatedEpoch(GroupMember member) {
+        return member.info().isClassic() ? Errors.ILLEGAL_GENERATION : Errors.STALE_MEMBER_EPOCH;
     }
 
     public static Errors of(Throwable failure) {

@@ -1,5 +1,6 @@
 /**
- * Consumer groups over Kafka's protocol. This package has FindCoordinator and the error mapping that the subpackages share.
+ * Consumer groups over Kafka's protocol. This package has FindCoordinator, and what the subpackages share: the error mapping
+ * and the encoding of subscriptions and assignments.
  *
  * <ul>
  *   <li>{@code classic}: the classic protocol, in which the members compute the assignment.

@@ -3,6 +3,8 @@ package io.flotilla.broker.kafka.group.admin;
 import io.flotilla.broker.group.GroupStatus;
 import io.flotilla.broker.group.GroupView;
 import io.flotilla.broker.group.MemberKey;
+import io.flotilla.broker.group.subscription.Subscription;
+import io.flotilla.broker.group.subscription.TopicPattern;
 import io.flotilla.broker.kafka.Handler;
 import io.flotilla.broker.kafka.RequestAuthorizer;
 import io.flotilla.broker.kafka.RequestContext;
@@ -13,6 +15,7 @@ import io.flotilla.metadata.access.Operation;
 import io.flotilla.metadata.access.Resource;
 import io.flotilla.metadata.group.ConsumerGroup;
 import io.flotilla.metadata.group.GroupMember;
+import io.flotilla.metadata.group.KafkaMember;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.thirdparty.kafka.common.Uuid;
 import io.flotilla.thirdparty.kafka.common.message.ConsumerGroupDescribeRequestData;
@@ -28,13 +31,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** Handles ConsumerGroupDescribe for server-assigned groups. For other groups clients fall back to DescribeGroups. */
 public final class ConsumerGroupDescribeHandler implements Handler<ConsumerGroupDescribeRequestData> {
+    private static final byte CLASSIC_MEMBER_TYPE = 0;
     private static final byte CONSUMER_MEMBER_TYPE = 1;
+
+    /** The epoch that Kafka reports for a static member that has left temporarily. */
+    private static final int AWAY_EPOCH = -2;
 
     private final GroupReader directory;
     private final ConsumerGroupMembers members;
@@ -60,22 +69,27 @@ public final class ConsumerGroupDescribeHandler implements Handler<ConsumerGroup
                         .toList())
                 .thenApply(described -> {
                     if (request.includeAuthorizedOperations()) {
-                        described.forEach(group -> group.setAuthorizedOperations(
-                                context.authorizer().groupOperations(group.groupId())));
+                        described.stream()
+                                .filter(group -> group.errorCode() == Errors.NONE.code())
+                                .forEach(group -> group.setAuthorizedOperations(
+                                        context.authorizer().groupOperations(group.groupId())));
                     }
                     return Response.of(new ConsumerGroupDescribeResponseData().setGroups(described));
                 });
     }
 
     private DescribedGroup described(String name, Optional<GroupView> found, MetadataImage image) {
-        return found.flatMap(GroupView::serverAssigned)
+        if (name.isEmpty()) {
+            return refused(name, Errors.INVALID_GROUP_ID);
+        }
+        return found.flatMap(GroupView::ofConsumerType)
                 .map(group -> described(group, image))
                 .orElseGet(() -> refused(name, Errors.GROUP_ID_NOT_FOUND)
                         .setErrorMessage(
                                 found.isEmpty()
                                         ? DescribeGroupsHandler.whyMissing(name)
                                         : "group '" + name
-                                                + "' has no members among whom the cluster shares partitions out"));
+                                                + "' is not a consumer group; describe it as a classic group"));
     }
 
     private static DescribedGroup unlessItNamesHiddenTopics(DescribedGroup group, RequestAuthorizer authorizer) {
@@ -110,22 +124,33 @@ public final class ConsumerGroupDescribeHandler implements Handler<ConsumerGroup
     }
 
     private Member described(ConsumerGroup group, GroupMember member, MetadataImage image) {
+        Optional<Subscription> sent = members.subscription(new MemberKey(group.name(), member.id()));
+        SortedSet<PartitionId> held = new TreeSet<>(GroupMember.ORDER);
+        held.addAll(member.owned().keySet());
+        held.addAll(member.revoking().keySet());
         return new Member()
                 .setMemberId(member.id())
                 .setInstanceId(member.info().instanceId().orElse(null))
-                .setMemberEpoch(member.epoch())
+                .setRackId(member.info()
+                        .kafka()
+                        .map(KafkaMember::rackId)
+                        .filter(rack -> !rack.isEmpty())
+                        .orElse(null))
+                .setMemberEpoch(member.away() ? AWAY_EPOCH : member.epoch())
                 .setClientId(member.info().clientId())
-                .setClientHost(member.info().host())
-                .setSubscribedTopicNames(List.copyOf(member.topics()))
-                .setSubscribedTopicRegex(members.pattern(new MemberKey(group.name(), member.id()))
+                .setClientHost(MemberDescriptions.host(member.info()))
+                .setSubscribedTopicNames(
+                        List.copyOf(sent.map(Subscription::names).orElse(member.topics())))
+                .setSubscribedTopicRegex(sent.flatMap(Subscription::pattern)
+                        .map(TopicPattern::text)
                         .orElse(""))
-                .setAssignment(partitions(member.owned().keySet(), image))
+                .setAssignment(partitions(held, image))
                 .setTargetAssignment(partitions(
                         group.targetOf(member.id()).stream()
                                 .sorted(GroupMember.ORDER)
                                 .toList(),
                         image))
-                .setMemberType(CONSUMER_MEMBER_TYPE);
+                .setMemberType(member.info().isClassic() ? CLASSIC_MEMBER_TYPE : CONSUMER_MEMBER_TYPE);
     }
 
     /** Omits the partitions of deleted topics. */

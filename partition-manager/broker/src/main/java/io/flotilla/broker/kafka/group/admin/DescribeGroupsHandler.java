@@ -1,6 +1,7 @@
 package io.flotilla.broker.kafka.group.admin;
 
 import io.flotilla.broker.group.GroupCoordinator;
+import io.flotilla.broker.group.GroupView;
 import io.flotilla.broker.kafka.Denial;
 import io.flotilla.broker.kafka.Handler;
 import io.flotilla.broker.kafka.RequestContext;
@@ -15,7 +16,7 @@ import io.flotilla.thirdparty.kafka.common.protocol.Errors;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Handles DescribeGroups. Server-assigned groups are described in the same form, for clients that have no other request. */
+/** Handles DescribeGroups. Old versions also describe server-assigned groups, for clients that have no other request. */
 public final class DescribeGroupsHandler implements Handler<DescribeGroupsRequestData> {
     /** From this version on a missing group is an error. Earlier versions report it as Dead. */
     private static final short MISSING_IS_AN_ERROR = 6;
@@ -41,8 +42,10 @@ public final class DescribeGroupsHandler implements Handler<DescribeGroupsReques
                         .toList())
                 .thenApply(described -> {
                     if (request.includeAuthorizedOperations()) {
-                        described.forEach(group -> group.setAuthorizedOperations(
-                                context.authorizer().groupOperations(group.groupId())));
+                        described.stream()
+                                .filter(group -> group.errorCode() == Errors.NONE.code())
+                                .forEach(group -> group.setAuthorizedOperations(
+                                        context.authorizer().groupOperations(group.groupId())));
                     }
                     return Response.of(new DescribeGroupsResponseData().setGroups(described));
                 });
@@ -60,10 +63,13 @@ public final class DescribeGroupsHandler implements Handler<DescribeGroupsReques
                                     ? null
                                     : denial.get().message());
         }
-        return coordinator
-                .views()
-                .find(groups, name)
-                .map(group -> new DescribedGroup()
+        Optional<GroupView> found = coordinator.views().find(groups, name);
+        if (context.version() >= MISSING_IS_AN_ERROR
+                && found.flatMap(GroupView::ofConsumerType).isPresent()) {
+            return missing(name, context.version())
+                    .setErrorMessage("group '" + name + "' is not a classic group; describe it as a consumer group");
+        }
+        return found.map(group -> new DescribedGroup()
                         .setGroupId(name)
                         .setGroupState(group.status().state().kafkaName())
                         .setProtocolType(group.type())

@@ -45,7 +45,7 @@ public final class ListGroupsHandler implements Handler<ListGroupsRequestData> {
 
     /** @param filter empty if everything is wanted */
     private static boolean isWanted(String word, List<String> filter) {
-        return filter.isEmpty() || filter.stream().anyMatch(word::equalsIgnoreCase);
+        return filter.isEmpty() || filter.stream().map(String::trim).anyMatch(word::equalsIgnoreCase);
     }
 
     private static ListedGroup toResponse(GroupView group) {

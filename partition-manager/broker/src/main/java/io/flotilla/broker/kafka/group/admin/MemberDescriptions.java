@@ -2,30 +2,21 @@ package io.flotilla.broker.kafka.group.admin;
 
 import io.flotilla.broker.group.ClassicGroupReport;
 import io.flotilla.broker.group.GroupView;
+import io.flotilla.broker.kafka.group.ConsumerProtocol;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.group.ClassicProtocol.MemberMetadata;
 import io.flotilla.metadata.group.ConsumerGroup;
-import io.flotilla.metadata.group.GroupMember;
 import io.flotilla.metadata.group.MemberInfo;
 import io.flotilla.metadata.group.OpaqueBytes;
-import io.flotilla.thirdparty.kafka.common.message.ConsumerProtocolAssignment;
-import io.flotilla.thirdparty.kafka.common.message.ConsumerProtocolAssignment.TopicPartition;
-import io.flotilla.thirdparty.kafka.common.message.ConsumerProtocolSubscription;
 import io.flotilla.thirdparty.kafka.common.message.DescribeGroupsResponseData.DescribedGroupMember;
-import io.flotilla.thirdparty.kafka.common.protocol.MessageUtil;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * Describes members for DescribeGroups. The subscriptions and assignments of classic members are passed on unchanged, and those
  * of other members are encoded in the same format.
  */
 final class MemberDescriptions {
-    /** Version 0 of the consumer protocol, which every client can read and which has all the fields needed. */
-    private static final short FIRST_VERSION = 0;
-
     private static final MemberMetadata NOTHING = new MemberMetadata(OpaqueBytes.NONE, OpaqueBytes.NONE);
 
     private MemberDescriptions() {}
@@ -59,22 +50,14 @@ final class MemberDescriptions {
         return group.members().values().stream()
                 .map(member -> toResponse(
                         member.info(),
-                        MessageUtil.toVersionPrefixedBytes(
-                                FIRST_VERSION,
-                                new ConsumerProtocolSubscription().setTopics(List.copyOf(member.topics()))),
-                        MessageUtil.toVersionPrefixedBytes(FIRST_VERSION, assignment(member, image))))
+                        ConsumerProtocol.subscriptionOf(member, image).array(),
+                        ConsumerProtocol.assignmentOf(member, image).array()))
                 .toList();
     }
 
-    private static ConsumerProtocolAssignment assignment(GroupMember member, MetadataImage image) {
-        Map<String, TopicPartition> topics = new TreeMap<>();
-        member.owned().keySet().forEach(partition -> image.topic(partition.topicId())
-                .ifPresent(topic -> topics.computeIfAbsent(topic.name(), name -> new TopicPartition().setTopic(name))
-                        .partitions()
-                        .add(partition.partition())));
-        ConsumerProtocolAssignment assignment = new ConsumerProtocolAssignment();
-        topics.values().forEach(assignment.assignedPartitions()::add);
-        return assignment;
+    /** Returns a member's address as Java prints it, which is how Kafka reports it. */
+    static String host(MemberInfo member) {
+        return "/" + member.host();
     }
 
     private static DescribedGroupMember toResponse(MemberInfo member, byte[] subscription, byte[] assignment) {
@@ -82,7 +65,7 @@ final class MemberDescriptions {
                 .setMemberId(member.id())
                 .setGroupInstanceId(member.instanceId().orElse(null))
                 .setClientId(member.clientId())
-                .setClientHost(member.host())
+                .setClientHost(host(member))
                 .setMemberMetadata(subscription)
                 .setMemberAssignment(assignment);
     }

@@ -1,6 +1,7 @@
 package io.flotilla.broker.kafka.group.admin;
 
 import io.flotilla.broker.group.GroupCoordinator;
+import io.flotilla.broker.group.GroupView;
 import io.flotilla.broker.kafka.Denial;
 import io.flotilla.broker.kafka.Handler;
 import io.flotilla.broker.kafka.RequestAuthorizer;
@@ -10,6 +11,7 @@ import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.access.Operation;
 import io.flotilla.metadata.access.Resource;
+import io.flotilla.metadata.group.ClassicProtocol;
 import io.flotilla.metadata.group.GroupCommand;
 import io.flotilla.metadata.group.GroupEntry;
 import io.flotilla.metadata.group.Groups;
@@ -24,9 +26,8 @@ import io.flotilla.thirdparty.kafka.common.protocol.Errors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 
 /** Handles OffsetDelete: deletes the offsets of topics to which no member subscribes. */
 public final class OffsetDeleteHandler implements Handler<OffsetDeleteRequestData> {
@@ -50,9 +51,14 @@ public final class OffsetDeleteHandler implements Handler<OffsetDeleteRequestDat
             Groups groups,
             OffsetDeleteRequestData request,
             RequestAuthorizer authorizer) {
-        Set<String> read = groups.group(request.groupId())
-                .map(OffsetDeleteHandler::topicsOf)
-                .orElse(Set.of());
+        Optional<GroupView> group = coordinator.views().find(groups, request.groupId());
+        if (request.groupId().isEmpty() || group.isEmpty()) {
+            return refused(request.groupId().isEmpty() ? Errors.INVALID_GROUP_ID : Errors.GROUP_ID_NOT_FOUND);
+        }
+        if (group.get().hasMembers() && !group.get().type().equals(ClassicProtocol.CONSUMER_TYPE)) {
+            return refused(Errors.NON_EMPTY_GROUP);
+        }
+        Predicate<String> isRead = subscriptionsOf(group.get());
         OffsetDeleteResponseData response = new OffsetDeleteResponseData();
         List<PartitionId> partitions = new ArrayList<>();
         for (OffsetDeleteRequestTopic topic : request.topics()) {
@@ -61,10 +67,8 @@ public final class OffsetDeleteHandler implements Handler<OffsetDeleteRequestDat
             Optional<Denial> denial = authorizer.denial(Operation.READ, Resource.topic(topic.name()));
             topic.partitions().forEach(partition -> {
                 PartitionName name = new PartitionName(topic.name(), partition.partitionIndex());
-                Errors error = denial.map(Denial::error)
-                        .orElseGet(() -> read.contains(topic.name())
-                                ? Errors.GROUP_SUBSCRIBED_TO_TOPIC
-                                : add(name, coordinator.image(), partitions));
+                Errors error =
+                        denial.map(Denial::error).orElseGet(() -> add(name, coordinator.image(), isRead, partitions));
                 topicResponse
                         .partitions()
                         .add(new OffsetDeleteResponsePartition()
@@ -72,20 +76,35 @@ public final class OffsetDeleteHandler implements Handler<OffsetDeleteRequestDat
                                 .setErrorCode(error.code()));
             });
         }
+        if (partitions.isEmpty()) {
+            return CompletableFuture.completedFuture(response);
+        }
         return coordinator
                 .change(request.groupId(), new GroupCommand.DeleteOffsets(request.groupId(), partitions))
                 .thenApply(done -> response);
     }
 
-    private static Set<String> topicsOf(GroupEntry entry) {
-        return entry.group().members().values().stream()
-                .flatMap(member -> member.topics().stream())
-                .collect(Collectors.toSet());
+    private static CompletableFuture<OffsetDeleteResponseData> refused(Errors error) {
+        return CompletableFuture.completedFuture(new OffsetDeleteResponseData().setErrorCode(error.code()));
     }
 
-    private static Errors add(PartitionName name, MetadataImage image, List<PartitionId> partitions) {
+    /** Members whose subscriptions are not known, as in a group's first rebalance, may read any topic. */
+    private static Predicate<String> subscriptionsOf(GroupView group) {
+        GroupEntry stored = group.stored();
+        if (stored.hasUnknownSubscriptions() || (group.hasMembers() && !stored.hasMembers())) {
+            return topic -> true;
+        }
+        return stored.group().topics()::contains;
+    }
+
+    private static Errors add(
+            PartitionName name, MetadataImage image, Predicate<String> isRead, List<PartitionId> partitions) {
         try {
-            partitions.add(name.idIn(image));
+            PartitionId partition = name.idIn(image);
+            if (isRead.test(name.topic())) {
+                return Errors.GROUP_SUBSCRIBED_TO_TOPIC;
+            }
+            partitions.add(partition);
             return Errors.NONE;
         } catch (LogException unknown) {
             return GroupAdminErrors.ofChange(unknown);

@@ -2,16 +2,20 @@ package io.flotilla.broker.kafka.group.classic;
 
 import io.flotilla.broker.group.ClassicGroupReport;
 import io.flotilla.broker.group.GroupStatus;
+import io.flotilla.broker.group.KafkaGroupSettings;
 import io.flotilla.broker.group.RebalanceEvent;
+import io.flotilla.broker.kafka.group.ConsumerProtocol;
 import io.flotilla.metadata.group.ClassicProtocol;
 import io.flotilla.metadata.group.GroupEntry;
 import io.flotilla.metadata.group.OpaqueBytes;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -33,9 +37,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: not thread-safe; its owner holds a lock.
  */
 final class ClassicGroup {
-    /** Delays the first rebalance, because members often start together and each latecomer causes another one. */
-    static final long INITIAL_REBALANCE_DELAY_MILLIS = 500;
-
     private enum State {
         EMPTY,
         PREPARING_REBALANCE,
@@ -44,6 +45,7 @@ final class ClassicGroup {
         STABLE
     }
 
+    private final KafkaGroupSettings settings;
     private final ClassicMembers members = new ClassicMembers();
     private final GenerationWriteQueue writes = new GenerationWriteQueue();
     private List<Runnable> responses = new ArrayList<>();
@@ -66,29 +68,34 @@ final class ClassicGroup {
 
     private long deadlineMillis;
 
+    /** Whether the rebalance in progress started from an empty group. Each new member then delays it, as more may follow. */
+    private boolean initial;
+
+    /** Whether an upgrade is in flight. No generation may start, since the upgrade would not know its assignments. */
+    private boolean upgrading;
+
     /** @param generation the last one that the group had */
-    ClassicGroup(int generation) {
+    ClassicGroup(int generation, KafkaGroupSettings settings) {
         this.generation = generation;
+        this.settings = settings;
     }
 
-    /** Restores a group from its stored generation. Every member gets a full session timeout. */
-    static ClassicGroup of(GroupEntry entry, ClassicProtocol protocolState, long nowMillis) {
-        ClassicGroup classicGroup = new ClassicGroup(entry.group().epoch());
+    /** Restores a stored classic group. Every member gets a full session timeout. */
+    static ClassicGroup of(GroupEntry entry, List<ClassicMember> members, KafkaGroupSettings settings, long nowMillis) {
+        ClassicProtocol protocolState = entry.classic().orElseThrow();
+        ClassicGroup classicGroup = new ClassicGroup(entry.group().epoch(), settings);
         classicGroup.type = protocolState.type();
         classicGroup.protocol = protocolState.name();
         classicGroup.leader = protocolState.leader();
         classicGroup.state = State.STABLE;
         classicGroup.stored = true;
         classicGroup.storedGeneration = classicGroup.generation;
-        entry.group().members().values().forEach(known -> {
-            ClassicProtocol.MemberMetadata metadata =
-                    protocolState.memberMetadata().get(known.id());
-            Map<String, OpaqueBytes> wanted =
-                    Map.of(protocolState.name(), metadata == null ? OpaqueBytes.NONE : metadata.subscription());
-            ClassicMember member = new ClassicMember(known.info(), wanted, nowMillis);
-            member.assignment = metadata == null ? null : metadata.assignment();
-            classicGroup.members.add(member);
-        });
+        members.forEach(classicGroup.members::add);
+        if (protocolState.leader().isEmpty()) {
+            classicGroup.prepareRebalance("all members use the classic protocol", nowMillis);
+        } else if (members.size() > settings.classicMembersMax()) {
+            classicGroup.prepareRebalance("there are more members than group.max.size", nowMillis);
+        }
         return classicGroup;
     }
 
@@ -125,13 +132,22 @@ final class ClassicGroup {
      * @param reply called once, at the latest when all members have joined
      */
     void join(JoinRequest request, String freshId, Consumer<JoinResult> reply, long nowMillis) {
+        ClassicMember known = members.get(request.memberId());
+        if (members.isFullFor(request, settings.classicMembersMax(), state == State.PREPARING_REBALANCE)) {
+            respond(reply, JoinResult.refused(Errors.GROUP_MAX_SIZE_REACHED, ""));
+            members.removePending(request.memberId());
+            if (known != null) {
+                evict(known, " is beyond group.max.size");
+                prepareRebalance(reason, nowMillis);
+            }
+            return;
+        }
         Errors refusal = members.validate(request, type);
         if (refusal != Errors.NONE) {
             respond(reply, JoinResult.refused(refusal, request.memberId()));
             return;
         }
         type = request.type();
-        ClassicMember known = members.get(request.memberId());
         ClassicMember instance = members.staticMember(request.instanceId());
         if (known != null) {
             rejoin(known, request, reply, nowMillis);
@@ -155,6 +171,9 @@ final class ClassicGroup {
     private void add(ClassicMember member, Consumer<JoinResult> reply, long nowMillis) {
         members.add(member);
         member.awaitingJoin = reply;
+        if (state == State.EMPTY || (state == State.PREPARING_REBALANCE && initial)) {
+            notBeforeMillis = nowMillis + settings.initialRebalanceDelay().toMillis();
+        }
         prepareRebalance(member.id + " has joined", nowMillis);
     }
 
@@ -176,26 +195,35 @@ final class ClassicGroup {
         prepareRebalance(member.id + " wants to share out anew", nowMillis);
     }
 
-    /** Replaces a static member by its restarted process, which keeps the assignment if its subscription is unchanged. */
+    /**
+     * Replaces a static member by its restarted process. That keeps the assignment unless it changes the group's protocol or its
+     * own topics. The rest of a subscription describes the process's history, and differs after every restart.
+     */
     private void replace(
             ClassicMember former, ClassicMember next, boolean canSkip, Consumer<JoinResult> reply, long nowMillis) {
         boolean leads = former.id.equals(leader);
-        boolean keepsAssignment = (state == State.STABLE || state == State.STORING)
-                && former.assignment != null
-                && former.subscription(protocol).equals(next.protocols.get(protocol))
-                && (canSkip || !leads);
         failPendingRequests(former, Errors.FENCED_INSTANCE_ID);
         members.replace(former, next);
         leader = leads ? next.id : leader;
         next.awaitingJoin = reply;
         String why = next.id + " has taken the place of " + former.id;
-        if (keepsAssignment) {
+        if ((state == State.STABLE || state == State.STORING)
+                && former.assignment != null
+                && members.vote().equals(protocol)
+                && topicsOf(former).equals(topicsOf(next))) {
             next.assignment = former.assignment;
-            started(why);
+            next.replacedLeader = leads && !canSkip ? Optional.of(former.id) : Optional.empty();
+            reason = state == State.STABLE ? why : reason;
             store();
         } else {
             prepareRebalance(why, nowMillis);
         }
+    }
+
+    private Optional<SortedSet<String>> topicsOf(ClassicMember member) {
+        return type.equals(ClassicProtocol.CONSUMER_TYPE)
+                ? ConsumerProtocol.topics(member.subscription(protocol))
+                : Optional.empty();
     }
 
     /** Reacts to a membership change: starts a rebalance, or tries to complete the join phase of the current one. */
@@ -208,7 +236,7 @@ final class ClassicGroup {
             members.all()
                     .forEach(member ->
                             respondToSync(member, SyncResult.refused(Errors.REBALANCE_IN_PROGRESS), nowMillis));
-            notBeforeMillis = state == State.EMPTY ? nowMillis + INITIAL_REBALANCE_DELAY_MILLIS : nowMillis;
+            initial = state == State.EMPTY;
             deadlineMillis = nowMillis + members.rebalanceTimeoutMillis();
             state = State.PREPARING_REBALANCE;
             started(why);
@@ -229,7 +257,7 @@ final class ClassicGroup {
         if (stored) {
             stored = false;
             generation++;
-            writes.put(new Generation(writes.nextNumber(), generation, "", "", "", List.of(), why));
+            writes.put(new Generation(writes.nextNumber(), generation, type, "", "", List.of(), why));
         }
         if (before == State.STABLE) {
             started(why);
@@ -240,10 +268,10 @@ final class ClassicGroup {
     }
 
     private void tryCompleteJoin(long nowMillis) {
-        boolean complete = nowMillis >= notBeforeMillis
+        boolean complete = (!initial || nowMillis >= notBeforeMillis)
                 && !members.hasPending()
                 && members.all().stream().allMatch(member -> member.awaitingJoin != null);
-        if (!complete && nowMillis < deadlineMillis) {
+        if (upgrading || (!complete && nowMillis < deadlineMillis)) {
             return;
         }
         // A static member keeps its place until its session times out.
@@ -268,11 +296,9 @@ final class ClassicGroup {
         ClassicMember last = members.get(leader);
         leader = last == null || last.awaitingJoin == null ? first.id : leader;
         generation++;
-        protocol = ProtocolVote.of(members.all().stream()
-                .map(member -> List.copyOf(member.protocols.keySet()))
-                .toList());
+        protocol = members.vote();
         state = State.COMPLETING_REBALANCE;
-        members.all().forEach(member -> member.assignment = null);
+        members.all().forEach(member -> member.owesSync = true);
         members.all().forEach(member -> respondToJoin(member, false, nowMillis));
     }
 
@@ -292,8 +318,8 @@ final class ClassicGroup {
             Consumer<SyncResult> reply,
             long nowMillis) {
         Errors refusal = members.validate(claim, generation);
-        if (refusal == Errors.NONE
-                && ((ofType != null && !ofType.equals(type)) || (ofProtocol != null && !ofProtocol.equals(protocol)))) {
+        boolean otherProtocol = ofProtocol != null && !leader.isEmpty() && !ofProtocol.equals(protocol);
+        if (refusal == Errors.NONE && ((ofType != null && !ofType.equals(type)) || otherProtocol)) {
             refusal = Errors.INCONSISTENT_GROUP_PROTOCOL;
         }
         ClassicMember member = members.get(claim.id());
@@ -304,6 +330,7 @@ final class ClassicGroup {
         // supersedes an earlier request
         respondToSync(member, SyncResult.refused(Errors.REBALANCE_IN_PROGRESS), nowMillis);
         member.awaitingSync = reply;
+        member.owesSync = false;
         if (state == State.COMPLETING_REBALANCE && member.id.equals(leader)) {
             members.all().forEach(each -> each.assignment = assignments.getOrDefault(each.id, OpaqueBytes.NONE));
             store();
@@ -331,8 +358,11 @@ final class ClassicGroup {
     void onStored(int number, long nowMillis) {
         if (writes.completed(number) && state == State.STORING) {
             state = State.STABLE;
+            if (storedGeneration != generation) {
+                events.add(
+                        new RebalanceEvent.Completed(generation, members.all().size()));
+            }
             storedGeneration = generation;
-            events.add(new RebalanceEvent.Completed(generation, members.all().size()));
             members.all().forEach(member -> respondToJoin(member, true, nowMillis));
             members.all().forEach(member -> respondToSync(member, assignmentOf(member), nowMillis));
         }
@@ -360,8 +390,11 @@ final class ClassicGroup {
         return state == State.PREPARING_REBALANCE ? Errors.REBALANCE_IN_PROGRESS : Errors.NONE;
     }
 
-    /** Checks whether a member may commit offsets now. This counts as a heartbeat. */
+    /** Checks whether a client may commit offsets now. For a member this counts as a heartbeat. */
     Errors validateCommit(MemberIdentifier claim, long nowMillis) {
+        if (claim.generation() < 0 && members.isEmpty()) { // a tool, or a consumer that assigns partitions manually
+            return Errors.NONE;
+        }
         Errors beat = heartbeat(claim, nowMillis);
         if (beat == Errors.REBALANCE_IN_PROGRESS) { // members commit before they rejoin
             return Errors.NONE;
@@ -371,17 +404,28 @@ final class ClassicGroup {
 
     /** @param memberId empty to remove whichever member has the instance id */
     Errors leave(String memberId, Optional<String> instanceId, long nowMillis) {
-        ClassicMember instance = members.staticMember(instanceId);
-        if (instance != null && !memberId.isEmpty() && !instance.id.equals(memberId)) {
-            return Errors.FENCED_INSTANCE_ID;
-        }
-        ClassicMember member = instance == null ? members.get(memberId) : instance;
-        if (member != null) {
-            remove(member);
-            prepareRebalance(member.id + " has left", nowMillis);
+        if (members.removePending(memberId)) {
             return Errors.NONE;
         }
-        return members.removePending(memberId) ? Errors.NONE : Errors.UNKNOWN_MEMBER_ID;
+        ClassicMember member = memberId.isEmpty() ? members.staticMember(instanceId) : members.get(memberId);
+        Errors refusal = members.validate(member == null ? memberId : member.id, instanceId);
+        if (member == null || refusal != Errors.NONE) {
+            return memberId.isEmpty() ? Errors.UNKNOWN_MEMBER_ID : refusal;
+        }
+        remove(member);
+        prepareRebalance(member.id + " has left", nowMillis);
+        return Errors.NONE;
+    }
+
+    /** Stops handing out assignments, because the group is about to become server-assigned. */
+    void beginUpgrade(long nowMillis) {
+        upgrading = true;
+        prepareRebalance("a member uses the consumer protocol", nowMillis);
+    }
+
+    /** Lets the rebalance proceed after an upgrade has failed. If it is applied late, the next generation is rejected. */
+    void endUpgrade() {
+        upgrading = false;
     }
 
     private void remove(ClassicMember member) {
@@ -398,17 +442,34 @@ final class ClassicGroup {
         return !members.isEmpty();
     }
 
-    /** Returns the state for tools. Subscriptions and assignments are included only while the group is stable. */
+    Collection<ClassicMember> members() {
+        return members.all();
+    }
+
+    int generation() {
+        return generation;
+    }
+
+    String type() {
+        return type;
+    }
+
+    /** Returns whether no rebalance is in progress. Storing a replaced static member is none. */
+    boolean isStable() {
+        return state == State.STABLE || (state == State.STORING && generation == storedGeneration);
+    }
+
+    /** Returns the state for tools. Subscriptions are included only while the group is stable. */
     ClassicGroupReport report() {
-        boolean agreed = state == State.STABLE;
+        boolean agreed = isStable();
         Map<String, ClassicProtocol.MemberMetadata> metadata = new HashMap<>();
-        if (agreed) {
-            members.all()
-                    .forEach(member ->
-                            metadata.put(member.id, member.snapshot(protocol).metadata()));
+        for (ClassicMember member : members.all()) {
+            ClassicProtocol.MemberMetadata own = member.snapshot(protocol).metadata();
+            metadata.put(
+                    member.id, agreed ? own : new ClassicProtocol.MemberMetadata(OpaqueBytes.NONE, own.assignment()));
         }
         return new ClassicGroupReport(
-                status(),
+                agreed ? GroupStatus.STABLE : status(),
                 type,
                 agreed ? protocol : "",
                 members.all().stream().map(member -> member.info).toList(),
@@ -443,17 +504,17 @@ final class ClassicGroup {
         members.all().forEach(member -> member.lastHeartbeatMillis = nowMillis);
     }
 
-    /** Fails all pending requests, because another broker is the coordinator now. */
-    void abandon() {
-        members.all().forEach(member -> failPendingRequests(member, Errors.NOT_COORDINATOR));
+    /** Fails all pending requests, because another broker is the coordinator now or the group has been upgraded. */
+    void abandon(Errors why) {
+        members.all().forEach(member -> failPendingRequests(member, why));
     }
 
     /** Enforces the session and rebalance timeouts. */
     void tick(long nowMillis) {
         members.expirePending(nowMillis);
-        boolean late = state == State.COMPLETING_REBALANCE && nowMillis >= deadlineMillis;
+        boolean late = awaitsSync() && nowMillis >= deadlineMillis;
         List<ClassicMember> gone = members.all().stream()
-                .filter(member -> member.hasExpired(nowMillis) || (late && member.awaitingSync == null))
+                .filter(member -> nowMillis >= member.expiryMillis() || (late && member.owesSync))
                 .toList();
         String why = late ? " has not asked for its part" : " has been silent for too long";
         gone.forEach(member -> evict(member, why));
@@ -464,6 +525,23 @@ final class ClassicGroup {
         } else if (state == State.EMPTY) {
             becomeEmpty("the last member is gone");
         }
+    }
+
+    /** Returns when {@link #tick} may have something to do, if no other event comes first. */
+    long nextTimeoutMillis(long nowMillis) {
+        long phaseEndMillis = Long.MAX_VALUE;
+        if (state == State.EMPTY && stored) {
+            phaseEndMillis = nowMillis;
+        } else if (state == State.PREPARING_REBALANCE && initial && nowMillis < notBeforeMillis) {
+            phaseEndMillis = Math.min(notBeforeMillis, deadlineMillis);
+        } else if (state == State.PREPARING_REBALANCE || awaitsSync()) {
+            phaseEndMillis = deadlineMillis;
+        }
+        return Math.min(phaseEndMillis, members.nextExpiryMillis());
+    }
+
+    private boolean awaitsSync() {
+        return state != State.PREPARING_REBALANCE && members.all().stream().anyMatch(member -> member.owesSync);
     }
 
     private void failPendingRequests(ClassicMember member, Errors why) {
@@ -485,9 +563,10 @@ final class ClassicGroup {
     }
 
     private JoinResult joined(ClassicMember member, boolean skip) {
-        boolean leads = member.id.equals(leader);
+        String named = skip ? member.replacedLeader.orElse(leader) : leader;
+        boolean leads = member.id.equals(named);
         List<JoinResult.Subscriber> all = leads ? members.subscribers(protocol) : List.of();
-        return new JoinResult(Errors.NONE, member.id, generation, type, protocol, leader, all, leads && skip);
+        return new JoinResult(Errors.NONE, member.id, generation, type, protocol, named, all, leads && skip);
     }
 
     private void respondToSync(ClassicMember member, SyncResult response, long nowMillis) {

@@ -1,115 +1,125 @@
 package io.flotilla.broker.kafka.group.classic;
 
+import static io.flotilla.broker.kafka.group.classic.ClassicGroupTable.nowMillis;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.flotilla.broker.group.ClassicGroupReport;
 import io.flotilla.broker.group.ClassicGroupReports;
 import io.flotilla.broker.group.CoordinatorLookup;
 import io.flotilla.broker.group.GroupCoordinator;
 import io.flotilla.broker.group.MemberKey;
+import io.flotilla.broker.group.RebalanceEvent;
 import io.flotilla.broker.kafka.group.GroupErrors;
 import io.flotilla.metadata.FeatureLevels;
-import io.flotilla.metadata.group.ClassicProtocol;
+import io.flotilla.metadata.group.EncodedSize;
+import io.flotilla.metadata.group.GroupCapacity;
 import io.flotilla.metadata.group.GroupCommand;
-import io.flotilla.metadata.group.GroupEntry;
 import io.flotilla.metadata.group.GroupLimits;
+import io.flotilla.metadata.group.GroupResult;
 import io.flotilla.metadata.group.OpaqueBytes;
+import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
-import io.flotilla.protocol.time.LeaseClock;
+import io.flotilla.protocol.error.Refused;
 import io.flotilla.raftlog.background.BackgroundTask;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the rebalances of all classic groups while this broker is the coordinator. The next coordinator continues from the stored
- * generations.
+ * Serves the classic protocol while this broker is the coordinator. Each request goes to a {@link ClassicGroup}, or to a
+ * {@link MixedGroup} if the group is server-assigned. It also upgrades a classic group when a member with the consumer protocol
+ * joins it.
  *
  * <p>Threading: every method may be called by any thread and returns at once.
  */
 public final class ClassicGroups implements ClassicGroupReports, AutoCloseable {
     private static final Duration TICK = Duration.ofMillis(100);
 
-    /** A tick this late means that the process was paused and could not receive heartbeats. */
-    private static final Duration PROCESS_PAUSE_MIN = Duration.ofSeconds(2);
-
-    /** The longest client id prefix of a member id, which is limited to {@link GroupLimits#MEMBER_ID_LENGTH_MAX} characters. */
-    private static final int CLIENT_ID_CHARACTERS_MAX = 27;
+    /** Below feature level 5 a member id is limited to {@link GroupLimits#MEMBER_ID_LENGTH_MAX} characters. */
+    private static final int SHORT_PREFIX_LENGTH_MAX = 27;
 
     private final CoordinatorLookup access;
-    private @Nullable ScheduledFuture<?> ticking;
+    private final ClassicGroupTable table;
 
-    // Guarded by this.
-    private final Map<String, ClassicGroup> groupsByName = new HashMap<>();
-    private long term;
-    private long lastTickMillis = nowMillis();
+    /** The upgrades in flight, at most one for each group. Their futures do not fail. */
+    private final Map<String, CompletableFuture<Void>> upgrades = new ConcurrentHashMap<>();
+
+    private @Nullable ScheduledFuture<?> ticking;
 
     private ClassicGroups(CoordinatorLookup access) {
         this.access = access;
+        this.table = new ClassicGroupTable(access);
     }
 
     /** The caller owns the groups. */
     public static ClassicGroups start(CoordinatorLookup access, ScheduledExecutorService timer) {
         ClassicGroups groups = new ClassicGroups(access);
-        access.include(groups);
+        access.include(groups, groups::upgrade);
         long millis = TICK.toMillis();
-        BackgroundTask tick = new BackgroundTask("looking after groups of Kafka's clients", groups::tick);
+        BackgroundTask tick = new BackgroundTask("looking after groups of Kafka's clients", groups.table::tick);
         groups.ticking = timer.scheduleWithFixedDelay(tick, millis, millis, TimeUnit.MILLISECONDS);
         return groups;
     }
 
-    private static long nowMillis() {
-        return LeaseClock.system().millis();
-    }
-
     /** Completes when all members have joined. Cancelling the future signals that the client has disconnected. */
     CompletableFuture<JoinResult> join(String group, JoinRequest request) {
-        return submit(group, (coordinator, reply) -> {
-            Errors refusal = refusalOf(coordinator, group);
-            return refusal == Errors.NONE
-                    ? classicGroup -> classicGroup.join(request, freshId(request.clientId()), reply, nowMillis())
-                    : classicGroup -> reply.accept(JoinResult.refused(refusal, request.memberId()));
+        return call(group, coordinator -> {
+            Errors refusal = refusalOf(coordinator, group, request);
+            if (refusal != Errors.NONE) {
+                return completedFuture(JoinResult.refused(refusal, request.memberId()));
+            }
+            String freshId = freshId(request, coordinator.isAtFifthLevel());
+            return await(
+                    coordinator,
+                    group,
+                    (classic, reply) -> classic.join(request, freshId, reply, nowMillis()),
+                    mixed -> mixed.join(request, freshId));
         });
     }
 
-    private Errors refusalOf(GroupCoordinator coordinator, String group) {
-        if (group.isEmpty()) {
-            return Errors.INVALID_GROUP_ID;
-        }
+    private Errors refusalOf(GroupCoordinator coordinator, String group, JoinRequest request) {
         if (coordinator.image().featureLevel() < FeatureLevels.SECOND) { // other voters could not read such groups
             return Errors.COORDINATOR_NOT_AVAILABLE;
         }
-        Optional<GroupEntry> entry = coordinator.groups().group(group);
-        if (entry.filter(known -> known.hasMembers() && known.classic().isEmpty())
-                .isPresent()) {
-            return Errors.INCONSISTENT_GROUP_PROTOCOL; // the group is server-assigned
+        // Both are listed for every client, and malformed UTF-8 has grown beyond what a response can hold.
+        if (Math.max(EncodedSize.utf8Length(group), EncodedSize.utf8Length(request.type()))
+                > GroupLimits.KAFKA_NAME_BYTES_MAX) {
+            return Errors.INVALID_GROUP_ID;
         }
-        synchronized (this) {
-            return groupsByName.size() >= GroupLimits.GROUPS_MAX && !groupsByName.containsKey(group)
-                    ? Errors.COORDINATOR_NOT_AVAILABLE
-                    : Errors.NONE;
-        }
+        GroupCapacity capacity = coordinator.isAtFifthLevel() ? GroupCapacity.LARGE : GroupCapacity.SMALL;
+        boolean crowded =
+                table.inspect(coordinator, known -> known.size() >= capacity.groupsMax() && !known.containsKey(group));
+        Optional<String> limit = crowded
+                ? Optional.of("there are " + capacity.groupsMax() + " classic groups, which is as many as there can be")
+                : capacity.reachedFor(coordinator.groups(), group).map(GroupCapacity.Reached::message);
+        limit.ifPresent(reason -> coordinator.log(group, new RebalanceEvent.MemberRejected(reason)));
+        return limit.isPresent() ? Errors.GROUP_MAX_SIZE_REACHED : Errors.NONE;
     }
 
-    private static String freshId(String clientId) {
-        String readable = clientId.codePoints()
+    /** As in Kafka, an id starts with the instance id or the client id, by which operators recognize the member. */
+    private static String freshId(JoinRequest request, boolean mayBeLong) {
+        String prefix = request.instanceId()
+                .orElse(request.clientId())
+                .codePoints()
                 .filter(point -> !Character.isISOControl(point) && Character.isBmpCodePoint(point))
-                .limit(CLIENT_ID_CHARACTERS_MAX)
+                .filter(point -> Character.getType(point) != Character.SURROGATE)
+                .limit(mayBeLong ? GroupLimits.NAME_LENGTH_MAX : SHORT_PREFIX_LENGTH_MAX)
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
                 .toString();
-        return readable + "-" + UUID.randomUUID();
+        return prefix + "-" + UUID.randomUUID();
     }
 
     /** Completes when the leader's assignment is stored; see {@link ClassicGroup#sync}. */
@@ -119,42 +129,106 @@ public final class ClassicGroups implements ClassicGroupReports, AutoCloseable {
             @Nullable String type,
             @Nullable String protocol,
             Map<String, OpaqueBytes> assignments) {
-        return submit(
+        return call(
                 group,
-                (coordinator, reply) ->
-                        classicGroup -> classicGroup.sync(member, type, protocol, assignments, reply, nowMillis()));
+                coordinator -> await(
+                        coordinator,
+                        group,
+                        (classic, reply) -> classic.sync(member, type, protocol, assignments, reply, nowMillis()),
+                        mixed -> completedFuture(mixed.sync(member, type, protocol))));
     }
 
     /** Handles a member's heartbeat. */
     CompletableFuture<Errors> heartbeat(String group, MemberIdentifier member) {
-        return submit(group, (coordinator, reply) -> classicGroup -> {
-            Errors reported = classicGroup.heartbeat(member, nowMillis());
+        return call(group, coordinator -> {
+            Errors reported = table.step(
+                    coordinator,
+                    group,
+                    classic -> classic.heartbeat(member, nowMillis()),
+                    mixed -> mixed.heartbeat(member));
             if (reported == Errors.NONE || reported == Errors.REBALANCE_IN_PROGRESS) {
                 coordinator.recordClassicHeartbeat(new MemberKey(group, member.id()));
             }
-            reply.accept(reported);
+            return completedFuture(reported);
         });
     }
 
-    /** Checks whether a member may commit offsets now. */
-    public CompletableFuture<Errors> validateCommit(String group, MemberIdentifier member) {
-        return submit(
+    /** Checks whether a client may commit offsets now. A commit to a server-assigned group is checked when it is applied. */
+    public Errors validateCommit(GroupCoordinator coordinator, String group, MemberIdentifier member) {
+        return table.step(
+                coordinator,
                 group,
-                (coordinator, reply) -> classicGroup -> reply.accept(classicGroup.validateCommit(member, nowMillis())));
+                classic -> member.generation() >= 0
+                                && classic.isDead()
+                                && coordinator.groups().group(group).isEmpty()
+                        ? Errors.GROUP_ID_NOT_FOUND
+                        : classic.validateCommit(member, nowMillis()),
+                mixed -> Errors.NONE);
     }
 
-    /** @param memberId empty to remove whichever member has the instance id */
+    /**
+     * Waits for an upgrade in flight, which would bring the member back.
+     *
+     * @param memberId empty to remove whichever member has the instance id
+     */
     CompletableFuture<Errors> leave(String group, String memberId, Optional<String> instanceId) {
-        return submit(
+        return upgrades.getOrDefault(group, completedFuture(null))
+                .thenCompose(upgraded -> call(
+                        group,
+                        coordinator -> table.step(
+                                coordinator,
+                                group,
+                                classic -> completedFuture(classic.leave(memberId, instanceId, nowMillis())),
+                                mixed -> mixed.leave(memberId, instanceId))));
+    }
+
+    /** See {@link io.flotilla.broker.group.GroupUpgrader}. */
+    private CompletableFuture<GroupResult> upgrade(GroupCoordinator coordinator, GroupCommand.KafkaJoin join) {
+        String group = join.join().group();
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        GroupCommand.KafkaJoin command = table.step(
+                coordinator,
                 group,
-                (coordinator, reply) ->
-                        classicGroup -> reply.accept(classicGroup.leave(memberId, instanceId, nowMillis())));
+                classic -> {
+                    if (!classic.hasMembers()) {
+                        return join;
+                    }
+                    GroupCommand.KafkaJoin upgrading = join.upgrading(UpgradedGroup.of(
+                            group, classic, coordinator.settings().kafka(), coordinator.image()));
+                    if (upgrades.putIfAbsent(group, ended) != null) {
+                        throw changingType(group);
+                    }
+                    classic.beginUpgrade(nowMillis());
+                    return upgrading;
+                },
+                mixed -> join);
+        return access.call(leader -> leader.change(group, command))
+                .whenComplete((done, failure) -> {
+                    if (command.upgraded().isPresent()) {
+                        table.stepIfClassic(coordinator, group, ClassicGroup::endUpgrade);
+                        upgrades.remove(group, ended);
+                        ended.complete(null);
+                    }
+                })
+                .exceptionallyCompose(failure ->
+                        CompletableFuture.failedFuture(isOvertaken(failure) ? changingType(group) : failure));
+    }
+
+    /** Returns whether a join was rejected because of a classic generation that was stored meanwhile. */
+    private static boolean isOvertaken(Throwable failure) {
+        return GroupErrors.hasCode(failure, ErrorCode.GROUP_NOT_EMPTY)
+                || (GroupErrors.causeOf(failure) instanceof LogException refused
+                        && refused.details().containsKey("epoch"));
+    }
+
+    private static Refused changingType(String group) {
+        return new Refused(ErrorCode.OVERLOADED, "group '" + group + "' is changing its protocol; retry in a moment");
     }
 
     /** Returns the groups that have classic members, including members that are still joining. */
     @Override
     public Set<String> names(GroupCoordinator coordinator) {
-        return inspect(coordinator, known -> known.entrySet().stream()
+        return table.inspect(coordinator, known -> known.entrySet().stream()
                 .filter(classicGroup -> classicGroup.getValue().hasMembers())
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet()));
@@ -162,151 +236,39 @@ public final class ClassicGroups implements ClassicGroupReports, AutoCloseable {
 
     @Override
     public Optional<ClassicGroupReport> report(GroupCoordinator coordinator, String group) {
-        return inspect(coordinator, known -> Optional.ofNullable(known.get(group))
+        return table.inspect(coordinator, known -> Optional.ofNullable(known.get(group))
                 .filter(ClassicGroup::hasMembers)
                 .map(ClassicGroup::report));
     }
 
-    private <T> T inspect(GroupCoordinator coordinator, Function<Map<String, ClassicGroup>, T> query) {
-        List<Runnable> responses = new ArrayList<>();
-        T seen;
-        synchronized (this) {
-            reloadIfTermChanged(coordinator, responses);
-            seen = query.apply(groupsByName);
-        }
-        responses.forEach(Runnable::run);
-        return seen;
+    private <T> CompletableFuture<T> call(String group, Function<GroupCoordinator, CompletableFuture<T>> request) {
+        return group.isEmpty()
+                ? CompletableFuture.failedFuture(
+                        new Refused(ErrorCode.INVALID_REQUEST, "the group id is empty; set group.id"))
+                : access.call(request);
     }
 
-    /** Prepares a request's effect on its group. */
-    @FunctionalInterface
-    private interface Action<T> {
-        Consumer<ClassicGroup> to(GroupCoordinator coordinator, Consumer<T> reply);
-    }
-
-    private <T> CompletableFuture<T> submit(String group, Action<T> action) {
-        return access.call(coordinator -> {
-            CompletableFuture<T> response = new CompletableFuture<>();
-            Consumer<T> reply = response::complete;
-            step(coordinator, group, action.to(coordinator, reply));
-            var unused = response.whenComplete((done, failure) -> {
-                if (response.isCancelled()) {
-                    step(coordinator, group, classicGroup -> classicGroup.onDisconnect(reply, nowMillis()));
-                }
-            });
-            return response;
-        });
-    }
-
-    private void step(GroupCoordinator coordinator, String group, Consumer<ClassicGroup> what) {
-        List<Runnable> responses = new ArrayList<>();
-        synchronized (this) {
-            reloadIfTermChanged(coordinator, responses);
-            ClassicGroup classicGroup = groupsByName.computeIfAbsent(group, name -> begin(coordinator, name));
-            what.accept(classicGroup);
-            finish(coordinator, group, classicGroup, responses);
-        }
-        responses.forEach(Runnable::run);
-    }
-
-    private static ClassicGroup begin(GroupCoordinator coordinator, String group) {
-        Optional<GroupEntry> entry = coordinator.groups().group(group);
-        Optional<ClassicProtocol> stored = entry.filter(GroupEntry::hasMembers).flatMap(GroupEntry::classic);
-        return stored.isPresent()
-                ? ClassicGroup.of(entry.get(), stored.get(), nowMillis())
-                : new ClassicGroup(entry.map(known -> known.group().epoch()).orElse(0));
-    }
-
-    /** Reloads the groups in a new term, since another coordinator may have changed them. The caller holds the lock. */
-    private void reloadIfTermChanged(GroupCoordinator coordinator, List<Runnable> responses) {
-        if (coordinator.term() != term) {
-            term = coordinator.term();
-            lastTickMillis = nowMillis();
-            abandon(responses);
-            coordinator.groups().all().stream()
-                    .filter(entry -> entry.hasMembers() && entry.classic().isPresent())
-                    .forEach(entry -> groupsByName.put(entry.name(), begin(coordinator, entry.name())));
-        }
-    }
-
-    /** The caller holds the lock. */
-    private void abandon(List<Runnable> responses) {
-        groupsByName.values().forEach(classicGroup -> {
-            classicGroup.abandon();
-            responses.addAll(classicGroup.takeResponses());
-        });
-        groupsByName.clear();
-    }
-
-    /** The caller holds the lock. */
-    private void finish(
-            GroupCoordinator coordinator, String group, ClassicGroup classicGroup, List<Runnable> responses) {
-        classicGroup.takeEvents().forEach(event -> coordinator.log(group, event));
-        responses.addAll(classicGroup.takeResponses());
-        classicGroup
-                .takeGenerationToStore()
-                .ifPresent(generation -> responses.add(() -> write(coordinator, group, classicGroup, generation)));
-        if (classicGroup.isDead()) {
-            groupsByName.remove(group, classicGroup);
-        }
-    }
-
-    private void write(GroupCoordinator coordinator, String group, ClassicGroup classicGroup, Generation generation) {
-        var unused = access.call(leader -> leader.change(
-                        group,
-                        new GroupCommand.StoreGeneration(
-                                GenerationEntry.of(group, generation, leader.image()), generation.reason(), 0)))
-                .whenComplete((done, failure) -> written(coordinator, group, classicGroup, generation, failure));
-    }
-
-    private void written(
+    /** Runs a request to which a classic group may respond later. */
+    private <T> CompletableFuture<T> await(
             GroupCoordinator coordinator,
             String group,
-            ClassicGroup classicGroup,
-            Generation generation,
-            @Nullable Throwable failure) {
-        List<Runnable> responses = new ArrayList<>();
-        synchronized (this) {
-            if (groupsByName.get(group) == classicGroup) {
-                if (failure == null) {
-                    classicGroup.onStored(generation.number(), nowMillis());
-                } else {
-                    Errors error = GroupErrors.of(failure);
-                    // COORDINATOR_LOAD_IN_PROGRESS in a SyncGroup response is fatal for a consumer.
-                    Errors reported =
-                            error == Errors.COORDINATOR_LOAD_IN_PROGRESS ? Errors.REBALANCE_IN_PROGRESS : error;
-                    classicGroup.onStoreFailed(generation.number(), reported, nowMillis());
-                }
-                finish(coordinator, group, classicGroup, responses);
+            BiConsumer<ClassicGroup, Consumer<T>> ifClassic,
+            Function<MixedGroup, CompletableFuture<T>> ifServerAssigned) {
+        CompletableFuture<T> response = new CompletableFuture<>();
+        Consumer<T> reply = response::complete;
+        var unused = response.whenComplete((done, failure) -> {
+            if (response.isCancelled()) {
+                table.stepIfClassic(coordinator, group, classic -> classic.onDisconnect(reply, nowMillis()));
             }
-        }
-        responses.forEach(Runnable::run);
-    }
-
-    private void tick() {
-        List<Runnable> responses = new ArrayList<>();
-        try {
-            GroupCoordinator coordinator = access.coordinator();
-            synchronized (this) {
-                reloadIfTermChanged(coordinator, responses);
-                long now = nowMillis();
-                boolean stoodStill = now - lastTickMillis > PROCESS_PAUSE_MIN.toMillis();
-                lastTickMillis = now;
-                for (Map.Entry<String, ClassicGroup> each :
-                        Map.copyOf(groupsByName).entrySet()) {
-                    if (stoodStill) {
-                        each.getValue().resetSessions(now);
-                    }
-                    each.getValue().tick(now);
-                    finish(coordinator, each.getKey(), each.getValue(), responses);
-                }
-            }
-        } catch (LogException elsewhere) { // another broker is the coordinator
-            synchronized (this) {
-                abandon(responses);
-            }
-        }
-        responses.forEach(Runnable::run);
+        });
+        return table.step(
+                coordinator,
+                group,
+                classic -> {
+                    ifClassic.accept(classic, reply);
+                    return response;
+                },
+                ifServerAssigned);
     }
 
     /** Stops the timer. Pending requests get no response. */

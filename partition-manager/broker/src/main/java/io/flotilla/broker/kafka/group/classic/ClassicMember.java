@@ -14,11 +14,20 @@ final class ClassicMember {
     MemberInfo info;
     Map<String, OpaqueBytes> protocols;
 
-    /** Null until the leader has sent it. */
+    /** The last one that the leader has sent for it; null if there is none, or if it was too large to store. */
     @Nullable
     OpaqueBytes assignment;
 
     long lastHeartbeatMillis;
+
+    /** Whether it has yet to send SyncGroup in the current generation. */
+    boolean owesSync;
+
+    /**
+     * The id of the leader that this static member replaces, if it cannot be told to skip the assignment. It is then told that
+     * its predecessor still leads.
+     */
+    Optional<String> replacedLeader = Optional.empty();
 
     @Nullable
     Consumer<JoinResult> awaitingJoin;
@@ -34,22 +43,11 @@ final class ClassicMember {
     }
 
     static ClassicMember of(String id, JoinRequest request, long nowMillis) {
-        return new ClassicMember(infoOf(id, request), request.protocols(), nowMillis);
-    }
-
-    private static MemberInfo infoOf(String id, JoinRequest request) {
-        return new MemberInfo(
-                id,
-                request.instanceId(),
-                request.clientId(),
-                request.host(),
-                Optional.empty(),
-                request.sessionTimeoutMillis(),
-                request.rebalanceTimeoutMillis());
+        return new ClassicMember(request.memberInfo(id), request.protocols(), nowMillis);
     }
 
     void update(JoinRequest request) {
-        info = infoOf(id, request);
+        info = request.memberInfo(id);
         protocols = request.protocols();
     }
 
@@ -67,8 +65,9 @@ final class ClassicMember {
         return awaitingJoin != null || awaitingSync != null;
     }
 
-    boolean hasExpired(long nowMillis) {
-        return !isAwaitingResponse() && nowMillis - lastHeartbeatMillis >= info.sessionTimeoutMillis();
+    /** Returns when its session times out, unless it is heard from before. */
+    long expiryMillis() {
+        return isAwaitingResponse() ? Long.MAX_VALUE : lastHeartbeatMillis + info.sessionTimeoutMillis();
     }
 
     Generation.Member snapshot(String protocol) {

@@ -89,21 +89,42 @@ final class ClassicMembers {
     }
 
     /**
+     * Returns whether a join would exceed the group's size. During a rebalance only the members that have joined count, so that
+     * a group above its limit sheds those that come last.
+     *
+     * @param membersMax the configured limit
+     */
+    boolean isFullFor(JoinRequest request, int membersMax, boolean rebalancing) {
+        ClassicMember known =
+                request.memberId().isEmpty() ? staticMember(request.instanceId()) : members.get(request.memberId());
+        if (known == null
+                && request.memberId().isEmpty()
+                && members.size() + pending.size() >= GroupLimits.MEMBERS_MAX) {
+            return true;
+        }
+        if (members.size() < membersMax) {
+            return false;
+        }
+        return rebalancing
+                ? members.values().stream()
+                                .filter(member -> member != known && member.awaitingJoin != null)
+                                .count()
+                        >= membersMax
+                : known == null;
+    }
+
+    /**
      * Checks whether a member may join.
      *
      * @param type the group's protocol type
      */
     Errors validate(JoinRequest request, String type) {
+        Errors identity = request.memberId().isEmpty() || pending.containsKey(request.memberId())
+                ? Errors.NONE
+                : validate(request.memberId(), request.instanceId());
         ClassicMember instance = staticMember(request.instanceId());
-        if (!request.memberId().isEmpty()) {
-            if (instance != null && !instance.id.equals(request.memberId())) {
-                return Errors.FENCED_INSTANCE_ID;
-            }
-            if (!members.containsKey(request.memberId()) && !pending.containsKey(request.memberId())) {
-                return Errors.UNKNOWN_MEMBER_ID;
-            }
-        } else if (instance == null && members.size() + pending.size() >= GroupLimits.MEMBERS_MAX) {
-            return Errors.GROUP_MAX_SIZE_REACHED;
+        if (identity == Errors.NONE && instance != null && pending.containsKey(request.memberId())) {
+            return Errors.FENCED_INSTANCE_ID;
         }
         List<ClassicMember> others = members.values().stream()
                 .filter(member -> member != instance && !member.id.equals(request.memberId()))
@@ -112,19 +133,35 @@ final class ClassicMembers {
                 && (others.isEmpty() || request.type().equals(type))
                 && request.protocols().keySet().stream()
                         .anyMatch(name -> others.stream().allMatch(other -> other.protocols.containsKey(name)));
-        return fits ? Errors.NONE : Errors.INCONSISTENT_GROUP_PROTOCOL;
+        return fits || (identity != Errors.NONE && members.isEmpty()) ? identity : Errors.INCONSISTENT_GROUP_PROTOCOL;
+    }
+
+    /** Checks that a request comes from a member, and not from a static member that has been replaced. */
+    Errors validate(String id, Optional<String> instanceId) {
+        ClassicMember member = members.get(id);
+        if (member != null && (instanceId.isEmpty() || member.info.instanceId().equals(instanceId))) {
+            return Errors.NONE;
+        }
+        return staticMember(instanceId) == null ? Errors.UNKNOWN_MEMBER_ID : Errors.FENCED_INSTANCE_ID;
     }
 
     /** Checks that a request comes from a member of this generation. */
     Errors validate(MemberIdentifier claim, int generation) {
-        ClassicMember instance = staticMember(claim.instanceId());
-        if (instance != null && !instance.id.equals(claim.id())) {
-            return Errors.FENCED_INSTANCE_ID;
-        }
-        if (!members.containsKey(claim.id())) {
-            return Errors.UNKNOWN_MEMBER_ID;
-        }
-        return claim.generation() == generation ? Errors.NONE : Errors.ILLEGAL_GENERATION;
+        Errors identity = validate(claim.id(), claim.instanceId());
+        return identity == Errors.NONE && claim.generation() != generation ? Errors.ILLEGAL_GENERATION : identity;
+    }
+
+    /** Returns the protocol that the members would select now. There must be a member. */
+    String vote() {
+        return ProtocolVote.of(members.values().stream()
+                .map(member -> List.copyOf(member.protocols.keySet()))
+                .toList());
+    }
+
+    /** Returns when the first session or unused id times out. */
+    long nextExpiryMillis() {
+        return Stream.concat(members.values().stream().map(ClassicMember::expiryMillis), pending.values().stream())
+                .reduce(Long.MAX_VALUE, Math::min);
     }
 
     /** Returns the longest rebalance timeout of any member. */

@@ -8,6 +8,7 @@ import io.flotilla.metadata.group.OpaqueBytes;
 import io.flotilla.thirdparty.kafka.common.message.JoinGroupRequestData;
 import io.flotilla.thirdparty.kafka.common.message.JoinGroupResponseData;
 import io.flotilla.thirdparty.kafka.common.message.JoinGroupResponseData.JoinGroupResponseMember;
+import io.flotilla.thirdparty.kafka.common.protocol.Errors;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -18,6 +19,9 @@ import java.util.concurrent.CompletableFuture;
 public final class JoinGroupHandler implements Handler<JoinGroupRequestData> {
     /** From this version on a new member first gets its id with MEMBER_ID_REQUIRED (KIP-394). */
     private static final short ID_FIRST = 4;
+
+    /** From this version on an error response has no protocol name, instead of an empty one (KIP-559). */
+    private static final short NULLABLE_PROTOCOL = 7;
 
     /** From this version on a leader can be told to skip the assignment (KIP-814). */
     private static final short CAN_SKIP = 9;
@@ -32,15 +36,29 @@ public final class JoinGroupHandler implements Handler<JoinGroupRequestData> {
 
     @Override
     public CompletableFuture<Response> handle(JoinGroupRequestData request, RequestContext context) {
+        short version = context.version();
+        CompletableFuture<JoinResult> result = request.groupId().isEmpty() || acceptsSession(request.sessionTimeoutMs())
+                ? groups.join(request.groupId(), joinRequest(request, context))
+                : CompletableFuture.completedFuture(
+                        JoinResult.refused(Errors.INVALID_SESSION_TIMEOUT, request.memberId()));
         return DelayedResponse.of(
-                groups.join(request.groupId(), joinRequest(request, context)),
-                JoinGroupHandler::toResponse,
-                error -> toResponse(JoinResult.refused(error, request.memberId())));
+                result,
+                joined -> toResponse(joined, version),
+                error -> toResponse(JoinResult.refused(error, request.memberId()), version));
+    }
+
+    /** A limit that the operator has not set is applied to the timeout instead. */
+    private boolean acceptsSession(int timeoutMillis) {
+        return !(settings.kafka().rejectsShortSessions()
+                        && timeoutMillis < settings.sessionTimeoutMin().toMillis())
+                && !(settings.kafka().rejectsLongSessions()
+                        && timeoutMillis > settings.sessionTimeoutMax().toMillis());
     }
 
     private JoinRequest joinRequest(JoinGroupRequestData request, RequestContext context) {
         Map<String, OpaqueBytes> protocols = new LinkedHashMap<>();
-        request.protocols().forEach(protocol -> protocols.put(protocol.name(), new OpaqueBytes(protocol.metadata())));
+        request.protocols()
+                .forEach(protocol -> protocols.putIfAbsent(protocol.name(), new OpaqueBytes(protocol.metadata())));
         int rebalanceMillis =
                 request.rebalanceTimeoutMs() > 0 ? request.rebalanceTimeoutMs() : request.sessionTimeoutMs();
         Optional<String> instanceId = Optional.ofNullable(request.groupInstanceId());
@@ -61,13 +79,14 @@ public final class JoinGroupHandler implements Handler<JoinGroupRequestData> {
         return Math.toIntExact(duration.toMillis());
     }
 
-    private static JoinGroupResponseData toResponse(JoinResult response) {
+    private static JoinGroupResponseData toResponse(JoinResult response, short version) {
         return new JoinGroupResponseData()
                 .setErrorCode(response.error().code())
                 .setMemberId(response.memberId())
                 .setGenerationId(response.generation())
-                .setProtocolType(response.type())
-                .setProtocolName(response.protocol())
+                .setProtocolType(response.type().isEmpty() ? null : response.type())
+                .setProtocolName(
+                        response.protocol().isEmpty() && version >= NULLABLE_PROTOCOL ? null : response.protocol())
                 .setLeader(response.leader())
                 .setSkipAssignment(response.skipAssignment())
                 .setMembers(response.members().stream()

@@ -1,5 +1,6 @@
 package io.flotilla.broker.kafka.group.classic;
 
+import io.flotilla.metadata.group.MemberInfo;
 import io.flotilla.metadata.group.OpaqueBytes;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -29,5 +30,10 @@ record JoinRequest(
         boolean supportsSkipAssignment) {
     JoinRequest {
         protocols = Collections.unmodifiableMap(new LinkedHashMap<>(protocols));
+    }
+
+    MemberInfo memberInfo(String id) {
+        return new MemberInfo(
+                id, instanceId, clientId, host, Optional.empty(), sessionTimeoutMillis, rebalanceTimeoutMillis);
     }
 }

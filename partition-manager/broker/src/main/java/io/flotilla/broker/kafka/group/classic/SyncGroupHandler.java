@@ -6,6 +6,7 @@ import io.flotilla.broker.kafka.Response;
 import io.flotilla.metadata.group.OpaqueBytes;
 import io.flotilla.thirdparty.kafka.common.message.SyncGroupRequestData;
 import io.flotilla.thirdparty.kafka.common.message.SyncGroupResponseData;
+import io.flotilla.thirdparty.kafka.common.protocol.Errors;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -36,10 +37,11 @@ public final class SyncGroupHandler implements Handler<SyncGroupRequestData> {
     }
 
     private static SyncGroupResponseData toResponse(SyncResult response) {
+        boolean failed = response.error() != Errors.NONE;
         return new SyncGroupResponseData()
                 .setErrorCode(response.error().code())
-                .setProtocolType(response.type())
-                .setProtocolName(response.protocol())
+                .setProtocolType(failed ? null : response.type())
+                .setProtocolName(failed ? null : response.protocol())
                 .setAssignment(response.assignment().array());
     }
 }

@@ -10,6 +10,7 @@ import io.flotilla.broker.kafka.RequestContext;
 import io.flotilla.broker.kafka.Response;
 import io.flotilla.metadata.group.AssignorKind;
 import io.flotilla.metadata.group.GroupMember;
+import io.flotilla.metadata.group.KafkaMember;
 import io.flotilla.metadata.group.MemberInfo;
 import io.flotilla.thirdparty.kafka.common.Uuid;
 import io.flotilla.thirdparty.kafka.common.message.ConsumerGroupHeartbeatRequestData;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -50,15 +52,16 @@ public final class ConsumerGroupHeartbeatHandler implements Handler<ConsumerGrou
     private CompletableFuture<ConsumerGroupHeartbeatResponseData> take(
             ConsumerGroupHeartbeatRequestData request, RequestContext context) {
         MemberKey key = new MemberKey(request.groupId(), request.memberId());
+        Optional<String> instanceId = Optional.ofNullable(request.instanceId());
         if (request.memberEpoch() == JOIN_EPOCH) {
             return members.join(
                             request.groupId(), infoOf(request, context), Heartbeat.of(request), context.authorizer())
                     .thenApply(ConsumerGroupHeartbeatHandler::toResponse);
         }
         return request.memberEpoch() > JOIN_EPOCH
-                ? members.heartbeat(key, Heartbeat.of(request), context.authorizer())
+                ? members.heartbeat(key, instanceId, Heartbeat.of(request), context.authorizer())
                         .thenApply(ConsumerGroupHeartbeatHandler::toResponse)
-                : members.leave(key, request.memberEpoch() == STATIC_LEAVE_EPOCH)
+                : members.leave(key, instanceId, request.memberEpoch() == STATIC_LEAVE_EPOCH)
                         .thenApply(gone -> new ConsumerGroupHeartbeatResponseData()
                                 .setMemberId(key.memberId())
                                 .setMemberEpoch(request.memberEpoch()));
@@ -73,7 +76,8 @@ public final class ConsumerGroupHeartbeatHandler implements Handler<ConsumerGrou
                 Optional.ofNullable(request.serverAssignor()).flatMap(AssignorKind::named),
                 Math.toIntExact(settings.sessionTimeout(Duration.ZERO).toMillis()),
                 Math.toIntExact(settings.revocationTimeout(Duration.ofMillis(request.rebalanceTimeoutMs()))
-                        .toMillis()));
+                        .toMillis()),
+                Optional.of(KafkaMember.inRack(Objects.requireNonNullElse(request.rackId(), ""))));
     }
 
     private static ConsumerGroupHeartbeatResponseData toResponse(HeartbeatResult result) {

@@ -4,18 +4,24 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.flotilla.broker.group.CoordinatorLookup;
 import io.flotilla.broker.group.GroupCoordinator;
 import io.flotilla.broker.group.MemberKey;
-import io.flotilla.broker.group.Subscription;
-import io.flotilla.broker.group.TopicPattern;
+import io.flotilla.broker.group.subscription.Subscription;
 import io.flotilla.broker.kafka.RequestAuthorizer;
+import io.flotilla.broker.kafka.group.GroupErrors;
 import io.flotilla.metadata.MetadataImage;
+import io.flotilla.metadata.SettingNames;
+import io.flotilla.metadata.SettingScope;
+import io.flotilla.metadata.group.ConsumerGroup;
+import io.flotilla.metadata.group.GroupCommand;
 import io.flotilla.metadata.group.GroupEntry;
 import io.flotilla.metadata.group.GroupMember;
 import io.flotilla.metadata.group.MemberInfo;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.raftlog.partition.PartitionId;
+import io.flotilla.thirdparty.kafka.common.protocol.Errors;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -62,20 +68,38 @@ public final class ConsumerGroupMembers {
             Subscription wanted = heartbeat.subscription(Subscription.NONE);
             MemberKey key = new MemberKey(group, info.id());
             MetadataImage image = coordinator.image();
-            return coordinator
-                    .join(group, info, topicsOf(wanted, image, authorizer), false)
+            MemberInfo configured = groupSetting(image, group, SettingNames.GROUP_SESSION_TIMEOUT)
+                    .map(info::withSessionTimeoutMillis)
+                    .orElse(info);
+            return join(coordinator, group, configured, topicsOf(wanted, image, authorizer))
                     .thenCompose(joined -> coordinator.acknowledge(key, Integer.MAX_VALUE))
                     .thenApply(done -> resultFor(coordinator, key, MemberState.joining(wanted), image, true));
         });
     }
 
+    private CompletableFuture<?> join(
+            GroupCoordinator coordinator, String group, MemberInfo info, SortedSet<String> topics) {
+        if (!coordinator.isAtFifthLevel()) {
+            requireServerAssigned(
+                    coordinator, group, "stop them first, or run `flotilla cluster upgrade` to let the group migrate");
+            return coordinator.join(group, info.withKafka(Optional.empty()), topics, false);
+        }
+        GroupCommand.KafkaJoin command = new GroupCommand.KafkaJoin(
+                new GroupCommand.Join(group, info, topics, false, 0),
+                coordinator.settings().kafka().consumerMembersMax(),
+                List.of(),
+                Optional.empty());
+        return access.upgrader().join(coordinator, command);
+    }
+
     /** Handles a heartbeat, and acknowledges the revocations that it shows to be complete. */
-    CompletableFuture<HeartbeatResult> heartbeat(MemberKey key, Heartbeat heartbeat, RequestAuthorizer authorizer) {
+    CompletableFuture<HeartbeatResult> heartbeat(
+            MemberKey key, Optional<String> instanceId, Heartbeat heartbeat, RequestAuthorizer authorizer) {
         return access.call(coordinator -> {
-            GroupMember before = member(coordinator, key);
+            GroupMember before = sender(coordinator, key, instanceId);
             coordinator.heartbeat(key);
             MemberState member = known(coordinator, key, heartbeat, before);
-            if (!member.acceptsEpoch(heartbeat, before)) {
+            if (before.away() || !member.acceptsEpoch(heartbeat, before)) {
                 throw new Refused(
                         ErrorCode.FENCED_MEMBER_EPOCH,
                         "member '" + key + "' names epoch " + heartbeat.epoch() + " and is at " + before.epoch()
@@ -90,9 +114,9 @@ public final class ConsumerGroupMembers {
     }
 
     /** @param keepPlace whether a static member keeps its assignment */
-    CompletableFuture<Void> leave(MemberKey key, boolean keepPlace) {
+    CompletableFuture<Void> leave(MemberKey key, Optional<String> instanceId, boolean keepPlace) {
         return access.call(coordinator -> {
-            member(coordinator, key);
+            sender(coordinator, key, instanceId);
             synchronized (this) {
                 known.remove(key);
             }
@@ -100,21 +124,40 @@ public final class ConsumerGroupMembers {
         });
     }
 
-    /** Returns a member's topic pattern, if it has one and this coordinator knows it. */
-    public synchronized Optional<String> pattern(MemberKey key) {
-        return Optional.ofNullable(known.get(key))
-                .flatMap(member -> member.subscription().pattern())
-                .map(TopicPattern::text);
+    /** Returns a member's subscription as it has sent it, if this coordinator knows it. */
+    public synchronized Optional<Subscription> subscription(MemberKey key) {
+        return Optional.ofNullable(known.get(key)).map(MemberState::subscription);
+    }
+
+    /** Returns the member that has sent a request. */
+    private static GroupMember sender(GroupCoordinator coordinator, MemberKey key, Optional<String> instanceId) {
+        requireServerAssigned(coordinator, key.group(), "join it again");
+        ConsumerGroup group = coordinator
+                .groups()
+                .group(key.group())
+                .map(GroupEntry::group)
+                .orElseThrow(() -> GroupCoordinator.unknownMember(key));
+        Errors refusal = GroupErrors.ofMember(group, key.memberId(), instanceId);
+        if (refusal == Errors.FENCED_INSTANCE_ID) {
+            throw new Refused(
+                    ErrorCode.INSTANCE_IN_USE,
+                    "another process has replaced member '" + key + "'; give each its own group.instance.id",
+                    Map.of(HeartbeatError.REPLACED, key.memberId()));
+        }
+        return group.member(key.memberId())
+                .filter(member -> refusal == Errors.NONE && !member.info().isClassic())
+                .orElseThrow(() -> GroupCoordinator.unknownMember(key));
+    }
+
+    private static void requireServerAssigned(GroupCoordinator coordinator, String group, String remedy) {
+        if (coordinator.groups().group(group).filter(GroupEntry::isClassic).isPresent()) {
+            throw new Refused(
+                    ErrorCode.GROUP_NOT_EMPTY,
+                    "group '" + group + "' has members with group.protocol=classic; " + remedy);
+        }
     }
 
     private static GroupMember member(GroupCoordinator coordinator, MemberKey key) {
-        Optional<GroupEntry> group = coordinator.groups().group(key.group());
-        if (group.filter(entry -> entry.hasMembers() && entry.classic().isPresent())
-                .isPresent()) {
-            throw new Refused(
-                    ErrorCode.GROUP_NOT_EMPTY,
-                    "group '" + key.group() + "' has members with group.protocol=classic; stop them first");
-        }
         return coordinator.member(key).orElseThrow(() -> GroupCoordinator.unknownMember(key));
     }
 
@@ -175,9 +218,13 @@ public final class ConsumerGroupMembers {
         GroupMember now = member(coordinator, key);
         boolean changed = everything || !now.owned().keySet().equals(member.assigned());
         remember(coordinator, key, member.after(now, topicNamesVersion.versionIn(image)));
-        Duration interval = coordinator
-                .settings()
-                .heartbeatInterval(Duration.ofMillis(now.info().sessionTimeoutMillis()));
+        coordinator.recordSentEpoch(key, now.epoch());
+        Duration interval = groupSetting(image, key.group(), SettingNames.GROUP_HEARTBEAT_INTERVAL)
+                .filter(millis -> millis < now.info().sessionTimeoutMillis())
+                .map(millis -> Duration.ofMillis(millis))
+                .orElseGet(() -> coordinator
+                        .settings()
+                        .heartbeatInterval(Duration.ofMillis(now.info().sessionTimeoutMillis())));
         Set<PartitionId> target = coordinator
                 .groups()
                 .group(key.group())
@@ -188,6 +235,13 @@ public final class ConsumerGroupMembers {
                 now,
                 changed,
                 waits && interval.compareTo(WAITING_HEARTBEAT_INTERVAL) > 0 ? WAITING_HEARTBEAT_INTERVAL : interval);
+    }
+
+    /** Returns a number that an operator has set for one group, which overrides the broker's setting. */
+    private static Optional<Integer> groupSetting(MetadataImage image, String group, String name) {
+        return Optional.ofNullable(
+                        image.settings().of(SettingScope.group(group)).get(name))
+                .map(Integer::valueOf);
     }
 
     private synchronized void remember(GroupCoordinator coordinator, MemberKey key, MemberState member) {

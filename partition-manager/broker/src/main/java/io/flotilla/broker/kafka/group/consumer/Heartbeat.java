@@ -1,7 +1,7 @@
 package io.flotilla.broker.kafka.group.consumer;
 
-import io.flotilla.broker.group.Subscription;
-import io.flotilla.broker.group.TopicPattern;
+import io.flotilla.broker.group.subscription.Subscription;
+import io.flotilla.broker.group.subscription.TopicPattern;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.thirdparty.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import java.util.HashSet;
@@ -28,7 +28,8 @@ record Heartbeat(
         Optional<String> pattern,
         Optional<Set<PartitionId>> owned,
         boolean complete) {
-    private static final int AS_BEFORE = -1;
+    /** The rebalance timeout of a request that does not set it. */
+    static final int AS_BEFORE = -1;
 
     static Heartbeat of(ConsumerGroupHeartbeatRequestData request) {
         @Nullable List<String> names = request.subscribedTopicNames();

@@ -1,9 +1,8 @@
 package io.flotilla.broker.kafka.group.consumer;
 
-import io.flotilla.broker.group.TopicPattern;
+import io.flotilla.broker.group.subscription.TopicPattern;
 import io.flotilla.broker.kafka.group.GroupErrors;
 import io.flotilla.metadata.group.AssignorKind;
-import io.flotilla.metadata.group.GroupLimits;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.thirdparty.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
@@ -25,28 +24,32 @@ record HeartbeatError(Errors error, String message) {
     /** From this version on members choose their ids themselves. */
     static final short OWN_IDS = 1;
 
+    /** The error detail that distinguishes a replaced static member from one that cannot replace another. */
+    static final String REPLACED = "replaced_member_id";
+
     /** Validates a request, regardless of the group's state. */
     static Optional<HeartbeatError> of(ConsumerGroupHeartbeatRequestData request, short version) {
         @Nullable String instanceId = request.instanceId();
         @Nullable String assignor = request.serverAssignor();
-        if (request.groupId().isEmpty()) {
+        if (request.groupId().isBlank()) {
             return invalid("the group id is empty; set group.id");
         }
         if (request.memberEpoch() < STATIC_LEAVE_EPOCH) {
             return invalid("there is no member epoch " + request.memberEpoch());
         }
-        if (request.memberId().isEmpty() && (request.memberEpoch() != JOIN_EPOCH || version >= OWN_IDS)) {
+        boolean needsId =
+                request.memberEpoch() > JOIN_EPOCH || request.memberEpoch() == LEAVE_EPOCH || version >= OWN_IDS;
+        if (needsId && request.memberId().isBlank()) {
             return invalid("the member id is empty; the member has to choose one and keep it");
         }
-        if (instanceId != null && (instanceId.isEmpty() || instanceId.length() > GroupLimits.NAME_LENGTH_MAX)) {
-            return invalid("the instance id '" + instanceId + "' must have 1 to " + GroupLimits.NAME_LENGTH_MAX
-                    + " characters; correct group.instance.id");
+        if (instanceId != null && instanceId.isBlank()) {
+            return invalid("the instance id is empty; correct group.instance.id");
         }
         if (instanceId == null && request.memberEpoch() == STATIC_LEAVE_EPOCH) {
             return invalid("only a member with an instance id can keep its place");
         }
         if (request.memberEpoch() == JOIN_EPOCH) {
-            if (request.rebalanceTimeoutMs() <= 0) {
+            if (request.rebalanceTimeoutMs() == Heartbeat.AS_BEFORE) {
                 return invalid("a member that joins must say its rebalance timeout");
             }
             if (request.topicPartitions() == null || !request.topicPartitions().isEmpty()) {
@@ -78,8 +81,9 @@ record HeartbeatError(Errors error, String message) {
     private static Errors errorOf(LogException refused) {
         return switch (refused.code()) {
             case FENCED_MEMBER_EPOCH -> Errors.FENCED_MEMBER_EPOCH;
-            case INSTANCE_IN_USE -> Errors.UNRELEASED_INSTANCE_ID;
-            case GROUP_NOT_EMPTY -> Errors.GROUP_ID_NOT_FOUND; // it has members of the other protocol
+            case INSTANCE_IN_USE ->
+                refused.details().containsKey(REPLACED) ? Errors.FENCED_INSTANCE_ID : Errors.UNRELEASED_INSTANCE_ID;
+            case GROUP_NOT_EMPTY -> Errors.GROUP_ID_NOT_FOUND; // it is a classic group
             case CONFLICT -> Errors.GROUP_MAX_SIZE_REACHED; // the limit on groups or members is reached
             case INVALID_REQUEST ->
                 refused.details().containsKey(TopicPattern.REFUSED)

@@ -1,6 +1,6 @@
 package io.flotilla.broker.kafka.group.consumer;
 
-import io.flotilla.broker.group.Subscription;
+import io.flotilla.broker.group.subscription.Subscription;
 import io.flotilla.metadata.group.GroupMember;
 import io.flotilla.raftlog.partition.PartitionId;
 import java.util.HashSet;

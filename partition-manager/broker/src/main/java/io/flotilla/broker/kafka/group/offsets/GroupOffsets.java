@@ -1,8 +1,11 @@
 package io.flotilla.broker.kafka.group.offsets;
 
+import io.flotilla.broker.group.GroupCoordinator;
+import io.flotilla.broker.group.MemberKey;
 import io.flotilla.broker.kafka.Denial;
 import io.flotilla.broker.kafka.RequestAuthorizer;
 import io.flotilla.broker.kafka.data.RequestedPartition;
+import io.flotilla.broker.kafka.group.GroupErrors;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.access.Operation;
@@ -33,12 +36,14 @@ final class GroupOffsets {
     private GroupOffsets() {}
 
     static OffsetFetchResponseGroup of(
-            Groups all, MetadataImage image, OffsetFetchRequestGroup asked, RequestAuthorizer authorizer) {
+            GroupCoordinator coordinator, Groups all, OffsetFetchRequestGroup asked, RequestAuthorizer authorizer) {
+        MetadataImage image = coordinator.image();
         Optional<GroupEntry> entry = all.group(asked.groupId());
         Errors refusal = authorizer
                 .denial(Operation.DESCRIBE, Resource.group(asked.groupId()))
                 .map(Denial::error)
-                .orElseGet(() -> refusalOf(entry, asked));
+                .orElseGet(() ->
+                        entry.map(known -> refusalOf(coordinator, known, asked)).orElse(Errors.NONE));
         if (refusal != Errors.NONE) {
             return new OffsetFetchResponseGroup().setGroupId(asked.groupId()).setErrorCode(refusal.code());
         }
@@ -58,18 +63,25 @@ final class GroupOffsets {
     }
 
     /**
-     * A caller that claims to be a member must be one, or it would start at offsets that others have passed. Its epoch may be
-     * stale, since it learns the next one only from a heartbeat.
+     * A caller that claims to be a member of a server-assigned group must be one, or it would start at offsets that others have
+     * passed. Its epoch may be below the stored one, since it learns that only from a heartbeat.
      */
-    private static Errors refusalOf(Optional<GroupEntry> entry, OffsetFetchRequestGroup asked) {
+    private static Errors refusalOf(GroupCoordinator coordinator, GroupEntry entry, OffsetFetchRequestGroup asked) {
         @Nullable String memberId = asked.memberId();
+        int epoch = asked.memberEpoch();
         if (memberId == null
-                || asked.memberEpoch() < 0
-                || entry.filter(group -> group.classic().isPresent()).isPresent()) {
+                || epoch < 0
+                || entry.classic().isPresent()
+                || entry.group().epoch() == 0) {
             return Errors.NONE;
         }
-        return entry.flatMap(group -> group.group().member(memberId))
-                .map(member -> asked.memberEpoch() > member.epoch() ? Errors.STALE_MEMBER_EPOCH : Errors.NONE)
+        int sentEpoch =
+                coordinator.sentEpoch(new MemberKey(entry.name(), memberId)).orElse(0);
+        return entry.group()
+                .member(memberId)
+                .map(member -> sentEpoch <= epoch && epoch <= member.epoch()
+                        ? Errors.NONE
+                        : GroupErrors.ofOutdatedEpoch(member))
                 .orElse(Errors.UNKNOWN_MEMBER_ID);
     }
 

@@ -2,6 +2,7 @@ package io.flotilla.broker.kafka.group.offsets;
 
 import io.flotilla.broker.group.CoordinatorLookup;
 import io.flotilla.broker.group.GroupCoordinator;
+import io.flotilla.broker.group.MemberKey;
 import io.flotilla.broker.kafka.Handler;
 import io.flotilla.broker.kafka.RequestAuthorizer;
 import io.flotilla.broker.kafka.RequestContext;
@@ -15,9 +16,10 @@ import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.access.Operation;
 import io.flotilla.metadata.group.CommittedOffset;
 import io.flotilla.metadata.group.GroupCommand;
+import io.flotilla.metadata.group.GroupEntry;
 import io.flotilla.metadata.group.GroupLimits;
+import io.flotilla.metadata.group.GroupMember;
 import io.flotilla.metadata.group.GroupResult.CommitResult;
-import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.thirdparty.kafka.common.message.OffsetCommitRequestData;
@@ -29,14 +31,18 @@ import io.flotilla.thirdparty.kafka.common.message.OffsetCommitResponseData.Offs
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /** Handles OffsetCommit, from group members and from consumers that assign partitions manually. */
 public final class OffsetCommitHandler implements Handler<OffsetCommitRequestData> {
     /** From this version on clients understand member epochs as well as generations. */
     private static final short EPOCHS = 9;
+
+    /** The most characters of metadata in one commit command, which must stay below 1 MiB. */
+    private static final int COMMIT_METADATA_LENGTH_MAX = 128 << 10;
 
     private final CoordinatorLookup groups;
     private final ClassicGroups members;
@@ -47,119 +53,145 @@ public final class OffsetCommitHandler implements Handler<OffsetCommitRequestDat
     }
 
     /** An offset to commit, with its entry in the response. */
-    private record PendingOffset(
-            OffsetCommitRequestTopic topic,
-            OffsetCommitRequestPartition partition,
-            OffsetCommitResponsePartition result) {
-
+    private record PendingOffset(GroupCommand.Position position, OffsetCommitResponsePartition result) {
         void refuse(Errors error) {
             result.setErrorCode(error.code());
-        }
-
-        /** @throws LogException if the partition does not exist or may not be read, or if the offset is invalid */
-        GroupCommand.Position position(MetadataImage image, RequestAuthorizer authorizer) {
-            PartitionName name =
-                    RequestedPartition.of(image, topic.name(), topic.topicId(), partition.partitionIndex());
-            authorizer.requireOnTopic(Operation.READ, name.topic(), topic.topicId());
-            if (partition.committedOffset() < 0) {
-                throw new Refused(ErrorCode.INVALID_REQUEST, "offset " + partition.committedOffset() + " is negative");
-            }
-            @Nullable String metadata = partition.committedMetadata();
-            return new GroupCommand.Position(
-                    name.idIn(image),
-                    partition.committedOffset(),
-                    Math.max(CommittedOffset.UNKNOWN_EPOCH, partition.committedLeaderEpoch()),
-                    metadata == null ? "" : metadata);
         }
     }
 
     @Override
     public CompletableFuture<Response> handle(OffsetCommitRequestData request, RequestContext context) {
         OffsetCommitResponseData response = new OffsetCommitResponseData();
-        List<PendingOffset> all = new ArrayList<>();
         for (OffsetCommitRequestTopic topic : request.topics()) {
-            OffsetCommitResponseTopic topicResponse =
-                    new OffsetCommitResponseTopic().setName(topic.name()).setTopicId(topic.topicId());
-            response.topics().add(topicResponse);
-            for (OffsetCommitRequestPartition partition : topic.partitions()) {
-                OffsetCommitResponsePartition result =
-                        new OffsetCommitResponsePartition().setPartitionIndex(partition.partitionIndex());
-                topicResponse.partitions().add(result);
-                all.add(new PendingOffset(topic, partition, result));
-            }
+            response.topics()
+                    .add(new OffsetCommitResponseTopic()
+                            .setName(topic.name())
+                            .setTopicId(topic.topicId())
+                            .setPartitions(topic.partitions().stream()
+                                    .map(partition -> new OffsetCommitResponsePartition()
+                                            .setPartitionIndex(partition.partitionIndex()))
+                                    .toList()));
         }
-        return refusalOf(request)
-                .thenCompose(refusal -> {
-                    if (refusal != Errors.NONE) {
-                        all.forEach(pendingOffset -> pendingOffset.refuse(refusal));
-                        return CompletableFuture.completedFuture(null);
-                    }
-                    return groups.call(coordinator -> commit(coordinator, request, context, all));
-                })
+        return groups.call(coordinator -> commit(
+                        coordinator,
+                        request,
+                        context.version(),
+                        existing(coordinator, request, response, context.authorizer())))
                 .handle((done, failure) -> {
                     if (failure != null) { // some may be committed, but a retry is harmless
-                        all.forEach(pendingOffset -> pendingOffset.refuse(GroupErrors.of(failure)));
+                        short error = GroupErrors.of(failure).code();
+                        response.topics().forEach(topic -> topic.partitions()
+                                .forEach(partition -> partition.setErrorCode(error)));
                     }
                     return Response.of(response);
                 });
     }
 
-    /** Validates a classic member's generation. Non-members may commit while the group is empty, which the commit checks. */
-    private CompletableFuture<Errors> refusalOf(OffsetCommitRequestData request) {
-        return committer(request).isEmpty()
-                ? CompletableFuture.completedFuture(Errors.NONE)
-                : groups.call(coordinator -> isServerAssigned(coordinator, request.groupId())
-                        ? CompletableFuture.completedFuture(Errors.NONE) // checked when applied
-                        : members.validateCommit(
-                                request.groupId(),
-                                MemberIdentifier.of(
-                                        request.memberId(),
-                                        request.groupInstanceId(),
-                                        request.generationIdOrMemberEpoch())));
-    }
-
-    private static boolean isServerAssigned(GroupCoordinator coordinator, String group) {
-        return coordinator
-                .groups()
-                .group(group)
-                .filter(entry -> entry.hasMembers() && entry.classic().isEmpty())
-                .isPresent();
-    }
-
-    private static CompletableFuture<Void> commit(
+    /** Returns the offsets of the partitions that exist and may be read, and sets the errors of the others. */
+    private static List<PendingOffset> existing(
             GroupCoordinator coordinator,
             OffsetCommitRequestData request,
-            RequestContext context,
-            List<PendingOffset> all) {
+            OffsetCommitResponseData response,
+            RequestAuthorizer authorizer) {
         MetadataImage image = coordinator.image();
-        Errors outdated = context.version() >= EPOCHS && isServerAssigned(coordinator, request.groupId())
-                ? Errors.STALE_MEMBER_EPOCH
-                : Errors.ILLEGAL_GENERATION;
-        List<PendingOffset> sent = new ArrayList<>();
-        List<GroupCommand.Position> positions = new ArrayList<>();
-        for (PendingOffset pendingOffset : all) {
-            try {
-                positions.add(pendingOffset.position(image, context.authorizer()));
-                sent.add(pendingOffset);
-            } catch (LogException refused) {
-                pendingOffset.refuse(GroupErrors.of(refused));
+        int leaderEpochMin = coordinator.isAtFifthLevel() ? Integer.MIN_VALUE : CommittedOffset.UNKNOWN_EPOCH;
+        List<PendingOffset> offsets = new ArrayList<>();
+        for (int i = 0; i < request.topics().size(); i++) {
+            OffsetCommitRequestTopic topic = request.topics().get(i);
+            for (int j = 0; j < topic.partitions().size(); j++) {
+                OffsetCommitRequestPartition partition = topic.partitions().get(j);
+                OffsetCommitResponsePartition result =
+                        response.topics().get(i).partitions().get(j);
+                try {
+                    PartitionName name =
+                            RequestedPartition.of(image, topic.name(), topic.topicId(), partition.partitionIndex());
+                    authorizer.requireOnTopic(Operation.READ, name.topic(), topic.topicId());
+                    GroupCommand.Position position = new GroupCommand.Position(
+                            name.idIn(image),
+                            partition.committedOffset(),
+                            Math.max(leaderEpochMin, partition.committedLeaderEpoch()),
+                            Objects.requireNonNullElse(partition.committedMetadata(), ""));
+                    offsets.add(new PendingOffset(position, result));
+                } catch (LogException refused) {
+                    result.setErrorCode(GroupErrors.of(refused).code());
+                }
             }
         }
-        List<CompletableFuture<Void>> commits = new ArrayList<>();
-        for (int from = 0; from < sent.size(); from += GroupLimits.COMMIT_PARTITIONS_MAX) {
-            int to = Math.min(sent.size(), from + GroupLimits.COMMIT_PARTITIONS_MAX);
-            List<PendingOffset> part = sent.subList(from, to);
-            commits.add(coordinator
-                    .commit(new GroupCommand.Commit(request.groupId(), committer(request), positions.subList(from, to)))
-                    .thenAccept(response -> take(response, part, outdated)));
-        }
-        return CompletableFuture.allOf(commits.toArray(CompletableFuture[]::new));
+        return offsets;
     }
 
-    private static Optional<GroupCommand.Committer> committer(OffsetCommitRequestData request) {
-        return request.generationIdOrMemberEpoch() < 0
+    private CompletableFuture<Void> commit(
+            GroupCoordinator coordinator, OffsetCommitRequestData request, short version, List<PendingOffset> offsets) {
+        String group = request.groupId();
+        int epoch = request.generationIdOrMemberEpoch();
+        Optional<GroupMember> serverAssigned = coordinator
+                .groups()
+                .group(group)
+                .filter(GroupEntry::isServerAssigned)
+                .flatMap(entry -> entry.group().member(request.memberId()));
+        Errors outdated = serverAssigned.map(GroupErrors::ofOutdatedEpoch).orElse(Errors.ILLEGAL_GENERATION);
+        Errors refusal = outdated == Errors.STALE_MEMBER_EPOCH && version < EPOCHS
+                ? Errors.UNSUPPORTED_VERSION
+                : members.validateCommit(
+                        coordinator, group, MemberIdentifier.of(request.memberId(), request.groupInstanceId(), epoch));
+        List<PendingOffset> valid = new ArrayList<>();
+        for (PendingOffset offset : offsets) {
+            Errors error = refusal == Errors.NONE ? validate(coordinator, offset.position()) : refusal;
+            offset.refuse(error);
+            if (error == Errors.NONE) {
+                valid.add(offset);
+            }
+        }
+        Optional<GroupCommand.Committer> committer = epoch < 0 && serverAssigned.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new GroupCommand.Committer(request.memberId(), request.generationIdOrMemberEpoch()));
+                : Optional.of(new GroupCommand.Committer(request.memberId(), epoch));
+        Optional<GroupCommand.KafkaCommit> rules = rulesOf(coordinator, request);
+        return CompletableFuture.allOf(parts(valid).stream()
+                .map(part -> coordinator
+                        .commit(new GroupCommand.Commit(
+                                group,
+                                committer,
+                                part.stream().map(PendingOffset::position).toList(),
+                                rules))
+                        .thenAccept(result -> take(result, part, outdated)))
+                .toArray(CompletableFuture[]::new));
+    }
+
+    private static Errors validate(GroupCoordinator coordinator, GroupCommand.Position position) {
+        if (position.metadata().length() > coordinator.settings().kafka().offsetMetadataLengthMax()) {
+            return Errors.OFFSET_METADATA_TOO_LARGE;
+        }
+        // A coordinator of release 0.2.0 would serve it to gRPC clients as a position.
+        return position.offset() < 0 && !coordinator.isAtFifthLevel() ? Errors.INVALID_GROUP_ID : Errors.NONE;
+    }
+
+    private static Optional<GroupCommand.KafkaCommit> rulesOf(
+            GroupCoordinator coordinator, OffsetCommitRequestData request) {
+        if (!coordinator.isAtFifthLevel()) {
+            return Optional.empty();
+        }
+        boolean currentEpoch = coordinator
+                .sentEpoch(new MemberKey(request.groupId(), request.memberId()))
+                .equals(OptionalInt.of(request.generationIdOrMemberEpoch()));
+        return Optional.of(new GroupCommand.KafkaCommit(currentEpoch, request.retentionTimeMs()));
+    }
+
+    /** Splits the offsets into commits that each fit in a command. */
+    private static List<List<PendingOffset>> parts(List<PendingOffset> offsets) {
+        List<List<PendingOffset>> parts = new ArrayList<>();
+        int from = 0;
+        int length = 0;
+        for (int to = 1; to <= offsets.size(); to++) {
+            length += offsets.get(to - 1).position().metadata().length();
+            if (to == offsets.size()
+                    || to - from == GroupLimits.COMMIT_PARTITIONS_MAX
+                    || length >= COMMIT_METADATA_LENGTH_MAX) {
+                parts.add(offsets.subList(from, to));
+                from = to;
+                length = 0;
+            }
+        }
+        return parts;
     }
 
     private static void take(CommitResult response, List<PendingOffset> sent, Errors outdated) {

@@ -38,7 +38,7 @@ public final class OffsetFetchHandler implements Handler<OffsetFetchRequestData>
         List<OffsetFetchRequestGroup> asked = context.version() < MANY ? List.of(only(request)) : request.groups();
         RequestAuthorizer authorizer = context.authorizer();
         return groups.call(coordinator -> coordinator.read().thenApply(all -> asked.stream()
-                        .map(group -> GroupOffsets.of(all, coordinator.image(), group, authorizer))
+                        .map(group -> GroupOffsets.of(coordinator, all, group, authorizer))
                         .toList()))
                 .exceptionally(failure -> asked.stream()
                         .map(group -> new OffsetFetchResponseGroup()

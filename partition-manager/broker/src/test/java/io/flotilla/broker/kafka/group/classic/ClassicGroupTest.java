@@ -1,13 +1,17 @@
 package io.flotilla.broker.kafka.group.classic;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.broker.group.GroupStatus;
 import io.flotilla.broker.group.GroupStatus.State;
+import io.flotilla.broker.group.KafkaGroupSettings;
+import io.flotilla.broker.group.MigrationPolicy;
 import io.flotilla.broker.group.RebalanceEvent;
 import io.flotilla.metadata.group.GroupLimits;
 import io.flotilla.metadata.group.OpaqueBytes;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -26,7 +30,7 @@ class ClassicGroupTest {
     private static final int PARTITIONS = 7;
     private static final int STEP_MILLIS = 100;
 
-    private final ClassicGroup round = new ClassicGroup(3);
+    private ClassicGroup round = new ClassicGroup(3, KafkaGroupSettings.DEFAULTS);
     private final Deque<Generation> unsettled = new ArrayDeque<>();
     private final List<ClassicClient> clients = new ArrayList<>();
     private final Map<Integer, Map<Integer, String>> owners = new HashMap<>();
@@ -167,6 +171,37 @@ class ClassicGroupTest {
         assertThat(round.report().members()).hasSize(GroupLimits.MEMBERS_MAX / 2);
         assertThat(round.report().status().waitingFor()).hasSize(GroupLimits.MEMBERS_MAX / 2);
         assertThat(errors).filteredOn(Errors.GROUP_MAX_SIZE_REACHED::equals).hasSize(9 * GroupLimits.MEMBERS_MAX);
+    }
+
+    private static KafkaGroupSettings settings(Duration initialDelay, int membersMax) {
+        return new KafkaGroupSettings(
+                initialDelay, false, false, membersMax, membersMax, MigrationPolicy.BIDIRECTIONAL, 0, Duration.ZERO);
+    }
+
+    @Test
+    void shouldDelayTheFirstRebalanceAgainForEachNewMember() {
+        round = new ClassicGroup(0, settings(Duration.ofSeconds(1), 10));
+        ClassicClient a = client("a", Optional.empty());
+        run(8);
+        ClassicClient b = client("b", Optional.empty());
+        run(8);
+        assertThat(a.phase).isEqualTo(ClassicClient.Phase.JOINING);
+
+        run(5);
+
+        assertShared(a, b);
+        assertThat(a.generation).isOne();
+    }
+
+    @Test
+    void shouldRejectAMemberBeyondTheConfiguredSize() {
+        round = new ClassicGroup(0, settings(Duration.ZERO, 1));
+        client("a", Optional.empty());
+        run(5);
+
+        client("b", Optional.empty()).act();
+
+        assertThatThrownBy(this::deliver).hasMessage("b was told GROUP_MAX_SIZE_REACHED");
     }
 
     @Test

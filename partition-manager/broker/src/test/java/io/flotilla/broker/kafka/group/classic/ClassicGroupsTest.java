@@ -77,7 +77,7 @@ class ClassicGroupsTest {
             assertThat(responses)
                     .containsOnly(
                             Map.entry(Errors.MEMBER_ID_REQUIRED, (long) GroupLimits.GROUPS_MAX),
-                            Map.entry(Errors.COORDINATOR_NOT_AVAILABLE, 9L * GroupLimits.GROUPS_MAX));
+                            Map.entry(Errors.GROUP_MAX_SIZE_REACHED, 9L * GroupLimits.GROUPS_MAX));
         } finally {
             timer.shutdownNow();
         }

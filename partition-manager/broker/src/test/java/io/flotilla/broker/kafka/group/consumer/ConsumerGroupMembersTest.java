@@ -78,10 +78,10 @@ class ConsumerGroupMembersTest {
                 coordinator.leave(key("removed-" + number), false).join();
             }
 
-            assertThat(members.pattern(key("current"))).contains("t");
+            assertThat(members.subscription(key("current"))).isPresent();
             assertThat(IntStream.range(0, 10 * REMEMBERED)
-                            .filter(number ->
-                                    members.pattern(key("removed-" + number)).isPresent())
+                            .filter(number -> members.subscription(key("removed-" + number))
+                                    .isPresent())
                             .count())
                     .isLessThan(REMEMBERED);
         } finally {

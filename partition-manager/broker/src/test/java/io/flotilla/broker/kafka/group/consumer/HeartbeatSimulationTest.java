@@ -2,7 +2,7 @@ package io.flotilla.broker.kafka.group.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.flotilla.broker.group.Subscription;
+import io.flotilla.broker.group.subscription.Subscription;
 import io.flotilla.metadata.group.ConsumerGroup;
 import io.flotilla.metadata.group.GroupChange;
 import io.flotilla.metadata.group.GroupMember;

@@ -1,4 +1,4 @@
-package io.flotilla.broker.group;
+package io.flotilla.broker.group.subscription;
 
 import io.flotilla.metadata.MetadataImage;
 import java.util.Collections;

@@ -1,11 +1,10 @@
-package io.flotilla.broker.group;
+package io.flotilla.broker.group.subscription;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
 import java.util.Map;
-import java.util.regex.MatchResult;
 
 /**
  * An RE2 regular expression that matches whole topic names. Matching time depends only on the length of the name and the size of
@@ -15,19 +14,22 @@ import java.util.regex.MatchResult;
  */
 public final class TopicPattern {
     /** Longest text, in characters. */
-    static final int LENGTH_MAX = 249;
+    static final int LENGTH_MAX = 16_384;
 
     /** Largest program, in instructions. */
-    static final int PROGRAM_MAX = 2_000;
+    static final int PROGRAM_MAX = 20_000;
 
-    /** Largest product of all counted repetitions, such as {3}. Nested ones inflate the program before it can be measured. */
-    static final int REPETITIONS_MAX = 1_000;
+    /** Largest {@link ProgramSize} that is compiled and then measured. The estimate can be several times too high. */
+    private static final int ESTIMATE_MAX = 10 * PROGRAM_MAX;
+
+    /** The most characters of a pattern in an error. */
+    private static final int QUOTED_LENGTH_MAX = 249;
+
+    /** RE2/J recurses over nested and over consecutive optional parts, in the compiler and in the matcher. */
+    private static final String TOO_DEEP = "it has too many nested or optional parts; simplify it";
 
     /** The error detail that holds the rejected pattern, and distinguishes this error from others. */
     public static final String REFUSED = "topic_pattern";
-
-    private static final java.util.regex.Pattern REPETITION =
-            java.util.regex.Pattern.compile("\\{(\\d{1,9})(?:,(\\d{0,9}))?\\}");
 
     private final Pattern pattern;
 
@@ -40,11 +42,11 @@ public final class TopicPattern {
      */
     public static TopicPattern compile(String text) {
         if (text.length() > LENGTH_MAX) {
-            throw refused(
-                    text.substring(0, LENGTH_MAX) + "...",
-                    "it has " + text.length() + " characters, at most " + LENGTH_MAX + " are taken");
+            throw refused(text, "it has " + text.length() + " characters, at most " + LENGTH_MAX + " are taken");
         }
-        requireFewRepetitions(text);
+        if (ProgramSize.exceeds(text, ESTIMATE_MAX)) {
+            throw refused(text, "its repetitions expand to more than " + PROGRAM_MAX + " instructions; repeat less");
+        }
         try {
             Pattern compiled = Pattern.compile(text);
             if (compiled.programSize() > PROGRAM_MAX) {
@@ -55,26 +57,18 @@ public final class TopicPattern {
             }
             return new TopicPattern(compiled);
         } catch (PatternSyntaxException malformed) {
-            throw refused(text, String.valueOf(malformed.getMessage()));
-        }
-    }
-
-    private static void requireFewRepetitions(String text) {
-        long product = 1;
-        for (MatchResult found : REPETITION.matcher(text).results().toList()) {
-            String most = found.group(2) == null || found.group(2).isEmpty() ? found.group(1) : found.group(2);
-            product *= Math.max(1, Long.parseLong(most));
-            if (product > REPETITIONS_MAX) {
-                throw refused(text, "its counted repetitions multiply to more than " + REPETITIONS_MAX);
-            }
+            throw refused(text, "error parsing regexp: " + malformed.getDescription());
+        } catch (StackOverflowError tooDeep) {
+            throw refused(text, TOO_DEEP);
         }
     }
 
     private static Refused refused(String text, String why) {
+        String quoted = text.length() > QUOTED_LENGTH_MAX ? text.substring(0, QUOTED_LENGTH_MAX) + "..." : text;
         return new Refused(
                 ErrorCode.INVALID_REQUEST,
-                "the topic pattern '" + text + "' is refused, give a regular expression of RE2: " + why,
-                Map.of(REFUSED, text));
+                "the topic pattern '" + quoted + "' is refused, give a regular expression of RE2: " + why,
+                Map.of(REFUSED, quoted));
     }
 
     /** The regular expression. */
@@ -82,8 +76,16 @@ public final class TopicPattern {
         return pattern.pattern();
     }
 
-    /** Whether the whole name matches. */
+    /**
+     * Returns whether the whole name matches.
+     *
+     * @throws Refused INVALID_REQUEST if the pattern is too complex to run
+     */
     public boolean matches(String name) {
-        return pattern.matches(name);
+        try {
+            return pattern.matches(name);
+        } catch (StackOverflowError tooDeep) {
+            throw refused(text(), TOO_DEEP);
+        }
     }
 }

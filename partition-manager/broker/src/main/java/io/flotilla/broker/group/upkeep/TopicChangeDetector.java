@@ -1,4 +1,4 @@
-package io.flotilla.broker.group;
+package io.flotilla.broker.group.upkeep;
 
 import io.flotilla.metadata.MetadataImage;
 import java.util.HashMap;
@@ -12,7 +12,7 @@ import java.util.UUID;
  *
  * <p>Threading: not thread-safe; its owner holds a lock.
  */
-final class TopicChangeDetector {
+public final class TopicChangeDetector {
     private static final long NONE_SEEN = -1;
 
     private long version = NONE_SEEN;
@@ -20,7 +20,7 @@ final class TopicChangeDetector {
     private Set<UUID> deleted = Set.of();
 
     /** Returns whether topics were created, deleted or extended since the last call; true at first and after a reset. */
-    boolean changed(MetadataImage image) {
+    public boolean changed(MetadataImage image) {
         if (image.version() == version) {
             return false;
         }
@@ -38,7 +38,7 @@ final class TopicChangeDetector {
     }
 
     /** Makes the next call report a change. */
-    void reset() {
+    public void reset() {
         version = NONE_SEEN;
     }
 }
