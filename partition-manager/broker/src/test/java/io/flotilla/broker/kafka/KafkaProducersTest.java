@@ -52,10 +52,14 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What becomes of the batches of Kafka's producers, on three brokers. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KafkaProducersTest {
     private static final Duration PATIENCE = Duration.ofSeconds(40);
     /** The Produce version of kafkajs and aiokafka. */
@@ -136,6 +140,7 @@ class KafkaProducersTest {
     }
 
     @Test
+    @Order(Integer.MAX_VALUE) // afterward leaders move back, which the other tests' raw requests do not follow
     void shouldKeepTheLogAppendTimeAndTheOrderOfProducersThroughAFailover() throws Exception {
         TopicPartition partition = create("stamped", Map.of("message.timestamp.type", "LogAppendTime"));
         long began = System.currentTimeMillis();

@@ -137,7 +137,7 @@ public final class ProduceHandler implements Handler<ProduceRequestData> {
             call.errors().describe(cause, records, result);
             if (cause instanceof NotLeader elsewhere && call.context().version() >= VERSION_WITH_LEADERS) {
                 PartitionName name = RequestedPartition.of(call.image(), topic.name(), topic.topicId(), result.index());
-                LeaderHint.of(metadata.image(), name, elsewhere)
+                LeaderHint.of(metadata.image(), name, elsewhere, call.context().listener())
                         .ifPresent(leader -> name(leader, result, call.response()));
             }
             return result.setBaseOffset(UNKNOWN);

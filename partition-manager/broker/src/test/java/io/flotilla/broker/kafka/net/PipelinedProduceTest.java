@@ -42,7 +42,7 @@ class PipelinedProduceTest {
     private static final int BUDGET = 1 << 20;
     private static final int REQUESTS_MAX = 64;
     private static final int LARGE = 10_000;
-    private static final int VERSION = 3;
+    private static final int VERSION = 4;
 
     private final FakeReplicas replicas = new FakeReplicas("a", "b");
     private final FakeReplicas.Replica a = replicas.of("a");
