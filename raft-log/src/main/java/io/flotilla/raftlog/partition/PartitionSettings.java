@@ -5,8 +5,8 @@ import lombok.With;
 /**
  * The size limits of a partition.
  *
- * @param segmentBytesMax a segment rolls before it would exceed this; 64 KiB to 1 GiB. It is fixed when the partition
- *     is created: every replica rolls by it from the first record on, so that the files are byte-identical
+ * @param segmentBytesMax a segment rolls before it would exceed this; 64 KiB to 1 GiB. Every replica starts with the
+ *     same size and changes it at the same entry of the log, so that the files are byte-identical
  * @param batchBytesMax the largest record batch that a leader accepts, in bytes; 1 KiB to 16 MiB, at most
  *     segmentBytesMax. It does not apply to entries already in the log, so it may change at any time
  */
@@ -24,5 +24,10 @@ public record PartitionSettings(int segmentBytesMax, @With int batchBytesMax) {
             throw new IllegalArgumentException("max.message.bytes " + batchBytesMax
                     + " is outside [1024, 16777216] or above segment.bytes " + segmentBytesMax);
         }
+    }
+
+    /** Returns the settings with another segment size, and with a batch limit that fits it. */
+    public PartitionSettings withSegmentBytesMax(int bytesMax) {
+        return new PartitionSettings(bytesMax, Math.min(batchBytesMax, bytesMax));
     }
 }

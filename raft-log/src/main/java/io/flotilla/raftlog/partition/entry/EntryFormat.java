@@ -29,6 +29,9 @@ public final class EntryFormat {
     /** From this feature level on, an unknown producer can begin at any sequence number. */
     public static final int LEVEL_ANY_SEQUENCE = 5;
 
+    /** From this feature level on, a log can have a {@link ChangeSegmentSize}. */
+    public static final int LEVEL_RESIZING = 5;
+
     private final UUID topicId;
     private final int partition;
 
@@ -103,6 +106,14 @@ public final class EntryFormat {
                 Kind.ROLL_SEGMENT, proposedAtMillis, new RollSegment(proposedAtMillis, baseOffset).fields());
     }
 
+    /** Encodes a {@link ChangeSegmentSize}. */
+    public ByteBuffer resizeSegments(long proposedAtMillis, int segmentBytesMax) {
+        return withChecksum(
+                Kind.RESIZE_SEGMENTS,
+                proposedAtMillis,
+                new ChangeSegmentSize(proposedAtMillis, segmentBytesMax).fields());
+    }
+
     /** Encodes a {@link Compact}. */
     public ByteBuffer compact(long proposedAtMillis, long upTo, long tombstonesUpTo) {
         return withChecksum(
@@ -142,6 +153,7 @@ public final class EntryFormat {
             case APPEND -> AppendEntry.decode(header, bytes);
             case ADVANCE_LOG_START -> AdvanceLogStart.decode(header, bytes);
             case ROLL_SEGMENT -> RollSegment.decode(header, header.fieldsIn(bytes));
+            case RESIZE_SEGMENTS -> ChangeSegmentSize.decode(header, header.fieldsIn(bytes));
             case COMPACT -> Compact.decode(header, header.fieldsIn(bytes));
             case BATCH_PART -> BatchPart.decode(header, header.fieldsIn(bytes));
         };

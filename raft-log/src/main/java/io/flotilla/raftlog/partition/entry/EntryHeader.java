@@ -16,7 +16,8 @@ import java.util.zip.CRC32C;
  *     their times count, see {@code PartitionRules.enableTimeTracking}; 3 from feature level 5 on, for kinds 1 and
  *     5, whose classes give its meaning</td></tr>
  * <tr><td>5</td><td>1</td><td>kind, 1: {@link AppendEntry}, 2: {@link AdvanceLogStart}; from feature level 3 on
- *     3: {@link RollSegment}, 4: {@link Compact}, 5: {@link BatchPart}</td></tr>
+ *     3: {@link RollSegment}, 4: {@link Compact}, 5: {@link BatchPart}; from feature level 5 on 6:
+ *     {@link ChangeSegmentSize}</td></tr>
  * <tr><td>6</td><td>2</td><td>bytes of this header, 48</td></tr>
  * <tr><td>8</td><td>16</td><td>topic id</td></tr>
  * <tr><td>24</td><td>4</td><td>partition</td></tr>
@@ -49,7 +50,8 @@ record EntryHeader(
         ADVANCE_LOG_START(2),
         ROLL_SEGMENT(3),
         COMPACT(4),
-        BATCH_PART(5);
+        BATCH_PART(5),
+        RESIZE_SEGMENTS(6);
 
         private final byte number;
 
@@ -63,7 +65,7 @@ record EntryHeader(
                     return kind;
                 }
             }
-            throw new IOException("entry of kind " + number + "; this release knows kinds 1 to 5: run a newer one");
+            throw new IOException("entry of kind " + number + "; this release knows kinds 1 to 6: run a newer one");
         }
     }
 

@@ -3,7 +3,8 @@ package io.flotilla.raftlog.partition.entry;
 import java.io.IOException;
 
 /** One entry of a partition's Raft log. {@link EntryHeader} describes the common header. */
-public sealed interface PartitionEntry permits AppendEntry, AdvanceLogStart, RollSegment, Compact, BatchPart {
+public sealed interface PartitionEntry
+        permits AppendEntry, AdvanceLogStart, RollSegment, Compact, BatchPart, ChangeSegmentSize {
     /** The proposer's cluster time, in milliseconds since the epoch. */
     long proposedAtMillis();
 
@@ -18,6 +19,8 @@ public sealed interface PartitionEntry permits AppendEntry, AdvanceLogStart, Rol
         R rollSegment(RollSegment entry) throws IOException;
 
         R compact(Compact entry);
+
+        R resizeSegments(ChangeSegmentSize entry);
 
         R batchPart(BatchPart entry) throws IOException;
     }

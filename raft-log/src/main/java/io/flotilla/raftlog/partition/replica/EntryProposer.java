@@ -117,6 +117,13 @@ final class EntryProposer {
         return propose(entries.rollSegment(nowMillis, baseOffset), AppendOutcomes.class);
     }
 
+    /** Proposes another segment size, if the feature level allows it. */
+    CompletableFuture<?> resizeSegments(int segmentBytesMax) {
+        return featureLevel.getAsInt() < EntryFormat.LEVEL_RESIZING
+                ? CompletableFuture.completedFuture(AppendOutcomes.NONE)
+                : propose(entries.resizeSegments(clock.millis(), segmentBytesMax), AppendOutcomes.class);
+    }
+
     CompletableFuture<?> compact(long nowMillis, CompactionDue due) {
         return propose(entries.compact(nowMillis, due.upTo(), due.tombstonesUpTo()), AppendOutcomes.class);
     }

@@ -116,8 +116,18 @@ final class PartitionReplica implements Partition, PartitionStateMachine.Owner, 
     /** Sets the largest batch that this replica accepts as leader, and returns whether the value changed. */
     synchronized boolean setBatchBytesMax(int bytesMax) {
         PartitionSettings before = settings;
-        settings = before.withBatchBytesMax(bytesMax);
+        settings = before.withBatchBytesMax(Math.min(bytesMax, before.segmentBytesMax()));
         return !before.equals(settings);
+    }
+
+    /** As {@link PartitionHost#resizeSegments}. */
+    void resizeSegments(int bytesMax) {
+        synchronized (this) {
+            settings = settings.withSegmentBytesMax(bytesMax);
+        }
+        if (applied.needsResizeTo(bytesMax) && group.refusal().isEmpty()) {
+            var unused = proposer.resizeSegments(bytesMax); // the next call repeats a proposal that fails
+        }
     }
 
     /** Requests a checkpoint of the applied state. */

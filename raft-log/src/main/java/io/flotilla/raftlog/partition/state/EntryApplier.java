@@ -7,6 +7,7 @@ import io.flotilla.raftlog.partition.PartitionSettings;
 import io.flotilla.raftlog.partition.entry.AdvanceLogStart;
 import io.flotilla.raftlog.partition.entry.AppendEntry;
 import io.flotilla.raftlog.partition.entry.BatchPart;
+import io.flotilla.raftlog.partition.entry.ChangeSegmentSize;
 import io.flotilla.raftlog.partition.entry.Compact;
 import io.flotilla.raftlog.partition.entry.PartialBatch;
 import io.flotilla.raftlog.partition.entry.PartitionEntry;
@@ -31,12 +32,12 @@ import java.util.function.IntPredicate;
  */
 final class EntryApplier implements PartitionEntry.Cases<Object> {
     private final PartitionId partition;
-    private final PartitionSettings settings;
     private final SegmentedLog log;
     private final PartitionStateMachine.Owner owner;
     private final PartitionRules rules;
     private final PartialBatch partialBatch;
     private volatile CompactionState compactions;
+    private PartitionSettings settings;
     private int leaderEpoch;
 
     EntryApplier(Checkpoint base, SegmentedLog log, PartitionStateMachine.Owner owner) {
@@ -151,6 +152,13 @@ final class EntryApplier implements PartitionEntry.Cases<Object> {
         if (log.end().activeBase() == entry.baseOffset()) {
             log.roll();
         }
+        return AppendOutcomes.NONE;
+    }
+
+    @Override
+    public AppendOutcomes resizeSegments(ChangeSegmentSize entry) {
+        settings = settings.withSegmentBytesMax(entry.segmentBytesMax());
+        log.resizeSegments(entry.segmentBytesMax());
         return AppendOutcomes.NONE;
     }
 

@@ -116,10 +116,7 @@ public final class LogCleaner {
             return batches.at(offset);
         };
         try (CleanedFiles files = new CleanedFiles(
-                directory,
-                compaction.number(),
-                settings.segmentBytesMax(),
-                flushScheduler.spaceAvailableIn(directory))) {
+                directory, compaction.number(), log.segmentBytesMax(), flushScheduler.spaceAvailableIn(directory))) {
             Compactor compactor = new Compactor(
                     compaction,
                     source,

@@ -63,6 +63,11 @@ public final class PartitionCatchUp implements CatchUp {
         return fetch(minIndex, false);
     }
 
+    @Override
+    public boolean prefersSnapshot() {
+        return fetcher.source().isThrottled(group);
+    }
+
     /** Fetches replacements for damaged files, retrying until some replica provides them. */
     public CompletableFuture<LogPosition> fetchForRepair(long minIndex) {
         return fetch(minIndex, true);
