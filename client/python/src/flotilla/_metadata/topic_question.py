@@ -86,4 +86,5 @@ def _view_of(
         )
         for partition in description.partitions
     )
-    return TopicView(description.name, description.topic_id, dict(description.config), leaders, metadata_version)
+    config = {**description.defaults, **description.config}
+    return TopicView(description.name, description.topic_id, config, leaders, metadata_version)

@@ -8,9 +8,10 @@ from flotilla._metadata.topic_view import TopicView
 from flotilla.errors import LogException
 
 _CONFIG = "max.message.bytes"
-"""Topic setting that bounds a batch; below, what holds where a topic does not set it, and the least there is."""
+"""Topic setting that bounds a batch; below, what holds where a topic does not set it, and its least and most."""
 _DEFAULT = 1_048_588
 _LEAST = 1 << 10
+_MOST = 16 << 20
 
 
 class BatchLimit:
@@ -41,6 +42,6 @@ class BatchLimit:
 
 def _limit_of(config: Mapping[str, str]) -> int:
     try:
-        return max(int(config.get(_CONFIG, _DEFAULT)), _LEAST)
+        return min(max(int(config.get(_CONFIG, _DEFAULT)), _LEAST), _MOST)
     except ValueError:  # a newer broker with another notation
         return _DEFAULT

@@ -143,7 +143,8 @@ final class TopicMetadataFetch {
                             ? Optional.ofNullable(brokers.get(partition.getLeaderBrokerId()))
                             : Optional.empty()));
         }
-        return new TopicMetadata(
-                metadataVersion, description.getName(), description.getTopicId(), description.getConfigMap(), leaders);
+        Map<String, String> config = new HashMap<>(description.getDefaultsMap());
+        config.putAll(description.getConfigMap());
+        return new TopicMetadata(metadataVersion, description.getName(), description.getTopicId(), config, leaders);
     }
 }

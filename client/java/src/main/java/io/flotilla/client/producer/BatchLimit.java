@@ -13,8 +13,10 @@ final class BatchLimit {
     /** The topic setting that limits a batch. */
     static final String SETTING = "max.message.bytes";
 
-    /** If a topic does not set it, the limit is the smaller of this and the segment size. */
     private static final int BYTES_MAX_DEFAULT = 1_048_588;
+
+    /** Whatever a topic sets, a partition accepts no more than this, nor more than the segment size. */
+    private static final int BYTES_MAX_MOST = 16 << 20;
 
     private static final String SEGMENT_SETTING = "segment.bytes";
     private static final int BYTES_MAX_LEAST = 1 << 10;
@@ -83,8 +85,8 @@ final class BatchLimit {
     }
 
     private static int limitOf(TopicMetadata topic) {
-        int unset = Math.min(BYTES_MAX_DEFAULT, number(topic, SEGMENT_SETTING, BYTES_MAX_DEFAULT));
-        return Math.max(number(topic, SETTING, unset), BYTES_MAX_LEAST);
+        int most = Math.min(BYTES_MAX_MOST, number(topic, SEGMENT_SETTING, BYTES_MAX_MOST));
+        return Math.max(Math.min(number(topic, SETTING, BYTES_MAX_DEFAULT), most), BYTES_MAX_LEAST);
     }
 
     private static int number(TopicMetadata topic, String setting, int otherwise) {

@@ -27,6 +27,15 @@ class BatchLimitTest {
     }
 
     @Test
+    void shouldNotExceedWhatAPartitionAcceptsWhateverTheTopicSets() {
+        limit.described(topic(2, Map.of(BatchLimit.SETTING, "2147483647")));
+        assertThat(limit.recordBytesMax()).isEqualTo(16 << 20);
+
+        limit.described(topic(3, Map.of(BatchLimit.SETTING, "2147483647", "segment.bytes", "65536")));
+        assertThat(limit.recordBytesMax()).isEqualTo(65_536);
+    }
+
+    @Test
     void shouldBelieveTheLeaderUntilTheTopicIsDescribedAgain() {
         limit.setLeaderLimit(20_000);
         limit.described(topic(1, Map.of(BatchLimit.SETTING, "50000")));
