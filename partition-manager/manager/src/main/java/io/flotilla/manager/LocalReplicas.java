@@ -68,8 +68,8 @@ public interface LocalReplicas {
      */
     void create(PartitionId id, PartitionSettings settings, List<Peer> peers) throws IOException;
 
-    /** Changes the largest batch that a replica accepts as leader, in bytes. Unknown replicas are ignored. */
-    void setBatchBytesMax(PartitionId id, int bytesMax);
+    /** Changes a replica's size limits; a new segment size takes effect through its leader. Unknown replicas are ignored. */
+    void setLimits(PartitionId id, PartitionSettings limits);
 
     /** Notifies the listeners of a replica. Unknown replicas are ignored. */
     void wake(PartitionId id);
@@ -150,8 +150,9 @@ public interface LocalReplicas {
             }
 
             @Override
-            public void setBatchBytesMax(PartitionId id, int bytesMax) {
-                host.setBatchBytesMax(id, bytesMax);
+            public void setLimits(PartitionId id, PartitionSettings limits) {
+                host.resizeSegments(id, limits.segmentBytesMax());
+                host.setBatchBytesMax(id, limits.batchBytesMax());
             }
 
             @Override

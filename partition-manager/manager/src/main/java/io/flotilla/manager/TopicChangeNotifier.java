@@ -3,6 +3,7 @@ package io.flotilla.manager;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Topic;
 import io.flotilla.raftlog.partition.PartitionId;
+import io.flotilla.raftlog.partition.PartitionSettings;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -11,7 +12,7 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Notifies local replicas of changes to their topics: a new batch size limit, or a deletion, so that requests waiting
+ * Notifies local replicas of changes to their topics: new size limits, or a deletion, so that requests waiting
  * on a replica learn that it is no longer served.
  *
  * <p>Threading: not thread-safe; the owner makes one call at a time.
@@ -26,14 +27,13 @@ final class TopicChangeNotifier {
 
     /** Idempotent. */
     void notifyReplicas(MetadataImage image, Set<PartitionId> present) {
-        Map<UUID, Integer> batchBytesMax = new HashMap<>();
+        Map<UUID, PartitionSettings> limits = new HashMap<>();
         deleted.retainAll(present);
         for (PartitionId id : present) {
             Optional<Topic> topic = image.topic(id.topicId());
             if (topic.isPresent()) {
-                replicas.setBatchBytesMax(id, batchBytesMax.computeIfAbsent(id.topicId(), unused -> topic.get()
-                        .settings()
-                        .batchBytesMax()));
+                replicas.setLimits(id, limits.computeIfAbsent(id.topicId(), unused -> topic.get()
+                        .settings()));
                 deleted.remove(id);
             } else if (deleted.add(id)) {
                 replicas.wake(id);

@@ -53,8 +53,8 @@ final class FakeReplicas implements LocalReplicas {
     }
 
     @Override
-    public void setBatchBytesMax(PartitionId id, int bytesMax) {
-        batchBytesMax.put(id, bytesMax);
+    public void setLimits(PartitionId id, PartitionSettings limits) {
+        batchBytesMax.put(id, limits.batchBytesMax());
     }
 
     @Override

@@ -213,9 +213,9 @@ final class TopicAdministrationTest {
                                 .getOrDefault(partition, 0L)
                         > 0,
                 () -> "the first record is there");
-        assertFails(
-                () -> admin().alterTopicConfig("changing", Map.of("segment.bytes", "131072"), List.of()),
-                ErrorCode.INVALID_CONFIG);
+        assertThat(admin().alterTopicConfig("changing", Map.of("segment.bytes", "131072"), List.of())
+                        .config())
+                .containsEntry("segment.bytes", "131072");
     }
 
     /** Sends until the answer is this failure, or null for none. */

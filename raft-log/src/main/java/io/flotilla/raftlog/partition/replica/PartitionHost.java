@@ -280,6 +280,18 @@ public final class PartitionHost implements AutoCloseable {
         }
     }
 
+    /**
+     * Changes the size at which a partition's segments roll. If this broker leads the partition and its log has another
+     * size, it proposes the change, and returns at once. Call this periodically, since the proposal can fail and the
+     * leader can change. Unknown replicas are ignored.
+     */
+    public void resizeSegments(PartitionId id, int bytesMax) {
+        PartitionReplica replica = replicas.get(id);
+        if (replica != null) {
+            replica.resizeSegments(bytesMax);
+        }
+    }
+
     /** Notifies the listeners of a replica although its log has not changed. Unknown replicas are ignored. */
     public void wakeListeners(PartitionId id) {
         PartitionReplica replica = replicas.get(id);

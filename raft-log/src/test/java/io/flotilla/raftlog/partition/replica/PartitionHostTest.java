@@ -125,6 +125,23 @@ class PartitionHostTest {
     }
 
     @Test
+    void shouldKeepAnotherSegmentSizeFromTheFifthLevelOn() throws IOException {
+        Partition partition = host.create(ID, SETTINGS, List.of());
+        long before = partition.appliedIndex();
+        host.resizeSegments(ID, 1 << 20);
+        assertThat(partition.appliedIndex()).isEqualTo(before);
+
+        host.setFeatureLevel(5);
+        host.resizeSegments(ID, 1 << 20);
+        Awaitility.await().until(() -> partition.appliedIndex() > before);
+        host.resizeSegments(ID, 1 << 20);
+        assertThat(partition.appliedIndex()).isEqualTo(before + 1);
+
+        restart();
+        assertThat(partition().settings().segmentBytesMax()).isEqualTo(1 << 20);
+    }
+
+    @Test
     void shouldTakeBatchesUpToAnotherSizeOnceItIsToldSo() throws IOException {
         Partition partition = host.create(ID, SETTINGS, List.of());
 
