@@ -145,6 +145,8 @@ public final class TopicAdmin {
         Map<String, String> different = new HashMap<>(defaults.cleanup());
         if (metadata.image().featureLevel() < FeatureLevels.THIRD) { // earlier releases ignored the others
             different.keySet().retainAll(Set.of(TextSetting.CLEANUP_POLICY.key()));
+        } else if (metadata.image().featureLevel() < FeatureLevels.FIFTH) { // and 0.2.0 ignored these
+            different.keySet().removeIf(key -> key.startsWith("message.timestamp.") || key.startsWith("compression."));
         }
         values.forEach((setting, value) -> {
             if (value != setting.defaultValue()) {

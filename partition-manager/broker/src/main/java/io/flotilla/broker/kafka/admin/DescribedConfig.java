@@ -135,12 +135,7 @@ record DescribedConfig(String name, String value, boolean readOnly, byte type, L
                 config.describe().stream().collect(Collectors.toMap(DescribedSetting::name, Function.identity()));
         Map<String, String> own = settings.of(SettingScope.broker(config.nodeId()));
         Map<String, String> shared = settings.of(SettingScope.CLUSTER);
-        return Stream.of(
-                        file.keySet(),
-                        SettingNames.TOPIC_DEFAULTS.keySet(),
-                        SettingNames.RATES,
-                        own.keySet(),
-                        shared.keySet())
+        return Stream.of(file.keySet(), SettingNames.TOPIC_DEFAULTS.keySet(), own.keySet(), shared.keySet())
                 .flatMap(Collection::stream)
                 .distinct()
                 .sorted()
@@ -199,11 +194,9 @@ record DescribedConfig(String name, String value, boolean readOnly, byte type, L
     }
 
     private static @Nullable String defaultOfBrokerSetting(String name) {
-        return SettingNames.RATES.contains(name)
-                ? Long.toString(Long.MAX_VALUE)
-                : SettingNames.topicKeyOf(name)
-                        .map(DescribedConfig::builtInDefaultOf)
-                        .orElse(null);
+        return SettingNames.topicKeyOf(name)
+                .map(DescribedConfig::builtInDefaultOf)
+                .orElse(null);
     }
 
     private static String docOfBrokerSetting(String name) {
