@@ -3,7 +3,9 @@ package io.flotilla.launcher;
 import io.flotilla.broker.Broker;
 import io.flotilla.broker.StartFailure;
 import io.flotilla.broker.config.ConfigException;
+import io.flotilla.broker.config.ConfigProblem;
 import io.flotilla.broker.config.DataPath;
+import io.flotilla.broker.config.InsecureListenerException;
 import io.flotilla.broker.config.PathValue;
 import io.flotilla.broker.embedded.EmbeddedCluster;
 import io.flotilla.broker.embedded.EmbeddedSettings;
@@ -14,9 +16,12 @@ import io.flotilla.cli.failure.Failure;
 import io.flotilla.cli.failure.Task;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -38,7 +43,12 @@ import picocli.CommandLine.Spec;
                     + " directory keeps all data."
         },
         footerHeading = "%nExamples:%n",
-        footer = {"  flotilla dev", "  flotilla dev --brokers 3", "  flotilla dev --data /tmp/try --port 19094"})
+        footer = {
+            "  flotilla dev",
+            "  flotilla dev --brokers 3",
+            "  flotilla dev --data /tmp/try --port 19094",
+            "  flotilla dev --set num.partitions=3"
+        })
 final class DevCommand implements Callable<Integer>, Task {
     private static final int BROKERS_MAX = 9;
     private static final int PORT_MAX = 65_000;
@@ -46,6 +56,13 @@ final class DevCommand implements Callable<Integer>, Task {
 
     /** Users who experiment with Kafka's tools expect a topic to be created on first use. */
     private static final Map<String, String> SETTINGS = Map.of("auto.create.topics.enable", "true");
+
+    /** Settings that follow from the other options. */
+    private static final Set<String> CHOSEN =
+            Set.of("node.id", "broker.id", "data.dir", "log.dirs", "log.dir", "cluster.seeds");
+
+    /** Settings that must differ between brokers. */
+    private static final Set<String> ADDRESSES = Set.of("listeners", "advertised.listeners");
 
     private final Terminal terminal;
 
@@ -72,6 +89,13 @@ final class DevCommand implements Callable<Integer>, Task {
                     + " A broker also uses its port + 1 for Raft, + 2 for HTTP, and - 2 for Kafka clients.")
     private int port;
 
+    @Option(
+            names = "--set",
+            paramLabel = "NAME=VALUE",
+            description = "A setting of every broker, for this run. With one broker, listeners and advertised.listeners"
+                    + " can name its Kafka listeners.")
+    private Map<String, String> overrides = new LinkedHashMap<>();
+
     DevCommand(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -89,9 +113,10 @@ final class DevCommand implements Callable<Integer>, Task {
         DevDirectory directory =
                 DevDirectory.open(data == null ? DevDirectory.defaultPath(System.getenv()) : resolveDataPath(data));
         int count = chooseBrokers(directory);
+        EmbeddedSettings settings = settingsFor(count, directory);
         terminal.err().println("starting " + count + (count == 1 ? " broker" : " brokers") + " in " + directory.path());
         long startNanos = System.nanoTime();
-        EmbeddedCluster cluster = start(new EmbeddedSettings(count, directory.path(), port, SETTINGS));
+        EmbeddedCluster cluster = start(settings);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(cluster), "stop"));
         directory.rememberBrokers(count);
         terminal.out().println("bootstrap: " + cluster.bootstrap());
@@ -105,6 +130,40 @@ final class DevCommand implements Callable<Integer>, Task {
         terminal.out().flush();
         new CountDownLatch(1).await(); // until the hook ends the process
         return ExitCode.OK.number();
+    }
+
+    private EmbeddedSettings settingsFor(int count, DevDirectory directory) throws IOException {
+        for (String name : overrides.keySet()) {
+            if (CHOSEN.contains(name)) {
+                throw usageError("--set " + name + ": it follows from --brokers, --data and --port; use those");
+            }
+            if (count > 1 && ADDRESSES.contains(name)) {
+                throw usageError("--set " + name + ": " + count + " brokers cannot share an address; use --port, or"
+                        + " one broker");
+            }
+        }
+        Map<String, String> merged = new HashMap<>(SETTINGS);
+        merged.putAll(overrides);
+        EmbeddedSettings settings = new EmbeddedSettings(count, directory.path(), port, merged);
+        if (!overrides.isEmpty()) {
+            validate(settings);
+        }
+        return settings;
+    }
+
+    private void validate(EmbeddedSettings settings) throws IOException {
+        try {
+            EmbeddedCluster.validate(settings).stream()
+                    .filter(warning -> overrides.keySet().stream().anyMatch(warning::contains))
+                    .forEach(warning -> terminal.err().println("warning: " + warning));
+        } catch (ConfigException wrong) {
+            throw invalid(wrong);
+        }
+    }
+
+    private CommandFailed invalid(ConfigException wrong) {
+        ConfigProblem first = wrong.problems().get(0);
+        return new CommandFailed(new Failure("cannot " + task(), first.why(), first.remedy(), ExitCode.USAGE));
     }
 
     /**
@@ -133,6 +192,8 @@ final class DevCommand implements Callable<Integer>, Task {
     private EmbeddedCluster start(EmbeddedSettings settings) {
         try {
             return EmbeddedCluster.start(settings);
+        } catch (InsecureListenerException open) {
+            throw invalid(open);
         } catch (ConfigException conflict) {
             throw failed(conflict, "another --data folder and another --port let two clusters run side by side");
         } catch (IOException | Error failure) {

@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 class FlotillaTest {
@@ -86,6 +88,27 @@ class FlotillaTest {
 
         assertThat(exitCode).isEqualTo(2);
         assertThat(err.toString(UTF_8)).contains("warning: --data " + data, "the cluster in " + data + " has 3");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "num.partitions=0, 1, from 1 to 10000",
+        "num.partition=3, 1, did you mean",
+        "node.id=7, 1, it follows from --brokers",
+        "listeners=KAFKA://127.0.0.1:1, 3, cannot share an address",
+        "listeners=KAFKA://0.0.0.0:1, 1, security=off",
+    })
+    void shouldRefuseAWrongSettingOfADevelopmentCluster(String setting, String brokers, String why, @TempDir Path data)
+            throws IOException {
+        assertThat(devOnATakenPort(data, "--brokers", brokers, "--set", setting))
+                .isEqualTo(2);
+        assertThat(err.toString(UTF_8)).contains(why);
+    }
+
+    @Test
+    void shouldWarnOfADevelopmentSettingWithoutEffect(@TempDir Path data) throws IOException {
+        assertThat(devOnATakenPort(data, "--set", "num.io.threads=8")).isEqualTo(1);
+        assertThat(err.toString(UTF_8)).contains("warning: num.io.threads has no effect");
     }
 
     /** A cluster that is not refused before fails there, rather than run until the test is killed. */

@@ -97,8 +97,7 @@ public final class Broker implements AutoCloseable {
         ByteBudget appendBudget = new ByteBudget(config.limits().appendInFlightBytesMax());
         KafkaListener listening = null;
         try {
-            listening = KafkaListener.listen(
-                    config.listeners().kafka(), config.kafkaLimits(), appendBudget, threads, security);
+            listening = KafkaListener.reserve(config, appendBudget, threads, security);
             this.kafka = listening;
             this.grpcListener = GrpcListener.listen(
                     config,
@@ -131,7 +130,7 @@ public final class Broker implements AutoCloseable {
 
     /**
      * Locks the data directory and opens the gRPC port. The broker then discovers or forms its cluster in the background, however
-     * long the other seeds take; see {@link #ready()}.
+     * long the other seeds take; see {@link #ready()}. Its Kafka ports refuse connections until then.
      *
      * @throws ConfigException if the data directory is in use or belongs to another node, or see
      *     {@link InsecureListenerException}
@@ -165,6 +164,7 @@ public final class Broker implements AutoCloseable {
             InsecureListenerException.check(
                             config, directory.identity().membership().isPresent())
                     .ifPresent(LOG::warn);
+            InsecureListenerException.protocolWarnings(config).forEach(LOG::warn);
             if (config.security().tls().isPresent()) {
                 directory.makePrivate();
             }
@@ -314,7 +314,7 @@ public final class Broker implements AutoCloseable {
         return config.advertised().grpc();
     }
 
-    /** Returns the advertised address of the Kafka listener, if one is configured. */
+    /** Returns the advertised address of the first Kafka listener, if one is configured. */
     public Optional<HostPort> kafka() {
         return config.advertised().kafka();
     }

@@ -18,6 +18,7 @@ import io.flotilla.broker.kafka.data.MetadataHandler;
 import io.flotilla.broker.kafka.data.OffsetForLeaderEpochHandler;
 import io.flotilla.broker.kafka.data.ProduceHandler;
 import io.flotilla.broker.kafka.data.ReplicaReportCache;
+import io.flotilla.broker.kafka.data.ReplicaSelector;
 import io.flotilla.broker.kafka.data.TopicCreator;
 import io.flotilla.broker.kafka.group.FindCoordinatorHandler;
 import io.flotilla.broker.kafka.group.admin.ConsumerGroupDescribeHandler;
@@ -35,6 +36,7 @@ import io.flotilla.broker.kafka.group.consumer.ConsumerGroupHeartbeatHandler;
 import io.flotilla.broker.kafka.group.consumer.ConsumerGroupMembers;
 import io.flotilla.broker.kafka.group.offsets.OffsetCommitHandler;
 import io.flotilla.broker.kafka.group.offsets.OffsetFetchHandler;
+import io.flotilla.broker.kafka.net.ClientListener;
 import io.flotilla.broker.kafka.net.KafkaLimits;
 import io.flotilla.broker.kafka.net.SocketServer;
 import io.flotilla.broker.kafka.sasl.SaslHandlers;
@@ -48,10 +50,6 @@ import io.flotilla.broker.produce.ByteBudget;
 import io.flotilla.broker.service.DataServices;
 import io.flotilla.broker.topic.TopicAdmin;
 import io.flotilla.manager.ClusterMetadata;
-import io.flotilla.metadata.BrokerRegistration;
-import io.flotilla.metadata.FeatureLevels;
-import io.flotilla.metadata.MetadataImage;
-import io.flotilla.protocol.address.HostPort;
 import io.flotilla.raftlog.partition.Partition.Listening;
 import io.flotilla.raftlog.partition.replica.PartitionHost;
 import io.flotilla.thirdparty.kafka.common.message.ConsumerGroupDescribeRequestData;
@@ -78,11 +76,12 @@ import io.flotilla.thirdparty.kafka.common.message.ProduceRequestData;
 import io.flotilla.thirdparty.kafka.common.message.SyncGroupRequestData;
 import java.io.IOException;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Kafka listener: connects the {@link SocketServer} to the request handlers. It is idle on a broker without a KAFKA port.
+ * The Kafka listener: connects the {@link SocketServer} to the request handlers. It is idle on a broker without a Kafka port.
  *
  * <p>Threading: every method may be called by any thread.
  */
@@ -109,21 +108,27 @@ final class KafkaListener implements AutoCloseable {
     }
 
     /**
-     * Binds the port, if one is configured. The caller owns the listener.
+     * Binds the ports, if any are configured. They refuse connections until {@link #open}. The caller owns the listener.
      *
      * @param budget limits the bytes of batches that were received and have no response yet
      */
-    static KafkaListener listen(
-            Optional<HostPort> address, KafkaLimits limits, ByteBudget budget, BrokerThreads threads, Security security)
+    static KafkaListener reserve(BrokerConfig config, ByteBudget budget, BrokerThreads threads, Security security)
             throws IOException {
+        KafkaLimits limits = config.kafkaLimits();
+        List<ClientListener> listeners = config.listeners().kafkaListeners();
         ByteBudget fetched = new ByteBudget(limits.fetchInFlightBytesMax());
-        Optional<SocketServer> port = address.isPresent()
-                ? Optional.of(SocketServer.listen(address.get(), limits, budget, fetched, threads.requests(), security))
-                : Optional.empty();
+        Optional<SocketServer> port = listeners.isEmpty()
+                ? Optional.empty()
+                : Optional.of(SocketServer.reserve(
+                        listeners, limits, config.sasl(), budget, fetched, threads.requests(), security));
         return new KafkaListener(port, limits, fetched, threads, security);
     }
 
-    /** Starts serving clients. */
+    /**
+     * Starts serving clients.
+     *
+     * @throws IOException if a port has been taken since {@link #reserve}
+     */
     void open(
             BrokerConfig config,
             BrokerMetadata metadata,
@@ -131,8 +136,10 @@ final class KafkaListener implements AutoCloseable {
             PeerClient peerClient,
             DataServices services,
             CoordinatorLookup groups,
-            ClientMetrics metrics) {
-        TopicAdmin topics = new TopicAdmin(metadata, config.topicDefaults(), Clock.systemUTC(), threads.requests());
+            ClientMetrics metrics)
+            throws IOException {
+        TopicAdmin topics = new TopicAdmin(
+                config.nodeId(), metadata, config.topicDefaults(), Clock.systemUTC(), threads.requests());
         Handlers handlers = new Handlers(metrics);
         addData(
                 handlers,
@@ -143,8 +150,7 @@ final class KafkaListener implements AutoCloseable {
                 topics,
                 new ReplicaReportCache(
                         new ReplicaSurvey(config.nodeId(), partitions, peerClient)::query, System::nanoTime));
-        AdminHandlers.addTopics(handlers, config, metadata, topics);
-        AdminHandlers.addCluster(handlers, config, metadata, partitions, peerClient);
+        AdminHandlers.add(handlers, config, metadata, topics, partitions, peerClient);
         AccessHandlers.add(handlers, security, metadata);
         SaslHandlers.add(handlers, security.mode());
         port.ifPresent(opened -> {
@@ -157,19 +163,11 @@ final class KafkaListener implements AutoCloseable {
                     ConsumerGroupHeartbeatRequestData.class,
                     new ConsumerGroupHeartbeatHandler(heartbeats, config.groups()));
             addGroupAdmin(handlers, new GroupReader(groups), heartbeats);
-            following = metadata.listen(image -> openIfAdvertised(image, config.nodeId(), opened, handlers));
-            openIfAdvertised(metadata.image(), config.nodeId(), opened, handlers);
         });
-    }
-
-    /** Accepts clients once the metadata has this broker's Kafka address. Before that they would find no broker. */
-    private static void openIfAdvertised(MetadataImage image, int self, SocketServer port, Handlers handlers) {
-        if (image.broker(self).flatMap(BrokerRegistration::kafka).isPresent()) {
-            port.open(handlers);
-        } else if (image.featureLevel() < FeatureLevels.SECOND) {
-            port.stayClosed("the cluster is at feature level " + image.featureLevel()
-                    + " and serves Kafka's clients from " + FeatureLevels.SECOND
-                    + " on; run 'flotilla cluster upgrade' once every broker has this release");
+        if (port.isPresent()) {
+            ListenerOpener opener = new ListenerOpener(config, port.get(), handlers);
+            following = metadata.listen(opener::onImage);
+            opener.open(metadata.image());
         }
     }
 
@@ -201,6 +199,7 @@ final class KafkaListener implements AutoCloseable {
                         new FetchHandler(
                                 metadata,
                                 services.fetch(),
+                                new ReplicaSelector(config.nodeId(), config.rackAwareReads(), metadata, reports),
                                 fetched,
                                 limits.fetchBytesMax(),
                                 threads.timer(),

@@ -1,6 +1,8 @@
 package io.flotilla.broker;
 
 import io.flotilla.broker.config.BrokerConfig;
+import io.flotilla.broker.kafka.ListenerName;
+import io.flotilla.broker.kafka.net.ClientListener;
 import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.metadata.Endpoint;
 import io.flotilla.metadata.FeatureLevels;
@@ -10,11 +12,14 @@ import io.flotilla.metadata.Outcome;
 import io.flotilla.protocol.address.HostPort;
 import io.flotilla.protocol.error.LogException;
 import java.io.IOException;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,7 +56,16 @@ final class Registration {
                 nowMillis,
                 replicasMax,
                 FeatureLevels.SUPPORTED,
-                config.advertised().kafka().map(Registration::endpoint));
+                config.advertised().kafka().map(Registration::endpoint),
+                byName(config.advertised().kafkaListeners()));
+    }
+
+    /** A broker whose only listener is KAFKA needs no names, so its registration is the same at every feature level. */
+    private static Map<String, Endpoint> byName(List<ClientListener> listeners) {
+        return listeners.stream().allMatch(listener -> listener.name().equals(ListenerName.DEFAULT.value()))
+                ? Map.of()
+                : listeners.stream()
+                        .collect(Collectors.toMap(ClientListener::name, listener -> endpoint(listener.address())));
     }
 
     private static Endpoint endpoint(HostPort address) {
@@ -87,19 +101,21 @@ final class Registration {
         throw new InterruptedException("the broker was stopped before it was registered");
     }
 
-    /** Registers again with the Kafka address once the cluster reaches a feature level that stores it. */
+    /** Registers again with the Kafka addresses once the cluster reaches a feature level that stores them. */
     void onImage(MetadataImage image) {
         // This must not bring back a broker that was removed from the cluster.
         boolean isMissing = image.broker(command.id())
                 .filter(known -> known.directoryId().equals(command.directoryId()))
-                .filter(known -> !known.kafka().equals(command.kafka()))
+                .filter(known -> !known.kafka().equals(command.kafka())
+                        || (image.featureLevel() >= FeatureLevels.FIFTH
+                                && !known.kafkaListeners().equals(command.kafkaListeners())))
                 .isPresent();
         if (isMissing && image.featureLevel() >= FeatureLevels.SECOND && updating.compareAndSet(false, true)) {
             var unused = metadata.submit(command).whenComplete((outcome, failure) -> {
                 updating.set(false);
-                if (failure != null) { // an idle cluster may send no image to trigger a retry
-                    var unusedRetry = timer.schedule(() -> onImage(metadata.image()), RETRY_SECONDS, TimeUnit.SECONDS);
-                }
+                // It may have failed, or the level may have risen again meanwhile. An idle cluster sends no further
+                // image.
+                var unusedCheck = timer.schedule(() -> onImage(metadata.image()), RETRY_SECONDS, TimeUnit.SECONDS);
             });
         }
     }

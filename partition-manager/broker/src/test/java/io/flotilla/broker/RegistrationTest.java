@@ -77,6 +77,25 @@ class RegistrationTest {
     }
 
     @Test
+    void shouldRegisterFurtherListenersFromTheFifthFeatureLevel() throws Exception {
+        BrokerConfig config = BrokerConfig.of(Map.of(
+                "node.id", "2",
+                "data.dir", "/nowhere",
+                "listeners", "GRPC://h:9094,INTERNAL://h:9095,KAFKA://h:9092,PLAINTEXT://h:9093",
+                "cluster.seeds", "2@h:9094"));
+        Registration several = new Registration(config, "d2", 0, metadata, 0, timer);
+        upgrade();
+        several.register(new CountDownLatch(1), () -> {});
+        assertThat(metadata.image().broker(2).orElseThrow().kafkaListeners()).isEmpty();
+
+        var unused = metadata.submit(new RaiseFeatureLevel(FeatureLevels.FIFTH));
+        several.onImage(metadata.image());
+
+        assertThat(metadata.image().broker(2).orElseThrow().kafkaListeners())
+                .isEqualTo(Map.of("KAFKA", new Endpoint("h", 9092), "PLAINTEXT", new Endpoint("h", 9093)));
+    }
+
+    @Test
     void shouldTellItOnce() {
         upgrade();
         registration.onImage(metadata.image());

@@ -3,6 +3,7 @@ package io.flotilla.broker.config;
 import io.flotilla.broker.access.SecuritySettings;
 import io.flotilla.broker.group.GroupSettings;
 import io.flotilla.broker.kafka.net.KafkaLimits;
+import io.flotilla.broker.kafka.sasl.SaslSettings;
 import io.flotilla.manager.LeaderReconcilerSettings;
 import io.flotilla.manager.controller.ControllerSettings;
 import io.flotilla.protocol.address.HostPort;
@@ -19,7 +20,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * The validated configuration of one broker. {@link BrokerKeys} documents the settings.
@@ -51,6 +51,7 @@ public record BrokerConfig(
         RaftSettings.Transport.Kind raftTransport,
         Optional<TlsFiles> raftTls,
         SecuritySettings security,
+        SaslSettings sasl,
         CatchUp catchUp,
         Duration retentionCheckInterval,
         Duration cleanupInterval,
@@ -167,7 +168,7 @@ public record BrokerConfig(
      * @throws ConfigException if a key is unknown or a value is invalid
      */
     public static BrokerConfig of(Map<String, String> settings) {
-        return ConfigSources.ofProgram(settings);
+        return ConfigSources.load(settings).config();
     }
 
     /**
@@ -187,6 +188,7 @@ public record BrokerConfig(
                         BrokerConfig::raftTimeouts,
                         BrokerConfig::raftTls,
                         BrokerConfig::security,
+                        BrokerConfig::sasl,
                         BrokerConfig::control,
                         GroupKeys::of));
         return new BrokerConfig(
@@ -204,6 +206,7 @@ public record BrokerConfig(
                 raftTransport(settings),
                 raftTls(settings),
                 security(settings),
+                sasl(settings),
                 catchUp(settings),
                 Duration.ofMillis(settings.number(BrokerKeys.RETENTION_CHECK_INTERVAL)),
                 CleanupKeys.interval(settings),
@@ -227,7 +230,11 @@ public record BrokerConfig(
     }
 
     private static Listeners listeners(Settings settings) {
-        return settings.parsed(BrokerKeys.LISTENERS, Listeners::parse);
+        return settings.parsed(BrokerKeys.LISTENERS, text -> Listeners.parse(text, protocols(settings)));
+    }
+
+    private static Map<String, String> protocols(Settings settings) {
+        return KafkaListenerEntry.protocols(settings.values().get(BrokerKeys.PROTOCOL_MAP));
     }
 
     private static SeedList seeds(Settings settings) {
@@ -237,7 +244,7 @@ public record BrokerConfig(
     private static Listeners advertised(Settings settings) {
         Optional<Listeners> advertised = settings.parsed(
                 BrokerKeys.ADVERTISED_LISTENERS,
-                text -> text.isEmpty() ? Optional.empty() : Optional.of(Listeners.parse(text)));
+                text -> text.isEmpty() ? Optional.empty() : Optional.of(Listeners.parse(text, protocols(settings))));
         if (advertised.isEmpty()) {
             return listeners(settings).reachable();
         }
@@ -246,19 +253,12 @@ public record BrokerConfig(
             throw settings.invalid(
                     BrokerKeys.ADVERTISED_LISTENERS, "HTTP is not advertised; leave it out here, 'listeners' opens it");
         }
-        if (shown.grpc().isWildcard()
-                || shown.internal().isWildcard()
-                || shown.kafka().filter(HostPort::isWildcard).isPresent()) {
+        if (shown.all().stream().anyMatch(HostPort::isWildcard)) {
             throw settings.invalid(
                     BrokerKeys.ADVERTISED_LISTENERS, "others cannot reach 'every address'; name this machine");
         }
         Listeners bound = listeners(settings);
-        if (shown.kafka().isPresent() && bound.kafka().isEmpty()) {
-            throw settings.invalid(
-                    BrokerKeys.ADVERTISED_LISTENERS,
-                    "'listeners' opens no port named KAFKA; add it there, or leave it out");
-        }
-        return shown.advertisedFor(bound);
+        return settings.parsed(BrokerKeys.ADVERTISED_LISTENERS, text -> shown.advertisedFor(bound));
     }
 
     private static Optional<TlsFiles> raftTls(Settings settings) {
@@ -267,6 +267,10 @@ public record BrokerConfig(
 
     private static SecuritySettings security(Settings settings) {
         return SecurityKeys.of(settings, listeners(settings), advertised(settings), raftTransport(settings));
+    }
+
+    private static SaslSettings sasl(Settings settings) {
+        return SecurityKeys.sasl(settings, listeners(settings));
     }
 
     private static Control control(Settings settings) {
@@ -324,23 +328,6 @@ public record BrokerConfig(
                         key.type(),
                         key.doc()))
                 .toList();
-    }
-
-    /** Returns the topic defaults by the names of the broker's settings. */
-    public Map<String, String> topicDefaultsByName() {
-        Map<ConfigKey, Object> values = Map.of(
-                BrokerKeys.NUM_PARTITIONS, topicDefaults.partitionCount(),
-                BrokerKeys.REPLICATION_FACTOR, topicDefaults.replicationFactor(),
-                BrokerKeys.AUTO_CREATE_TOPICS, autoCreateTopics,
-                BrokerKeys.MESSAGE_MAX_BYTES, topicDefaults.partition().batchBytesMax(),
-                BrokerKeys.SEGMENT_BYTES, topicDefaults.partition().segmentBytesMax(),
-                BrokerKeys.RETENTION_MS, topicDefaults.retention().retentionMillis(),
-                BrokerKeys.RETENTION_BYTES, topicDefaults.retention().retentionBytes(),
-                BrokerKeys.DELETE_GRACE, topicDefaults.deleteGrace().toMillis());
-        return values.entrySet().stream()
-                .collect(
-                        Collectors.toUnmodifiableMap(setting -> setting.getKey().name(), setting -> setting.getValue()
-                                .toString()));
     }
 
     private static Limits limits(Settings settings) {

@@ -34,13 +34,19 @@ public final class BrokerKeys {
             "listeners",
             "GRPC://0.0.0.0:9094,INTERNAL://0.0.0.0:9095",
             "The addresses to bind: GRPC for clients and brokers, and INTERNAL for Raft. Optional are KAFKA for"
-                    + " Kafka clients (KAFKA://0.0.0.0:9092), and HTTP or HTTPS for metrics and health checks"
-                    + " (HTTP://127.0.0.1:9096).");
+                    + " Kafka clients (KAFKA://0.0.0.0:9092), further Kafka listeners under other names, and HTTP or"
+                    + " HTTPS for metrics and health checks (HTTP://127.0.0.1:9096).");
     static final ConfigKey ADVERTISED_LISTENERS = text(
             "advertised.listeners",
             "",
-            "The addresses that clients and other brokers use for GRPC, INTERNAL and KAFKA. The default is"
-                    + " 'listeners', with this machine's name in place of a wildcard address.");
+            "The addresses that clients and other brokers use for GRPC, INTERNAL and each Kafka listener. The"
+                    + " default is 'listeners', with this machine's name in place of a wildcard address.");
+    static final ConfigKey PROTOCOL_MAP = text(
+            "listener.security.protocol.map",
+            "",
+            "The security protocol of each Kafka listener, as in HOST:PLAINTEXT,OUTSIDE:SASL_SSL. The protocols are"
+                    + " PLAINTEXT, SSL, SASL_PLAINTEXT and SASL_SSL. KAFKA and a listener that is named after its"
+                    + " protocol need no entry.");
     static final ConfigKey SEEDS = text(
             "cluster.seeds",
             null,
@@ -182,14 +188,14 @@ public final class BrokerKeys {
             1,
             Integer.MAX_VALUE,
             "10000",
-            "The maximum number of Kafka connections, capped at half the limit on open files. Further connections"
-                    + " are closed.");
+            "The maximum number of Kafka connections over all listeners, capped at half the limit on open files."
+                    + " Further connections wait.");
     static final ConfigKey KAFKA_CONNECTIONS_PER_IP = integer(
             "max.connections.per.ip",
             1,
             Integer.MAX_VALUE,
             Integer.toString(Integer.MAX_VALUE),
-            "The maximum number of Kafka connections from one IP address.");
+            "The maximum number of Kafka connections from one IP address. Further connections are closed.");
     static final ConfigKey KAFKA_IDLE = integer(
             "connections.max.idle.ms",
             -1,
@@ -352,6 +358,7 @@ public final class BrokerKeys {
                             RACK,
                             LISTENERS,
                             ADVERTISED_LISTENERS,
+                            PROTOCOL_MAP,
                             SEEDS,
                             NUM_PARTITIONS,
                             REPLICATION_FACTOR,

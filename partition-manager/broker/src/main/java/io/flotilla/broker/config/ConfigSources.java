@@ -13,7 +13,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Merges settings: a flag overrides the environment, and the environment overrides the file.
+ * Merges settings: a flag overrides the environment, and the environment overrides the file. In the environment,
+ * {@link KafkaVariables} override Flotilla's own, which a container image may set as defaults.
  *
  * <p>An unknown key is an error in flags and in the file. In the environment it is only a warning, because orchestrators add
  * their own variables (a Kubernetes service named {@code flotilla} yields {@code FLOTILLA_SERVICE_HOST}).
@@ -63,21 +64,24 @@ public final class ConfigSources {
      * @throws ConfigException with all problems, if the file cannot be read, a key is unknown or a value is invalid
      */
     public static Loaded load(Optional<Path> file, Map<String, String> environment, Map<String, String> flags) {
-        ConfigSources sources = gather(file, environment, flags, Source.SHELL);
-        BrokerConfig config = sources.config();
-        sources.warnOfRetention();
-        sources.warnOfReplicaSelector();
-        sources.warnOfFewerCopies(config.topicDefaults().replicationFactor());
-        return new Loaded(config, sources.warnings);
+        return gather(file, environment, flags, Source.SHELL).loaded();
     }
 
-    /** @throws ConfigException with all problems, if a key is unknown or a value is invalid */
-    static BrokerConfig ofProgram(Map<String, String> settings) {
-        return gather(Optional.empty(), Map.of(), settings, Source.PROGRAM).config();
+    /**
+     * Loads the settings of a program, whose values are taken literally.
+     *
+     * @throws ConfigException with all problems, if a key is unknown or a value is invalid
+     */
+    public static Loaded load(Map<String, String> settings) {
+        return gather(Optional.empty(), Map.of(), settings, Source.PROGRAM).loaded();
     }
 
-    private BrokerConfig config() {
-        return BrokerConfig.from(new Settings(settings), problems);
+    private Loaded loaded() {
+        BrokerConfig config = BrokerConfig.from(new Settings(settings), problems);
+        warnOfRetention();
+        warnOfReplicaSelector();
+        warnOfFewerCopies(config.topicDefaults().replicationFactor());
+        return new Loaded(config, warnings);
     }
 
     /**
@@ -95,18 +99,30 @@ public final class ConfigSources {
         ConfigSources sources = new ConfigSources(environment);
         file.ifPresent(path -> sources.add(ConfigFile.read(path, sources.problems)));
         sources.add(sources.variables());
-        sources.add(flags.entrySet().stream()
+        List<RawSetting> flagged = flags.entrySet().stream()
                 .map(flag -> new RawSetting(SettingValue.trim(flag.getKey()), flag.getValue(), ofFlags, "--set"))
-                .toList());
+                .toList();
+        KafkaVariables variables = KafkaVariables.read(
+                environment,
+                sources.settings.containsKey(BrokerKeys.NODE_ID)
+                        || flagged.stream().anyMatch(flag -> KafkaVariables.isNodeId(flag.name())),
+                sources.settings.get(BrokerKeys.LISTENERS),
+                sources.warnings);
+        sources.add(variables.settings());
+        sources.add(flagged);
+        if (variables.areUsed()) {
+            ConfigKey creation = BrokerKeys.AUTO_CREATE_TOPICS;
+            sources.settings.putIfAbsent(creation, new Setting(creation.name(), "true", "Kafka's default"));
+        }
         sources.checkKafkaSettings();
         KafkaSettings.CAPPED.forEach(key -> sources.settings.computeIfPresent(key, sources::capped));
+        sources.settings.replaceAll((key, setting) -> key.type().isPath() ? sources.path(key, setting) : setting);
+        sources.settings.computeIfPresent(BrokerKeys.DATA_DIR, (key, setting) -> DataPath.withDataHint(setting));
         try {
-            KafkaAddresses.convert(sources.settings, sources.kafka, sources.warnings);
+            KafkaAddresses.convert(sources.settings, sources.kafka, variables, sources.warnings);
         } catch (ConfigException nameless) {
             sources.problems.addAll(nameless.problems());
         }
-        sources.settings.replaceAll((key, setting) -> key.type().isPath() ? sources.path(key, setting) : setting);
-        sources.settings.computeIfPresent(BrokerKeys.DATA_DIR, (key, setting) -> DataPath.withDataHint(setting));
         return sources;
     }
 

@@ -1,5 +1,6 @@
 package io.flotilla.broker.config;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -79,6 +80,16 @@ public record DataPath(Path path, Optional<String> warning) {
 
     private static Path absolute(Path path) {
         return path.toAbsolutePath().normalize();
+    }
+
+    /** Returns whether a data directory belongs to a cluster that was formed with a voter on this Raft port. */
+    static boolean hasVoterAt(String directory, int raftPort) {
+        try {
+            return Files.readAllLines(Path.of(directory, IDENTITY)).stream()
+                    .anyMatch(line -> line.matches("metadata\\.voters=.*:" + raftPort + "(,.*)?"));
+        } catch (IOException | InvalidPathException noneOrReportedWhenOpened) {
+            return false;
+        }
     }
 
     private static boolean hasBroker(Path directory) {

@@ -1,9 +1,12 @@
 package io.flotilla.broker.config;
 
 import io.flotilla.broker.access.SecurityMode;
+import io.flotilla.broker.kafka.net.ClientListener;
+import io.flotilla.broker.kafka.net.ListenerProtocol;
 import io.flotilla.protocol.address.HostPort;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -50,6 +53,27 @@ public final class InsecureListenerException extends ConfigException {
             return Optional.of("'security' is not set, so " + why + "; " + REMEDY);
         }
         throw new InsecureListenerException("'security' is not set, and " + why);
+    }
+
+    /** Returns a warning for each Kafka listener that protects less, or admits fewer clients, than its protocol suggests. */
+    public static List<String> protocolWarnings(BrokerConfig config) {
+        List<String> warnings = new ArrayList<>();
+        for (ClientListener listener : config.listeners().kafkaListeners()) {
+            String named = "the listener " + listener.name() + " at " + listener.address();
+            if (listener.protocol() == ListenerProtocol.SASL_PLAINTEXT) {
+                boolean plain = config.sasl().mechanisms().contains("PLAIN");
+                warnings.add(named + " uses SASL_PLAINTEXT: whoever is on the network path can read and change records"
+                        + " and requests, take over a connection after its login, "
+                        + (plain ? "read the passwords of clients that use PLAIN, " : "")
+                        + "and guess SCRAM passwords offline; use SASL_SSL unless you trust that network");
+            } else if (listener.protocol() == ListenerProtocol.DETECTED
+                    && config.security().mode() == SecurityMode.REQUIRED
+                    && !listener.name().equals(Listeners.KAFKA)) {
+                warnings.add(named + " has the protocol PLAINTEXT, but with security=required its clients need TLS and"
+                        + " a login; give it the protocol SASL_SSL, SSL or SASL_PLAINTEXT");
+            }
+        }
+        return warnings;
     }
 
     /** Returns whether only this machine can reach an address. An unresolvable name passes, and fails later when it is bound. */

@@ -1,45 +1,45 @@
 package io.flotilla.broker.config;
 
+import io.flotilla.broker.kafka.net.ClientListener;
+import io.flotilla.protocol.address.HostPort;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.StringJoiner;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts the addresses in a Kafka configuration file into Flotilla's. Kafka clients keep their address, and the gRPC and Raft
- * ports are added on the same host. Every conversion is logged, because the cluster forms from the result.
+ * Converts the addresses in a Kafka configuration into Flotilla's. Kafka clients keep their listeners, and the gRPC and Raft
+ * ports are added on the host of the inter-broker listener. Every conversion is logged, because the cluster forms from the result.
  */
 final class KafkaAddresses {
-    private static final Pattern THIS_MACHINE = Pattern.compile("localhost|127\\..*|\\[?::1]?");
-
-    /** The settings by which a Kafka broker finds the metadata, most informative first. */
-    private static final List<String> METADATA =
-            List.of("controller.quorum.voters", "controller.quorum.bootstrap.servers", "zookeeper.connect");
-
     private static final int GRPC_PORT = 9094;
 
-    /** Used if Kafka's listener occupies one of this broker's default ports. */
-    private static final int OTHER_GRPC_PORT = 9194;
-
-    private static final Set<String> OWN_PORTS = Set.of(Integer.toString(GRPC_PORT), Integer.toString(GRPC_PORT + 1));
+    /** How far the gRPC and Raft ports move if a Kafka listener has one of them. */
+    private static final int PORT_STEP = 100;
 
     private final Map<ConfigKey, Setting> settings;
     private final Map<String, Setting> kafka;
+    private final KafkaVariables variables;
     private final List<String> notes;
+    private final Optional<KafkaSeeds> seeds;
 
-    /** The name of the Kafka listener that this broker opens. */
-    private Optional<String> opened = Optional.empty();
+    /** The names that the converted listeners have in Kafka's configuration. */
+    private final Map<String, String> originalNames = new HashMap<>();
 
-    private KafkaAddresses(Map<ConfigKey, Setting> settings, Map<String, Setting> kafka, List<String> notes) {
+    private KafkaAddresses(
+            Map<ConfigKey, Setting> settings,
+            Map<String, Setting> kafka,
+            KafkaVariables variables,
+            List<String> notes) {
         this.settings = settings;
         this.kafka = kafka;
+        this.variables = variables;
         this.notes = notes;
+        this.seeds = KafkaSeeds.of(settings, kafka);
     }
 
     /**
@@ -47,205 +47,229 @@ final class KafkaAddresses {
      * @param kafka settings that only Kafka has, by name
      * @param notes receives messages for the operator
      */
-    static void convert(Map<ConfigKey, Setting> settings, Map<String, Setting> kafka, List<String> notes) {
-        KafkaAddresses addresses = new KafkaAddresses(settings, kafka, notes);
+    static void convert(
+            Map<ConfigKey, Setting> settings,
+            Map<String, Setting> kafka,
+            KafkaVariables variables,
+            List<String> notes) {
+        KafkaAddresses addresses = new KafkaAddresses(settings, kafka, variables, notes);
         addresses.convertListeners();
-        addresses.convertAdvertised();
-        if (!settings.containsKey(BrokerKeys.SEEDS)) {
-            METADATA.stream()
-                    .filter(name -> !KafkaListenerEntry.listValue(kafka, name).isEmpty())
-                    .findFirst()
-                    .ifPresent(name -> addresses.findSeeds(Objects.requireNonNull(kafka.get(name))));
-        }
+        addresses.listeners(BrokerKeys.LISTENERS).ifPresent(bound -> {
+            addresses.convertAdvertised(bound);
+            addresses.seeds.ifPresent(derived -> addresses.deriveSeeds(derived, bound));
+        });
     }
 
     private void convertListeners() {
         Setting written = listenersWritten();
-        Optional<List<KafkaListenerEntry>> listeners = listenersOf(written);
-        if (written == null || listeners.isEmpty()) {
+        Optional<List<KafkaListenerEntry>> entries = entriesOf(written);
+        if (written == null || entries.isEmpty()) {
             return;
         }
-        Optional<KafkaListenerEntry> first = listeners.get().stream().findFirst();
-        String converted = converted(first);
-        Optional<KafkaListenerEntry> secured = listeners.get().stream()
-                .filter(listener -> !listener.protocol().equals("PLAINTEXT"))
-                .findFirst();
-        if (secured.isPresent()) {
-            settings.put(
-                    BrokerKeys.LISTENERS,
-                    written.unusable(
-                            secured.get().name()
-                                    + " has clients prove who they are or encrypts, which the setting security decides here",
-                            "set security=required with tls.*, or off if that will do, and write listeners="
-                                    + converted));
-            return;
+        int grpcPort = grpcPort(entries.get());
+        List<KafkaListenerEntry> opened = new ArrayList<>();
+        for (KafkaListenerEntry entry : entries.get()) {
+            if (opened.isEmpty() || !occupies(entry, grpcPort)) {
+                opened.add(entry);
+            } else {
+                notes.add("not opened: " + entry.name() + ", since GRPC and INTERNAL have the ports " + grpcPort
+                        + " and " + (grpcPort + 1) + "; give it another port, or name other ports in cluster.seeds"
+                        + " before the cluster is formed");
+            }
         }
-        opened = first.map(KafkaListenerEntry::name);
+        StringJoiner converted =
+                ownListeners(opened.isEmpty() ? "0.0.0.0" : boundHost(opened.get(0)), grpcPort, grpcPort + 1);
+        for (KafkaListenerEntry entry : opened) {
+            converted.add(rename(entry, opened) + "://" + boundHost(entry) + ":" + entry.port());
+        }
+        variables.httpListeners().forEach(converted::add);
         settings.put(
                 BrokerKeys.LISTENERS,
-                new Setting("listeners", converted, "from " + written.value() + ", " + written.origin()));
+                new Setting("listeners", converted.toString(), "from " + written.value() + ", " + written.origin()));
         notes.add("listeners are " + converted + " in place of " + written.value() + " (" + written.origin()
-                + "): clients of Kafka connect to KAFKA, those of Flotilla to GRPC");
-        if (listeners.get().size() > 1) {
-            String others = listeners.get().stream()
-                    .skip(1)
-                    .map(KafkaListenerEntry::name)
-                    .collect(Collectors.joining(", "));
-            notes.add("not opened: " + others + ", since a broker has one address for clients of Kafka, here that of "
-                    + listeners.get().get(0).name());
-        }
+                + "): clients of Kafka connect to "
+                + (originalNames.containsKey(Listeners.KAFKA) && opened.size() == 1 ? "KAFKA" : "their own listeners")
+                + ", those of Flotilla to GRPC");
     }
 
-    /** Kafka listens on port 9092 by default. */
+    /** Kafka listens on port 9092 by default, which cannot serve several advertised listeners. */
     private @Nullable Setting listenersWritten() {
         Setting written = settings.get(BrokerKeys.LISTENERS);
-        return written == null
-                        && listenersOf(settings.get(BrokerKeys.ADVERTISED_LISTENERS))
-                                .isPresent()
-                ? new Setting("listeners", "PLAINTEXT://:9092", "Kafka's default")
-                : written;
+        Setting advertised = settings.get(BrokerKeys.ADVERTISED_LISTENERS);
+        Optional<List<KafkaListenerEntry>> shown = entriesOf(advertised);
+        if (written != null || advertised == null || shown.isEmpty()) {
+            return written;
+        }
+        return shown.get().size() > 1
+                ? new Setting("listeners", KafkaListenerEntry.boundFor(advertised.value()), "the advertised ports")
+                : new Setting("listeners", "PLAINTEXT://:9092", "Kafka's default");
     }
 
-    /** Returns a value for {@code listeners} with this broker's own ports next to the Kafka port. */
-    private static String converted(Optional<KafkaListenerEntry> kafka) {
-        String host = kafka.map(KafkaListenerEntry::host)
-                .filter(Predicate.not(String::isEmpty))
-                .orElse("0.0.0.0");
-        Optional<String> port = kafka.map(KafkaListenerEntry::port);
-        int grpcPort = port.filter(OWN_PORTS::contains).isPresent() ? OTHER_GRPC_PORT : GRPC_PORT;
-        return text(host, grpcPort, grpcPort + 1, port);
+    /**
+     * Chooses the gRPC port; the Raft port is the next one. Both are part of the cluster's data and of the other brokers' seeds,
+     * so they give way to a further Kafka listener only if nothing depends on them yet.
+     */
+    private int grpcPort(List<KafkaListenerEntry> entries) {
+        Optional<Integer> ofSeed = ownSeedPort();
+        if (ofSeed.isPresent()) {
+            return ofSeed.get();
+        }
+        // The brokers of one Compose file often differ in their Kafka ports, and 9094 is a common one.
+        boolean moves = (!entries.isEmpty() && occupies(entries.get(0), GRPC_PORT))
+                || (variables.areUsed() && seeds.filter(KafkaSeeds::isOfSeveral).isPresent());
+        int port = moves ? GRPC_PORT + PORT_STEP : GRPC_PORT;
+        Setting directory = settings.get(BrokerKeys.DATA_DIR);
+        if (seeds.filter(KafkaSeeds::isAlone).isEmpty()
+                || (directory != null && DataPath.hasVoterAt(directory.value(), port + 1))) {
+            return port;
+        }
+        while (isOccupied(entries, port)) {
+            port += PORT_STEP;
+        }
+        return port;
     }
 
-    /** Advertises the address that Kafka would advertise for the opened listener. */
-    private void convertAdvertised() {
+    /** Empty if the advertised address is given apart from the bound one, since the seeds then do not name the bound port. */
+    private Optional<Integer> ownSeedPort() {
+        Setting node = settings.get(BrokerKeys.NODE_ID);
+        if (node == null || listeners(BrokerKeys.ADVERTISED_LISTENERS).isPresent()) {
+            return Optional.empty();
+        }
+        return parsed(BrokerKeys.SEEDS, text -> SeedList.parse(text).find(Integer.parseInt(node.value())))
+                .flatMap(seed -> seed)
+                .map(seed -> seed.grpc().port());
+    }
+
+    private static boolean isOccupied(List<KafkaListenerEntry> entries, int grpcPort) {
+        return entries.stream().anyMatch(entry -> occupies(entry, grpcPort));
+    }
+
+    private static boolean occupies(KafkaListenerEntry entry, int grpcPort) {
+        return entry.port() == grpcPort || entry.port() == grpcPort + 1;
+    }
+
+    private static String boundHost(KafkaListenerEntry entry) {
+        return entry.host().isEmpty() ? "0.0.0.0" : entry.host();
+    }
+
+    /** A single PLAINTEXT listener becomes KAFKA. A name with another meaning here, mostly INTERNAL, gets a prefix. */
+    private String rename(KafkaListenerEntry entry, List<KafkaListenerEntry> opened) {
+        String name = entry.name();
+        if (opened.size() == 1 && entry.protocol().equals(KafkaListenerEntry.PLAINTEXT)) {
+            name = Listeners.KAFKA;
+        } else if (Listeners.OWN_NAMES.contains(name) || (name.equals(Listeners.KAFKA) && opened.indexOf(entry) > 0)) {
+            name = Listeners.KAFKA + "_" + name;
+        }
+        originalNames.put(name, entry.name());
+        String mapped =
+                protocols().getOrDefault(name, name.equals(Listeners.KAFKA) ? KafkaListenerEntry.PLAINTEXT : "");
+        Setting map = settings.get(BrokerKeys.PROTOCOL_MAP);
+        if (map != null && !mapped.equals(entry.protocol())) {
+            settings.put(BrokerKeys.PROTOCOL_MAP, map.with(map.value() + "," + name + ":" + entry.protocol()));
+        }
+        return name;
+    }
+
+    /** Advertises the addresses that Kafka would advertise for the opened listeners. */
+    private void convertAdvertised(Listeners bound) {
         Setting written = settings.get(BrokerKeys.ADVERTISED_LISTENERS);
-        Optional<List<KafkaListenerEntry>> listeners = listenersOf(written);
-        Optional<Listeners> bound = bound();
-        if (written == null || listeners.isEmpty() || bound.isEmpty()) {
+        Optional<List<KafkaListenerEntry>> entries = entriesOf(written);
+        if (written == null || entries.isEmpty()) {
             return;
         }
-        Optional<KafkaListenerEntry> shown = listeners.get().stream()
-                .filter(listener -> opened.filter(listener.name()::equals).isPresent())
+        List<ClientListener> opened = bound.kafkaListeners();
+        Optional<KafkaListenerEntry> first = opened.stream()
                 .findFirst()
-                .or(() -> listeners.get().stream().findFirst())
-                .filter(listener -> !listener.host().isEmpty());
-        if (shown.isEmpty()) {
+                .flatMap(listener -> entryFor(listener, entries.get()))
+                .or(() -> entries.get().stream().findFirst());
+        Optional<String> firstHost = first.map(KafkaListenerEntry::host).filter(host -> !host.isEmpty());
+        if (firstHost.isEmpty() && opened.size() <= 1) {
             settings.remove(BrokerKeys.ADVERTISED_LISTENERS);
             return;
         }
-        advertise(
-                shown.get().host(),
-                bound.get(),
-                bound.get().kafka().map(open -> shown.get().port()),
-                "from " + written.value() + ", " + written.origin());
-    }
-
-    private void advertise(String host, Listeners bound, Optional<String> kafkaPort, String origin) {
+        String host = firstHost
+                .or(() -> seeds.flatMap(KafkaSeeds::ownHost))
+                .orElseGet(() -> withoutPort(bound.reachable().grpc()));
+        StringJoiner converted =
+                ownListeners(host, bound.grpc().port(), bound.internal().port());
+        List<KafkaListenerEntry> unused = new ArrayList<>(entries.get());
+        for (ClientListener listener : opened) {
+            (opened.size() == 1 ? first : entryFor(listener, entries.get())).ifPresent(entry -> {
+                converted.add(
+                        listener.name() + "://" + (entry.host().isEmpty() ? host : entry.host()) + ":" + entry.port());
+                unused.remove(entry);
+            });
+        }
+        if (!opened.isEmpty()) {
+            unused.forEach(entry ->
+                    notes.add("not advertised: " + entry.name() + ", since 'listeners' opens no port of that name"));
+        }
         settings.put(
                 BrokerKeys.ADVERTISED_LISTENERS,
                 new Setting(
                         "advertised.listeners",
-                        text(host, bound.grpc().port(), bound.internal().port(), kafkaPort),
-                        origin));
+                        converted.toString(),
+                        "from " + written.value() + ", " + written.origin()));
     }
 
-    private static String text(String host, int grpcPort, int internalPort, Optional<String> kafkaPort) {
-        return "GRPC://" + host + ":" + grpcPort + ",INTERNAL://" + host + ":" + internalPort
-                + kafkaPort.map(port -> ",KAFKA://" + host + ":" + port).orElse("");
+    private Optional<KafkaListenerEntry> entryFor(ClientListener listener, List<KafkaListenerEntry> entries) {
+        String name = originalNames.getOrDefault(listener.name(), listener.name());
+        return entries.stream().filter(entry -> entry.name().equals(name)).findFirst();
     }
 
-    private Optional<List<KafkaListenerEntry>> listenersOf(@Nullable Setting setting) {
-        return setting == null ? Optional.empty() : KafkaListenerEntry.parse(setting.value(), kafka);
+    /** Returns the host as it is written in an address: an IPv6 address has brackets. */
+    private static String withoutPort(HostPort address) {
+        String text = address.toString();
+        return text.substring(0, text.lastIndexOf(':'));
     }
 
-    /** Empty if the value is invalid, which is reported when the setting itself is read. */
-    private Optional<Listeners> bound() {
-        return parsed(BrokerKeys.LISTENERS);
+    private static StringJoiner ownListeners(String host, int grpcPort, int internalPort) {
+        return new StringJoiner(",")
+                .add("GRPC://" + host + ":" + grpcPort)
+                .add("INTERNAL://" + host + ":" + internalPort);
     }
 
-    private Optional<Listeners> parsed(ConfigKey key) {
+    private void deriveSeeds(KafkaSeeds derived, Listeners bound) {
+        derived.ownHost()
+                .ifPresent(host -> settings.putIfAbsent(
+                        BrokerKeys.ADVERTISED_LISTENERS,
+                        new Setting(
+                                "advertised.listeners",
+                                ownListeners(
+                                                host,
+                                                bound.grpc().port(),
+                                                bound.internal().port())
+                                        .toString(),
+                                "from " + derived.metadata().name() + ", "
+                                        + derived.metadata().origin())));
+        HostPort grpc = derived.isOfSeveral()
+                ? bound.grpc()
+                : listeners(BrokerKeys.ADVERTISED_LISTENERS)
+                        .orElseGet(bound::reachable)
+                        .grpc();
+        settings.put(BrokerKeys.SEEDS, derived.derive(grpc, notes));
+    }
+
+    private Map<String, String> protocols() {
+        return KafkaListenerEntry.protocols(settings.get(BrokerKeys.PROTOCOL_MAP));
+    }
+
+    private Optional<List<KafkaListenerEntry>> entriesOf(@Nullable Setting setting) {
+        return setting == null ? Optional.empty() : KafkaListenerEntry.parse(setting.value(), protocols(), kafka);
+    }
+
+    private Optional<Listeners> listeners(ConfigKey key) {
+        return parsed(key, text -> Listeners.parse(text, protocols()));
+    }
+
+    /** Empty if the value is missing or invalid, which is reported when the setting itself is read. */
+    private <T> Optional<T> parsed(ConfigKey key, Function<String, T> parser) {
         Setting setting = settings.get(key);
-        String text = setting == null ? String.valueOf(key.defaultValue()) : setting.value();
         try {
-            return Optional.of(Listeners.parse(text));
+            return Optional.ofNullable(setting == null ? key.defaultValue() : setting.value())
+                    .map(parser);
         } catch (IllegalArgumentException wrong) {
             return Optional.empty();
         }
-    }
-
-    /**
-     * Derives {@code cluster.seeds}. Kafka keeps its metadata on controllers or in ZooKeeper, and Flotilla on brokers. So only
-     * two cases are unambiguous: only this machine is named, or the controllers are also brokers.
-     */
-    private void findSeeds(Setting metadata) {
-        Setting node = settings.get(BrokerKeys.NODE_ID);
-        Optional<Listeners> bound = bound();
-        if (node == null || bound.isEmpty()) {
-            return;
-        }
-        List<String> named = KafkaListenerEntry.listValue(kafka, metadata.name());
-        boolean combined = KafkaListenerEntry.listValue(kafka, "process.roles").contains("controller");
-        boolean voters = metadata.name().equals(METADATA.get(0));
-        String origin = "from " + metadata.name() + " = '" + metadata.value() + "', " + metadata.origin();
-        if (isAlone(node, named, voters)) {
-            String alone = node.value() + "@" + advertised(bound.get()).grpc();
-            settings.put(BrokerKeys.SEEDS, new Setting("cluster.seeds", alone, origin));
-            notes.add("cluster.seeds is " + alone + " (" + origin
-                    + "): a cluster of this broker alone; write cluster.seeds to have it join others");
-        } else if (combined
-                && voters
-                && named.stream().map(KafkaAddresses::host).distinct().count() == named.size()) {
-            seedsOf(named, node, bound.get(), origin);
-        } else {
-            String own = node.value() + "@" + advertised(bound.get()).grpc();
-            settings.put(
-                    BrokerKeys.SEEDS,
-                    new Setting("cluster.seeds", "", origin)
-                            .unusable(
-                                    "that does not tell which brokers form the cluster",
-                                    "write cluster.seeds=" + own
-                                            + " for a cluster of this broker alone, else the same 1, 3 or 5 brokers on"
-                                            + " all of them, as in 1@a:9094,2@b:9094,3@c:9094"));
-        }
-    }
-
-    /** Several controllers on this machine are brokers of one cluster, whose ports the file does not contain. */
-    private static boolean isAlone(Setting node, List<String> named, boolean voters) {
-        if (voters && named.size() > 1) {
-            return false;
-        }
-        boolean isItself = voters && named.get(0).startsWith(node.value() + "@");
-        return isItself || named.stream().allMatch(KafkaAddresses::isThisMachine);
-    }
-
-    /** Every controller is a broker with the same ports as this one. */
-    private void seedsOf(List<String> voters, Setting node, Listeners bound, String origin) {
-        StringJoiner seeds = new StringJoiner(",");
-        for (String voter : voters) {
-            String id = voter.substring(0, Math.max(0, voter.indexOf('@')));
-            seeds.add(id + "@" + host(voter) + ":" + bound.grpc().port());
-            if (id.equals(node.value()) && !settings.containsKey(BrokerKeys.ADVERTISED_LISTENERS)) {
-                advertise(host(voter), bound, Optional.empty(), origin);
-            }
-        }
-        settings.put(BrokerKeys.SEEDS, new Setting("cluster.seeds", seeds.toString(), origin));
-        notes.add("cluster.seeds is " + seeds + " (" + origin + ")");
-    }
-
-    private Listeners advertised(Listeners bound) {
-        return settings.containsKey(BrokerKeys.ADVERTISED_LISTENERS)
-                ? parsed(BrokerKeys.ADVERTISED_LISTENERS).orElseGet(bound::reachable)
-                : bound.reachable();
-    }
-
-    private static boolean isThisMachine(String address) {
-        return THIS_MACHINE.matcher(host(address)).matches();
-    }
-
-    /** Returns the host of {@code id@host:port/path}, in which all other parts are optional. */
-    private static String host(String address) {
-        String behind = address.substring(address.indexOf('@') + 1);
-        int colon = behind.lastIndexOf(':');
-        return colon < 0 ? behind : behind.substring(0, colon);
     }
 }

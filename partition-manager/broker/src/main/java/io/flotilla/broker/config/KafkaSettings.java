@@ -92,11 +92,11 @@ final class KafkaSettings {
                     follower.* leader.replication.* replica.alter.log.dirs.*"""),
             Map.entry("brokers talk over the GRPC and INTERNAL listeners", """
                     inter.broker.listener.name inter.broker.protocol.version control.plane.listener.name"""),
-            Map.entry("each listener has one fixed protocol, its name", "listener.*"),
+            Map.entry("all listeners share the broker's limits, certificates and users", "listener.*"),
             Map.entry("TLS and logins go by the settings security and tls.*, and rights by `flotilla acl`", """
                     ssl.* sasl.* security.providers super.users allow.everyone.if.no.acl.found principal.builder.class
                     password.encoder.* delegation.token.* connection.failed.authentication.delay.ms
-                    connections.max.reauth.ms authorizer.class.name security.inter.broker.protocol"""),
+                    authorizer.class.name security.inter.broker.protocol"""),
             Map.entry("threads follow the number of processors, and request.threads", """
                     num.network.threads num.io.threads num.recovery.threads.per.data.dir background.threads"""),
             Map.entry("connections are bounded by other settings, of which --print-config shows all", """

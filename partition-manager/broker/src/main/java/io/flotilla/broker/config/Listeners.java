@@ -1,11 +1,16 @@
 package io.flotilla.broker.config;
 
+import io.flotilla.broker.kafka.ListenerName;
+import io.flotilla.broker.kafka.net.ClientListener;
+import io.flotilla.broker.kafka.net.ListenerProtocol;
 import io.flotilla.protocol.address.HostPort;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -15,27 +20,39 @@ import java.util.stream.Stream;
  * A broker's listeners, as bound or as advertised.
  *
  * @param http for metrics and health checks; empty for none. It is never advertised
- * @param kafka for Kafka clients; empty for none
+ * @param kafkaListeners for Kafka clients; the one named KAFKA comes first
  * @param https like {@code http}, with TLS and logins
  */
 public record Listeners(
-        HostPort grpc, HostPort internal, Optional<HostPort> http, Optional<HostPort> kafka, Optional<HostPort> https) {
-    private static final Set<String> NAMES = Set.of("GRPC", "INTERNAL", "HTTP", "KAFKA", "HTTPS");
+        HostPort grpc,
+        HostPort internal,
+        Optional<HostPort> http,
+        List<ClientListener> kafkaListeners,
+        Optional<HostPort> https) {
+    static final String KAFKA = ListenerName.DEFAULT.value();
+
+    /** The listeners that do not speak Kafka's protocol. */
+    static final Set<String> OWN_NAMES = Set.of("GRPC", "INTERNAL", "HTTP", "HTTPS");
+
+    /** Every broker keeps every other broker's addresses in memory. */
+    static final int KAFKA_LISTENERS_MAX = 16;
+
     private static final String FORM =
             "write GRPC://host:port,INTERNAL://host:port and, if wanted, HTTP://host:port and KAFKA://host:port";
 
     public Listeners {
+        kafkaListeners = List.copyOf(kafkaListeners);
+        if (kafkaListeners.size() > KAFKA_LISTENERS_MAX) {
+            throw new IllegalArgumentException(
+                    "it has " + kafkaListeners.size() + " Kafka listeners; keep at most " + KAFKA_LISTENERS_MAX);
+        }
         if (grpc.equals(internal)) {
             throw new IllegalArgumentException("GRPC and INTERNAL are both " + grpc + "; give each its own port");
         }
         Set<HostPort> taken = new HashSet<>(List.of(grpc, internal));
         take(taken, "HTTP", http);
-        take(taken, "KAFKA", kafka);
+        kafkaListeners.forEach(listener -> take(taken, listener.name(), Optional.of(listener.address())));
         take(taken, "HTTPS", https);
-    }
-
-    public Listeners(HostPort grpc, HostPort internal, Optional<HostPort> http, Optional<HostPort> kafka) {
-        this(grpc, internal, http, kafka, Optional.empty());
     }
 
     private static void take(Set<HostPort> taken, String name, Optional<HostPort> address) {
@@ -45,36 +62,66 @@ public record Listeners(
         }
     }
 
+    /** Returns the address of the first Kafka listener; empty if there is none. */
+    public Optional<HostPort> kafka() {
+        return kafkaListeners.stream().findFirst().map(ClientListener::address);
+    }
+
+    Optional<ClientListener> kafka(String name) {
+        return kafkaListeners.stream()
+                .filter(listener -> listener.name().equals(name))
+                .findFirst();
+    }
+
     /** Every address, in the order of the components. */
     List<HostPort> all() {
-        return Stream.of(Optional.of(grpc), Optional.of(internal), http, kafka, https)
-                .flatMap(Optional::stream)
+        return Stream.of(
+                        Stream.of(grpc, internal),
+                        http.stream(),
+                        kafkaListeners.stream().map(ClientListener::address),
+                        https.stream())
+                .flatMap(addresses -> addresses)
                 .toList();
     }
 
     /**
-     * @param text {@code GRPC://host:port,INTERNAL://host:port,HTTP://host:port}, the last one optional
+     * @param text {@code GRPC://host:port,INTERNAL://host:port}, and further listeners in the same form
+     * @param protocols the security protocols by listener name, as {@link KafkaListenerEntry#protocols} returns them
      * @throws IllegalArgumentException saying what is wrong with {@code text}
      */
-    static Listeners parse(String text) {
-        Map<String, HostPort> found = new HashMap<>();
+    static Listeners parse(String text, Map<String, String> protocols) {
+        Map<String, HostPort> own = new HashMap<>();
+        List<ClientListener> kafka = new ArrayList<>();
+        Set<String> names = new HashSet<>();
         for (String part : text.split(",", -1)) {
             String listener = part.strip();
             int separator = listener.indexOf("://");
-            if (separator < 0 || !NAMES.contains(listener.substring(0, separator))) {
-                throw new IllegalArgumentException("'" + listener + "' is no listener; " + FORM);
+            String name = listener.substring(0, Math.max(0, separator)).toUpperCase(Locale.ROOT);
+            String protocol = protocols.getOrDefault(name, "PLAINTEXT");
+            if (separator <= 0 || !(OWN_NAMES.contains(name) || name.equals(KAFKA) || protocols.containsKey(name))) {
+                throw new IllegalArgumentException("'" + listener + "' is no listener; " + FORM
+                        + ", and name any further Kafka listener in listener.security.protocol.map");
             }
-            HostPort address = HostPort.parse(listener.substring(separator + 3));
-            if (found.put(listener.substring(0, separator), address) != null) {
+            if (!names.add(name)) {
                 throw new IllegalArgumentException("'" + listener + "' repeats a name");
+            }
+            String address = listener.substring(separator + 3);
+            if (OWN_NAMES.contains(name)) {
+                own.put(name, HostPort.parse(address));
+            } else {
+                // Kafka writes the wildcard address as an empty host.
+                HostPort parsed = HostPort.parse(address.matches(":\\d+") ? "0.0.0.0" + address : address);
+                kafka.add(
+                        name.equals(KAFKA) ? 0 : kafka.size(),
+                        new ClientListener(name, parsed, ListenerProtocol.named(protocol)));
             }
         }
         return new Listeners(
-                named(found, "GRPC"),
-                named(found, "INTERNAL"),
-                Optional.ofNullable(found.get("HTTP")),
-                Optional.ofNullable(found.get("KAFKA")),
-                Optional.ofNullable(found.get("HTTPS")));
+                named(own, "GRPC"),
+                named(own, "INTERNAL"),
+                Optional.ofNullable(own.get("HTTP")),
+                kafka,
+                Optional.ofNullable(own.get("HTTPS")));
     }
 
     /**
@@ -83,15 +130,47 @@ public record Listeners(
      * @throws ConfigException if a name is needed and the machine has none
      */
     Listeners reachable() {
-        return new Listeners(reachable(grpc), reachable(internal), Optional.empty(), kafka.map(Listeners::reachable));
+        return new Listeners(
+                reachable(grpc),
+                reachable(internal),
+                Optional.empty(),
+                kafkaListeners.stream()
+                        .map(listener -> listener.at(reachable(listener.address())))
+                        .toList(),
+                Optional.empty());
     }
 
-    /** Completes these advertised listeners: if KAFKA is bound but not advertised, it gets the advertised gRPC host. */
+    /**
+     * Completes these advertised listeners, so that they have the names, order and protocols of the bound ones. A Kafka listener
+     * that is not advertised gets the advertised gRPC host, unless it is a further one that binds a specific address.
+     *
+     * @throws IllegalArgumentException if a listener is advertised but not bound
+     */
     Listeners advertisedFor(Listeners bound) {
-        return kafka.isPresent()
-                ? this
-                : new Listeners(
-                        grpc, internal, http, bound.kafka.map(address -> new HostPort(grpc.host(), address.port())));
+        Map<String, HostPort> listed = new HashMap<>();
+        for (ClientListener shown : kafkaListeners) {
+            // KAFKA and PLAINTEXT both name the first listener, since a conversion from Kafka's form may have renamed
+            // it.
+            ClientListener meant = bound.kafka(shown.name())
+                    .or(() -> bound.kafkaListeners.stream()
+                            .findFirst()
+                            .filter(first -> shown.name().equals(KAFKA)
+                                    || (first.name().equals(KAFKA)
+                                            && shown.name().equals("PLAINTEXT"))))
+                    .orElseThrow(() -> new IllegalArgumentException(
+                            "'listeners' opens no port named " + shown.name() + "; add it there, or leave it out"));
+            if (listed.put(meant.name(), shown.address()) != null) {
+                throw new IllegalArgumentException("it has two addresses for " + meant.name() + "; keep one");
+            }
+        }
+        List<ClientListener> completed = new ArrayList<>();
+        for (ClientListener listener : bound.kafkaListeners) {
+            HostPort address = listener.address();
+            HostPort unlisted =
+                    completed.isEmpty() || address.isWildcard() ? new HostPort(grpc.host(), address.port()) : address;
+            completed.add(listener.at(listed.getOrDefault(listener.name(), unlisted)));
+        }
+        return new Listeners(grpc, internal, http, completed, https);
     }
 
     private static HostPort reachable(HostPort bound) {

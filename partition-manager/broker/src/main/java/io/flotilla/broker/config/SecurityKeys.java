@@ -5,19 +5,24 @@ import io.flotilla.broker.access.CertificatePrincipals;
 import io.flotilla.broker.access.SecurityMode;
 import io.flotilla.broker.access.SecuritySettings;
 import io.flotilla.broker.access.SecuritySettings.Certificates;
+import io.flotilla.broker.kafka.net.ClientListener;
+import io.flotilla.broker.kafka.net.ListenerProtocol;
+import io.flotilla.broker.kafka.sasl.SaslExchange;
+import io.flotilla.broker.kafka.sasl.SaslSettings;
 import io.flotilla.protocol.address.HostPort;
 import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.tls.TlsFiles;
 import io.flotilla.raftlog.tls.TlsIdentity;
 import io.flotilla.raftlog.tls.UnusableTlsFile;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The broker settings for the security mode and certificates. */
+/** The broker settings for the security mode, certificates and SASL. */
 final class SecurityKeys {
     static final ConfigKey SECURITY = ConfigKey.text(
             "security",
@@ -44,8 +49,21 @@ final class SecurityKeys {
             "DEFAULT",
             "The rules that map a certificate's subject to a user name, as in Kafka. DEFAULT uses the whole"
                     + " subject, such as CN=ann.");
+    private static final ConfigKey MECHANISMS = ConfigKey.text(
+            "sasl.enabled.mechanisms",
+            String.join(",", SaslExchange.MECHANISMS),
+            "The mechanisms that listeners with the protocol SASL_SSL or SASL_PLAINTEXT accept. Other mechanisms than"
+                    + " these three are ignored.");
+    private static final ConfigKey SESSION_LIFETIME = ConfigKey.integer(
+            "connections.max.reauth.ms",
+            0,
+            Long.MAX_VALUE,
+            "0",
+            "The time in milliseconds within which a Kafka client that logged in with SASL must log in again on the"
+                    + " same connection, or be disconnected. 0 means never.");
 
-    static final List<ConfigKey> ALL = List.of(SECURITY, CERTIFICATE, KEY, BROKERS_CA, USERS_CA, MAPPING_RULES);
+    static final List<ConfigKey> ALL =
+            List.of(SECURITY, CERTIFICATE, KEY, BROKERS_CA, USERS_CA, MAPPING_RULES, MECHANISMS, SESSION_LIFETIME);
 
     private SecurityKeys() {}
 
@@ -67,6 +85,15 @@ final class SecurityKeys {
                 throw settings.invalid(
                         BrokerKeys.LISTENERS,
                         "HTTPS needs certificates; write HTTP, or set security=optional or required");
+            }
+            for (ClientListener listener : bound.kafkaListeners()) {
+                if (listener.protocol() != ListenerProtocol.DETECTED) {
+                    throw settings.invalid(
+                            BrokerKeys.LISTENERS,
+                            listener.name() + " has the protocol " + listener.protocol()
+                                    + ", and an unsecured broker has neither users nor certificates; set"
+                                    + " security=required with tls.*, or give the listener the protocol PLAINTEXT");
+                }
             }
             return new SecuritySettings(SecurityMode.OFF, configured.isPresent(), Optional.empty());
         }
@@ -92,7 +119,7 @@ final class SecurityKeys {
                 path(settings, USERS_CA),
                 settings.parsed(MAPPING_RULES, CertificatePrincipals::checkedRules),
                 settings.integer(BrokerKeys.NODE_ID),
-                Stream.concat(Stream.of(advertised.grpc()), advertised.kafka().stream())
+                Stream.concat(Stream.of(advertised.grpc()), addressesWithTls(advertised))
                         .map(HostPort::host)
                         .distinct()
                         .toList());
@@ -109,6 +136,30 @@ final class SecurityKeys {
             }
         });
         return certificates;
+    }
+
+    /** A further PLAINTEXT listener is left out: such a name is often local, and earlier releases started without it. */
+    private static Stream<HostPort> addressesWithTls(Listeners advertised) {
+        List<ClientListener> listeners = advertised.kafkaListeners();
+        return listeners.stream()
+                .filter(listener -> listener.protocol().requiresTls()
+                        || (listener.protocol() == ListenerProtocol.DETECTED && listener.equals(listeners.get(0))))
+                .map(ClientListener::address);
+    }
+
+    static SaslSettings sasl(Settings settings, Listeners bound) {
+        List<String> named =
+                List.of(settings.text(MECHANISMS).toUpperCase(Locale.ROOT).split("\\s*,\\s*"));
+        List<String> mechanisms =
+                SaslExchange.MECHANISMS.stream().filter(named::contains).toList();
+        if (mechanisms.isEmpty()
+                && bound.kafkaListeners().stream()
+                        .anyMatch(listener -> listener.protocol().requiresSasl())) {
+            throw settings.invalid(
+                    MECHANISMS,
+                    "no client could log in; name one or more of " + String.join(", ", SaslExchange.MECHANISMS));
+        }
+        return new SaslSettings(mechanisms, Duration.ofMillis(settings.number(SESSION_LIFETIME)));
     }
 
     private static Optional<Path> path(Settings settings, ConfigKey key) {

@@ -4,8 +4,9 @@
  * and {@link io.flotilla.broker.config.BrokerConfig} is the validated result.
  *
  * <p>{@code ConfigFile} reads the file's lines, {@link io.flotilla.protocol.text.SettingValue} strips quotation marks from values
- * of any source, and {@code PathValue} expands paths. {@code KafkaSettings} and {@code KafkaAddresses} convert a Kafka
- * configuration file. Each {@link io.flotilla.broker.config.ConfigProblem} is collected, and all are reported together.
+ * of any source, and {@code PathValue} expands paths. {@code KafkaSettings}, {@code KafkaAddresses} and {@code KafkaSeeds}
+ * convert a Kafka configuration, from a file or from {@code KafkaVariables}.
+ * Each {@link io.flotilla.broker.config.ConfigProblem} is collected, and all are reported together.
  * Everything that the package returns is immutable.
  */
 @NullMarked

@@ -2,6 +2,7 @@ package io.flotilla.broker.embedded;
 
 import io.flotilla.broker.Broker;
 import io.flotilla.broker.config.BrokerConfig;
+import io.flotilla.broker.config.ConfigSources;
 import io.flotilla.protocol.address.HostPort;
 import io.flotilla.raftlog.raft.RaftSettings;
 import java.io.IOException;
@@ -103,26 +104,47 @@ public final class EmbeddedCluster implements AutoCloseable {
     }
 
     private BrokerConfig configOf(int nodeId) {
+        return BrokerConfig.of(settingsOf(settings, ports, nodeId, ownSettings.apply(nodeId)));
+    }
+
+    /**
+     * Validates the settings of the first broker without starting it.
+     *
+     * @return warnings for the operator
+     * @throws io.flotilla.broker.config.ConfigException if a key is unknown or a value is invalid
+     */
+    public static List<String> validate(EmbeddedSettings settings) throws IOException {
+        return ConfigSources.load(settingsOf(settings, EmbeddedPorts.of(settings), 1, Map.of()))
+                .warnings();
+    }
+
+    private static Map<String, String> settingsOf(
+            EmbeddedSettings settings, EmbeddedPorts ports, int nodeId, Map<String, String> own) {
         int seedCount = settings.brokers() < SEEDS_MAX ? 1 : SEEDS_MAX;
         Map<String, String> config = new HashMap<>();
         config.put("node.id", Integer.toString(nodeId));
         config.put(
                 "data.dir", settings.dataDirectory().resolve("broker-" + nodeId).toString());
         config.put(
-                "listeners",
-                "GRPC://127.0.0.1:" + ports.grpc(nodeId) + ",INTERNAL://127.0.0.1:" + ports.internal(nodeId)
-                        + ",HTTP://127.0.0.1:" + ports.http(nodeId)
-                        + (ports.kafka(nodeId).isEmpty()
-                                ? ""
-                                : ",KAFKA://127.0.0.1:" + ports.kafka(nodeId).getAsInt()));
-        config.put(
                 "cluster.seeds",
                 IntStream.rangeClosed(1, seedCount)
                         .mapToObj(seed -> seed + "@127.0.0.1:" + ports.grpc(seed))
                         .collect(Collectors.joining(",")));
+        String advertised =
+                "GRPC://127.0.0.1:" + ports.grpc(nodeId) + ",INTERNAL://127.0.0.1:" + ports.internal(nodeId);
+        String bound = advertised + ",HTTP://127.0.0.1:" + ports.http(nodeId);
+        OptionalInt kafka = ports.kafka(nodeId);
+        config.put("listeners", kafka.isEmpty() ? bound : bound + ",KAFKA://127.0.0.1:" + kafka.getAsInt());
         config.putAll(settings.overrides());
-        config.putAll(ownSettings.apply(nodeId));
-        return BrokerConfig.of(config);
+        config.putAll(own);
+        config.computeIfPresent("listeners", (name, given) -> completed(given, bound));
+        config.computeIfPresent("advertised.listeners", (name, given) -> completed(given, advertised));
+        return config;
+    }
+
+    /** A value without GRPC names only Kafka listeners, because the caller cannot know the ports that the cluster chooses. */
+    private static String completed(String listeners, String chosen) {
+        return listeners.isEmpty() || listeners.contains("GRPC://") ? listeners : chosen + "," + listeners;
     }
 
     /** Returns the running brokers, sorted by node id. */

@@ -10,7 +10,8 @@ import java.util.Map;
  * @param dataDirectory holds all data; a cluster that starts on it again finds its data
  * @param firstGrpcPort gRPC port of broker 1. That of broker n is 10 * (n - 1) higher; its internal port is one above that and
  *     its HTTP port two. 0 picks free ports, which are stored in the data directory.
- * @param overrides settings for every broker, by their names in the configuration file
+ * @param overrides settings for every broker, by their names in the configuration file. A value of {@code listeners} or
+ *     {@code advertised.listeners} without GRPC names the Kafka listeners, and the cluster adds the others.
  */
 public record EmbeddedSettings(int brokers, Path dataDirectory, int firstGrpcPort, Map<String, String> overrides) {
     public EmbeddedSettings {

@@ -247,7 +247,7 @@ class BrokerConfigTest {
                 "message.max.bytes | 1000 | from 1024 to 16777216",
                 "listeners | GRPC://h:9094 | lacks INTERNAL; write GRPC://",
                 "listeners | GRPC://h:1,INTERNAL://h:2,HTTP://h:2 | its own port",
-                "listeners | PLAINTEXT://h:9092,INTERNAL://h:1 | is no listener",
+                "listeners | OUTSIDE://h:9092,INTERNAL://h:1 | is no listener",
                 "listeners | GRPC://h:99999,INTERNAL://h:1 | outside [1, 65535]",
                 "listeners | GRPC://h:0,INTERNAL://h:1 | outside [1, 65535]",
                 "listeners | GRPC://h:http,INTERNAL://h:1 | does not end in a port",

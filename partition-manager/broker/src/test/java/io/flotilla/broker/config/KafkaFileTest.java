@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.broker.Broker;
 import io.flotilla.broker.config.ConfigSources.Loaded;
+import io.flotilla.broker.kafka.net.ClientListener;
 import io.flotilla.broker.kafka.net.KafkaLimits;
 import io.flotilla.broker.ports.FreePorts;
 import io.flotilla.protocol.address.HostPort;
@@ -134,7 +135,7 @@ class KafkaFileTest {
     }
 
     @Test
-    void shouldOpenTheListenerByWhichBrokersReachEachOther() throws IOException {
+    void shouldPutTheListenerFirstByWhichBrokersReachEachOther() throws IOException {
         Loaded loaded = load("""
             process.roles=broker,controller
             node.id=1
@@ -150,8 +151,9 @@ class KafkaFileTest {
         assertThat(config.listeners().kafka()).map(HostPort::toString).contains("0.0.0.0:9094");
         assertThat(config.listeners().grpc()).as("not the same port").hasToString("0.0.0.0:9194");
         assertThat(config.advertised().kafka()).map(HostPort::toString).contains("broker:19094");
-        assertThat(loaded.warnings())
-                .anySatisfy(note -> assertThat(note).contains("not opened: PLAINTEXT_HOST", "here that of PLAINTEXT"));
+        assertThat(config.listeners().kafkaListeners())
+                .extracting(ClientListener::name)
+                .containsExactly("PLAINTEXT", "PLAINTEXT_HOST");
     }
 
     @Test
@@ -280,7 +282,7 @@ class KafkaFileTest {
     void shouldRefuseListenersThatProtectInKafka() {
         assertThatThrownBy(() -> load(SERVER.replace("listeners=PLAINTEXT://:9092", "listeners=SASL_SSL://h:9092")))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageContainingAll("SASL_SSL", "security=required", "listeners=GRPC://h:9094,INTERNAL://h:9095");
+                .hasMessageContainingAll("SASL_SSL", "security=required", "PLAINTEXT");
     }
 
     @Test

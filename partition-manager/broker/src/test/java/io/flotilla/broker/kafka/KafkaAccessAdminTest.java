@@ -33,6 +33,7 @@ import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
+import org.apache.kafka.common.errors.DuplicateResourceException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.ResourceNotFoundException;
 import org.apache.kafka.common.errors.UnacceptableCredentialException;
@@ -167,6 +168,22 @@ class KafkaAccessAdminTest {
 
         assertThatThrownBy(() -> alter(new UserScramCredentialUpsertion("dan", weak, "dan's secret")))
                 .hasCauseInstanceOf(UnacceptableCredentialException.class);
+    }
+
+    @Test
+    void shouldAnswerOddRequestsForUsersAndQuotasAsKafkaDoes() throws Exception {
+        var ipAndUser = ClientQuotaFilter.contains(List.of(
+                ClientQuotaFilterComponent.ofEntityType("ip"), ClientQuotaFilterComponent.ofEntityType("user")));
+        var noType = ClientQuotaFilter.contains(List.of(ClientQuotaFilterComponent.ofEntityType("")));
+
+        limit(new ClientQuotaEntity(Map.of("user", "gil")), "request_percentage", null);
+
+        assertThatThrownBy(() -> quotas(ipAndUser)).hasCauseInstanceOf(InvalidRequestException.class);
+        assertThatThrownBy(() -> quotas(noType)).hasCauseInstanceOf(InvalidRequestException.class);
+        assertThatThrownBy(() -> root.describeUserScramCredentials(List.of("gil", "gil"))
+                        .description("gil")
+                        .get())
+                .hasCauseInstanceOf(DuplicateResourceException.class);
     }
 
     private static void limit(ClientQuotaEntity whom, String key, @Nullable Double value) throws Exception {

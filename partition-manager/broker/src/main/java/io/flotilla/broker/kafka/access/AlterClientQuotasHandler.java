@@ -82,6 +82,9 @@ final class AlterClientQuotasHandler implements Handler<AlterClientQuotasRequest
         Map<QuotaKey, Long> set = new EnumMap<>(QuotaKey.class);
         Set<QuotaKey> remove = EnumSet.noneOf(QuotaKey.class);
         for (OpData operation : operations) {
+            if (operation.remove() && QuotaKey.named(operation.key()).isEmpty()) {
+                continue; // tools remove every quota that Kafka has, and Kafka ignores those that are not set
+            }
             QuotaKey key = QuotaKey.named(operation.key())
                     .orElseThrow(() -> invalid("there is no quota '" + operation.key() + "'; use one of "
                             + Stream.of(QuotaKey.values()).map(QuotaKey::text).toList()));

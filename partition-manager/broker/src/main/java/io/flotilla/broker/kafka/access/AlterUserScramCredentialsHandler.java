@@ -73,6 +73,9 @@ final class AlterUserScramCredentialsHandler implements Handler<AlterUserScramCr
     }
 
     private Optional<ApiError> faultOf(UserChange userChange) {
+        if (userChange.user().isEmpty()) {
+            return Optional.of(new ApiError(Errors.UNACCEPTABLE_CREDENTIAL, "the user's name is empty; give one"));
+        }
         List<Byte> codes = Stream.concat(
                         userChange.upsertions().stream().map(ScramCredentialUpsertion::mechanism),
                         userChange.deletions().stream().map(ScramCredentialDeletion::mechanism))

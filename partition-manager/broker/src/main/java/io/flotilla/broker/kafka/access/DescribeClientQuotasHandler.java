@@ -55,6 +55,9 @@ final class DescribeClientQuotasHandler implements Handler<DescribeClientQuotasR
         Set<String> kinds = new HashSet<>();
         for (ComponentData part : parts) {
             String kind = part.entityType();
+            if (kind.isEmpty()) {
+                return Optional.of(ApiError.invalid("the filter has an empty entity type; ask for user or client-id"));
+            }
             if (!KINDS.contains(kind)) {
                 return Optional.of(new ApiError(
                         Errors.UNSUPPORTED_VERSION,
@@ -70,7 +73,9 @@ final class DescribeClientQuotasHandler implements Handler<DescribeClientQuotasR
                         + part.matchType() + "; use 0 with a name, or without one 1 for the default and 2 for any"));
             }
         }
-        return Optional.empty();
+        return kinds.contains(QuotaEntities.ADDRESS) && kinds.size() > 1
+                ? Optional.of(ApiError.invalid("the filter combines ip with another type; ask for them separately"))
+                : Optional.empty();
     }
 
     private static boolean meets(Map<String, String> names, DescribeClientQuotasRequestData filter) {

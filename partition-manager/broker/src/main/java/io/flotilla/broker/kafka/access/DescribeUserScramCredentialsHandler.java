@@ -11,10 +11,12 @@ import io.flotilla.thirdparty.kafka.common.message.DescribeUserScramCredentialsR
 import io.flotilla.thirdparty.kafka.common.message.DescribeUserScramCredentialsResponseData.CredentialInfo;
 import io.flotilla.thirdparty.kafka.common.message.DescribeUserScramCredentialsResponseData.DescribeUserScramCredentialsResult;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,11 +40,19 @@ final class DescribeUserScramCredentialsHandler implements Handler<DescribeUserS
             @Nullable List<UserName> asked = request.users();
             Stream<String> names = asked == null || asked.isEmpty()
                     ? users.keySet().stream()
-                    : asked.stream().map(UserName::name).distinct();
-            response.setResults(
-                    names.map(name -> toResponse(name, users.get(name))).toList());
+                    : asked.stream().map(UserName::name);
+            names.collect(Collectors.groupingBy(name -> name, LinkedHashMap::new, Collectors.counting()))
+                    .forEach((name, count) ->
+                            response.results().add(count > 1 ? duplicate(name) : toResponse(name, users.get(name))));
         }
         return CompletableFuture.completedFuture(Response.of(response));
+    }
+
+    private static DescribeUserScramCredentialsResult duplicate(String name) {
+        return new DescribeUserScramCredentialsResult()
+                .setUser(name)
+                .setErrorCode(Errors.DUPLICATE_RESOURCE.code())
+                .setErrorMessage("the request names '" + name + "' more than once; name it once");
     }
 
     private static DescribeUserScramCredentialsResult toResponse(String name, @Nullable User user) {

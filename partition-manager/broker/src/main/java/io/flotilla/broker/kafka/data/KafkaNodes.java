@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The brokers that Kafka clients can use: those with a Kafka listener. */
+/** The brokers that the clients of one listener can use, with their addresses on that listener. */
 public final class KafkaNodes {
     private KafkaNodes() {}
 
@@ -19,11 +19,6 @@ public final class KafkaNodes {
      */
     public record Node(
             int id, String host, int port, @Nullable String rack) {}
-
-    /** Returns the brokers that are not fenced. A client would wait a long time for one that is down. */
-    static List<Node> in(MetadataImage image) {
-        return in(image, ListenerName.DEFAULT);
-    }
 
     /** Returns the brokers with this listener that are not fenced. A client would wait a long time for one that is down. */
     static List<Node> in(MetadataImage image, ListenerName listener) {
@@ -44,7 +39,9 @@ public final class KafkaNodes {
     }
 
     private static Optional<Node> of(BrokerRegistration broker, ListenerName listener) {
-        return broker.kafka().filter(address -> listener.first()).map(address -> node(broker, address));
+        return Optional.ofNullable(broker.kafkaListeners().get(listener.value()))
+                .or(() -> listener.first() ? broker.kafka() : Optional.empty())
+                .map(address -> node(broker, address));
     }
 
     private static Node node(BrokerRegistration broker, Endpoint address) {

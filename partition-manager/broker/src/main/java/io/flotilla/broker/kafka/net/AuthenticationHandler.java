@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,10 +43,11 @@ final class AuthenticationHandler extends ChannelInboundHandlerAdapter {
     private final FrameDecoder decoder;
     private final ServerAuthenticator serverAuthenticator;
     private final Security security;
+    private final LoginPolicy policy;
     private final RefusalLog log;
     private final String host;
     private final Executor threads;
-    private final Function<Principal, Connection> connections;
+    private final BiFunction<Principal, Optional<ExpiringSession.Login>, Connection> connections;
     private @Nullable Future<?> deadline;
 
     /** Whether a frame has arrived. After that, a TLS handshake cannot change the client's identity. */
@@ -54,18 +55,20 @@ final class AuthenticationHandler extends ChannelInboundHandlerAdapter {
 
     private boolean ended;
 
-    /** @param connections creates the connection for an authenticated client */
+    /** @param connections creates the connection for an authenticated client, given its login if that expires */
     AuthenticationHandler(
             FrameDecoder decoder,
             Handlers handlers,
             Security security,
+            LoginPolicy policy,
             RefusalLog log,
             ClientConnection client,
             Executor threads,
-            Function<Principal, Connection> connections) {
+            BiFunction<Principal, Optional<ExpiringSession.Login>, Connection> connections) {
         this.decoder = decoder;
-        this.serverAuthenticator = new ServerAuthenticator(security, handlers, log, client);
+        this.serverAuthenticator = new ServerAuthenticator(security, policy, handlers, log, client);
         this.security = security;
+        this.policy = policy;
         this.log = log;
         this.host = client.identity().host();
         this.threads = threads;
@@ -82,9 +85,7 @@ final class AuthenticationHandler extends ChannelInboundHandlerAdapter {
         decoder.setLoginOnly(wanted);
         if (wanted && deadline == null) {
             Runnable late = () -> refuse(
-                    context,
-                    "it has not logged in within " + LOGIN_TIME_MAX.toSeconds()
-                            + " s; give it security.protocol=SASL_SSL, or SSL with a user's certificate");
+                    context, "it has not logged in within " + LOGIN_TIME_MAX.toSeconds() + " s; " + policy.remedy());
             deadline = context.executor().schedule(late, LOGIN_TIME_MAX.toMillis(), TimeUnit.MILLISECONDS);
         } else if (!wanted && deadline != null) {
             deadline.cancel(false);
@@ -191,7 +192,8 @@ final class AuthenticationHandler extends ChannelInboundHandlerAdapter {
     private void admit(ChannelHandlerContext context, Principal principal) {
         setLoginLimits(context, false);
         serverAuthenticator.admitted(principal);
-        context.pipeline().replace(this, null, connections.apply(principal));
+        context.pipeline()
+                .replace(this, null, connections.apply(principal, serverAuthenticator.expiringLogin(principal)));
     }
 
     private void refuse(ChannelHandlerContext context, String why) {

@@ -3,8 +3,6 @@ package io.flotilla.broker.kafka.net;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.flotilla.broker.concurrent.WakeableTask;
 import io.flotilla.broker.kafka.ConnectionThrottle;
-import io.flotilla.broker.kafka.Handlers;
-import io.flotilla.broker.kafka.RequestContext;
 import io.flotilla.broker.kafka.Response;
 import io.flotilla.broker.kafka.codec.InvalidRequestException;
 import io.flotilla.broker.kafka.codec.KafkaRequest;
@@ -27,7 +25,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,12 +46,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     private final Channel channel;
     private final FrameDecoder decoder;
-    private final Handlers handlers;
+    private final Dispatcher dispatcher;
     private final ByteBudget received;
     private final ByteBudget fetched;
     private final int requestsMax;
     private final String host;
-    private final Function<KafkaRequest, RequestContext> callers;
     private final ConnectionThrottle throttle;
     private final WakeableTask starter;
 
@@ -84,8 +80,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private boolean resumesLater;
 
     /**
-     * @param callers creates the context of each request
-     * @param throttle the throttle in those contexts
+     * @param throttle the throttle in the contexts of its requests
      * @param received limits the bytes of requests that have no response yet
      * @param fetched limits the bytes of records that clients have not read yet
      * @param requestsMax the most requests in flight, 1 or more
@@ -94,8 +89,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     Connection(
             Channel channel,
             FrameDecoder decoder,
-            Handlers handlers,
-            Function<KafkaRequest, RequestContext> callers,
+            Dispatcher dispatcher,
             ConnectionThrottle throttle,
             ByteBudget received,
             ByteBudget fetched,
@@ -103,12 +97,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
             Executor threads) {
         this.channel = channel;
         this.decoder = decoder;
-        this.handlers = handlers;
+        this.dispatcher = dispatcher;
         this.received = received;
         this.fetched = fetched;
         this.requestsMax = requestsMax;
         this.host = hostOf(channel);
-        this.callers = callers;
         this.throttle = throttle;
         this.starter = new WakeableTask(threads, this::begin);
     }
@@ -164,7 +157,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         if (!slot.appends()) {
             slot.frame().release(); // the decoded request does not refer to it
         }
-        CompletableFuture<Response> response = handlers.handle(request, callers.apply(request));
+        CompletableFuture<Response> response = dispatcher.handle(request);
         synchronized (this) {
             inFlight.put(slot, response);
         }

@@ -29,7 +29,7 @@ final class FrameDecoder extends ChannelInboundHandlerAdapter {
     private static final int TOKEN_BYTES_MIN = 3;
 
     /** The largest frame before a login. It is affordable even if no connection has logged in. */
-    private static final int LOGIN_BYTES_MAX = 8 << 10;
+    static final int LOGIN_BYTES_MAX = 8 << 10;
 
     /** Requests up to this size, other than Produce, do not wait for memory, so reads continue while appends are blocked. */
     private static final int SMALL_BYTES_MAX = 1 << 20;
@@ -212,7 +212,7 @@ final class FrameDecoder extends ChannelInboundHandlerAdapter {
 
     private void refuse(ChannelHandlerContext context, int size) {
         String taken = loginOnly
-                ? LOGIN_BYTES_MAX + " are taken before a login (security.protocol=SASL_SSL)"
+                ? LOGIN_BYTES_MAX + " are taken before a login (check its security.protocol)"
                 : FRAME_BYTES_MIN + " to " + frameBytesMax + " are taken (setting socket.request.max.bytes)";
         LOG.warn(
                 "closing a Kafka connection: {} client={}",

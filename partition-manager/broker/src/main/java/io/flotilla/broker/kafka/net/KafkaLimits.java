@@ -3,11 +3,11 @@ package io.flotilla.broker.kafka.net;
 import java.time.Duration;
 
 /**
- * The limits of the Kafka listener.
+ * The limits of all Kafka listeners together.
  *
  * @param requestBytesMax largest request; a larger one closes its connection
  * @param requestsMax requests in flight on one connection
- * @param connectionsMax open connections; further ones are closed
+ * @param connectionsMax open connections; further ones wait
  * @param connectionsPerIpMax open connections from one address
  * @param idleMax idle time after which a connection closes; zero for never
  * @param fetchBytesMax largest fetch response, except that its first batch may be larger

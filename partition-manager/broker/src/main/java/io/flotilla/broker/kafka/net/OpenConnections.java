@@ -26,12 +26,13 @@ final class OpenConnections {
         this.perAddressMax = perAddressMax;
     }
 
-    /** Counts a new connection, or returns why it is refused. */
+    /** Returns whether a new connection must wait. */
+    synchronized boolean isFull() {
+        return count >= max;
+    }
+
+    /** Counts a new connection, or returns why it is refused. The caller has checked {@link #isFull}. */
     synchronized Optional<String> open(InetAddress address) {
-        if (count >= max) {
-            return Optional.of("there are " + max + " already (setting max.connections, and half of the files that"
-                    + " the process may have open, ulimit -n)");
-        }
         int here = byAddress.getOrDefault(address, 0);
         if (here >= perAddressMax) {
             return Optional.of(

@@ -15,7 +15,7 @@ final class OtherProtocols {
     /** Names the protocol that starts with these four bytes. */
     static Optional<String> nameOf(int firstBytes) {
         if (firstBytes >>> 24 == TLS_HANDSHAKE) {
-            return Optional.of("TLS, and this port does not (security.protocol=PLAINTEXT)");
+            return Optional.of("TLS, and this port does not (security.protocol=PLAINTEXT or SASL_PLAINTEXT)");
         }
         return switch (firstBytes) {
             case HTTP_2 -> Optional.of("gRPC, which has a port of its own (setting listeners, GRPC)");

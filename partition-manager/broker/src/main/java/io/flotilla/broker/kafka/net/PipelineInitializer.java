@@ -4,12 +4,10 @@ import io.flotilla.broker.access.ClientConnection;
 import io.flotilla.broker.access.Security;
 import io.flotilla.broker.kafka.ConnectionThrottle;
 import io.flotilla.broker.kafka.Handlers;
-import io.flotilla.broker.kafka.ListenerName;
 import io.flotilla.broker.kafka.ProduceOrder;
 import io.flotilla.broker.kafka.RefusalLog;
 import io.flotilla.broker.kafka.RequestAuthorizer;
 import io.flotilla.broker.kafka.RequestContext;
-import io.flotilla.broker.kafka.codec.KafkaRequest;
 import io.flotilla.broker.produce.ByteBudget;
 import io.flotilla.metadata.access.Principal;
 import io.netty.channel.Channel;
@@ -22,10 +20,10 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /**
- * Sets up the Netty pipeline of each connection, with the state that the port's connections share.
+ * Sets up the Netty pipeline of each connection, with the state that the connections of all listeners share.
  *
  * <p>Threading: safe for all threads.
  */
@@ -35,11 +33,12 @@ final class PipelineInitializer {
 
     private final KafkaLimits limits;
     private final ByteBudget budget;
-    private final Overdraft overdraft = new Overdraft();
+    private final Overdraft overdraft;
     private final ByteBudget fetched;
     private final Executor requests;
     private final Optional<Security> security;
-    private final RefusalLog log = new RefusalLog();
+    private final RefusalLog log;
+    private final LoginPolicy policy;
 
     /**
      * @param budget limits the bytes of requests that have no response yet
@@ -54,6 +53,25 @@ final class PipelineInitializer {
         this.fetched = fetched;
         this.requests = requests;
         this.security = security;
+        this.overdraft = new Overdraft();
+        this.log = new RefusalLog();
+        this.policy = LoginPolicy.DEFAULT;
+    }
+
+    private PipelineInitializer(PipelineInitializer shared, LoginPolicy policy) {
+        this.limits = shared.limits;
+        this.budget = shared.budget;
+        this.fetched = shared.fetched;
+        this.requests = shared.requests;
+        this.security = shared.security;
+        this.overdraft = shared.overdraft;
+        this.log = shared.log;
+        this.policy = policy;
+    }
+
+    /** Returns the initializer for another listener, whose connections share this one's memory. */
+    PipelineInitializer with(LoginPolicy other) {
+        return new PipelineInitializer(this, other);
     }
 
     /** Serves the requests of {@code channel} with {@code handlers}. */
@@ -66,43 +84,43 @@ final class PipelineInitializer {
                         true, 0, WRITE_STALL_MAX.toMillis(), limits.idleMax().toMillis(), TimeUnit.MILLISECONDS));
         String host = Connection.hostOf(channel);
         if (security.isEmpty()) {
-            Function<KafkaRequest, RequestContext> callers = request ->
-                    new RequestContext(request.clientId(), host, request.version(), order, ListenerName.DEFAULT);
-            channel.pipeline()
-                    .addLast(decoder, connection(channel, decoder, handlers, callers, ConnectionThrottle.UNLIMITED));
+            Dispatcher dispatcher = request -> handlers.handle(
+                    request, new RequestContext(request.clientId(), host, request.version(), order, policy.listener()));
+            channel.pipeline().addLast(decoder, connection(channel, decoder, dispatcher, ConnectionThrottle.UNLIMITED));
             return;
         }
         Security checks = security.get();
         ConnectionThrottle throttle = ConnectionThrottle.under(checks.quotaManager());
         ClientConnection client = checks.clients().open(ClientConnection.Protocol.KAFKA, host, channel.remoteAddress());
         var unused = channel.closeFuture().addListener(closed -> client.close());
-        Function<Principal, Connection> connections = principal -> connection(
-                channel,
-                decoder,
-                handlers,
-                request -> new RequestContext(
-                        request.clientId(),
-                        host,
-                        request.version(),
-                        RequestAuthorizer.of(client.requester(principal, request.clientId()), checks.authorizer()),
-                        throttle,
-                        order,
-                        ListenerName.DEFAULT),
-                throttle);
+        BiFunction<Principal, Optional<ExpiringSession.Login>, Connection> connections = (principal, login) -> {
+            Dispatcher served = request -> handlers.handle(
+                    request,
+                    new RequestContext(
+                            request.clientId(),
+                            host,
+                            request.version(),
+                            RequestAuthorizer.of(client.requester(principal, request.clientId()), checks.authorizer()),
+                            throttle,
+                            order,
+                            policy.listener()));
+            Dispatcher dispatcher = login.isEmpty()
+                    ? served
+                    : new ExpiringSession(login.get(), served, why -> log.refused(host, why), System::nanoTime);
+            return connection(channel, decoder, dispatcher, throttle);
+        };
+        if (policy.protocol() != ListenerProtocol.SASL_PLAINTEXT) {
+            channel.pipeline().addLast(tlsIfSpoken(checks.tls().orElseThrow().forKafka()));
+        }
         channel.pipeline()
-                .addLast(tlsIfSpoken(checks.tls().orElseThrow().forKafka()))
                 .addLast(decoder)
-                .addLast(new AuthenticationHandler(decoder, handlers, checks, log, client, requests, connections));
+                .addLast(new AuthenticationHandler(
+                        decoder, handlers, checks, policy, log, client, requests, connections));
     }
 
     private Connection connection(
-            Channel channel,
-            FrameDecoder decoder,
-            Handlers handlers,
-            Function<KafkaRequest, RequestContext> callers,
-            ConnectionThrottle throttle) {
-        return new Connection(
-                channel, decoder, handlers, callers, throttle, budget, fetched, limits.requestsMax(), requests);
+            Channel channel, FrameDecoder decoder, Dispatcher dispatcher, ConnectionThrottle throttle) {
+        return new Connection(channel, decoder, dispatcher, throttle, budget, fetched, limits.requestsMax(), requests);
     }
 
     /** Detects TLS by the first bytes. The handshake runs on request threads, so that it does not block the event loops. */

@@ -1,11 +1,11 @@
 package io.flotilla.broker.kafka.net;
 
+import io.flotilla.broker.access.AuditLog.Reason;
 import io.flotilla.broker.access.ClientConnection;
 import io.flotilla.broker.access.Requester;
 import io.flotilla.broker.access.Security;
 import io.flotilla.broker.access.SecurityMode;
 import io.flotilla.broker.kafka.Handlers;
-import io.flotilla.broker.kafka.ListenerName;
 import io.flotilla.broker.kafka.ProduceOrder;
 import io.flotilla.broker.kafka.RefusalLog;
 import io.flotilla.broker.kafka.RequestContext;
@@ -28,6 +28,7 @@ import io.flotilla.thirdparty.kafka.common.message.SaslHandshakeResponseData;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
 import io.netty.util.ReferenceCounted;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +37,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Authenticates one client, by its certificate or by SASL, which takes precedence. It also handles the requests that are allowed
- * before authentication. A client that does not start with SASL is its certificate's user, or anonymous.
+ * before authentication. A client that does not start with SASL is its certificate's user, or anonymous, if its
+ * listener's protocol allows that.
  *
  * <p>Threading: called by one thread at a time, and only after the previous reply has completed.
  */
@@ -60,9 +62,11 @@ final class ServerAuthenticator {
         }
     }
 
-    private static final short BARE_TOKENS = 0;
+    /** The version of SaslHandshake after which tokens come without request headers. */
+    static final short BARE_TOKENS = 0;
 
     private final Security security;
+    private final LoginPolicy policy;
     private final Handlers handlers;
     private final RefusalLog log;
     private final String host;
@@ -71,12 +75,15 @@ final class ServerAuthenticator {
     private boolean encrypted;
     private Principal certified = Principal.ANONYMOUS;
     private @Nullable SaslExchange exchange;
+    private String mechanism = "";
 
     /** Whether SASL tokens arrive raw, not inside SaslAuthenticate requests. */
     private boolean bare;
 
-    ServerAuthenticator(Security security, Handlers handlers, RefusalLog log, ClientConnection client) {
+    ServerAuthenticator(
+            Security security, LoginPolicy policy, Handlers handlers, RefusalLog log, ClientConnection client) {
         this.security = security;
+        this.policy = policy;
         this.handlers = handlers;
         this.log = log;
         this.client = client;
@@ -92,18 +99,30 @@ final class ServerAuthenticator {
 
     /** Returns whether the client must complete SASL first, and gets limited time and memory until then. */
     boolean needsSasl() {
-        return exchange != null || (security.mode() == SecurityMode.REQUIRED && certified.equals(Principal.ANONYMOUS));
+        return exchange != null
+                || policy.protocol().requiresSasl()
+                || (security.mode() == SecurityMode.REQUIRED && certified.equals(Principal.ANONYMOUS));
     }
 
     /** Returns whether a frame is part of authentication. The first one that is not ends it. */
     boolean handles(ByteBuffer frame) {
         return exchange != null
                 || RequestDecoder.holds(frame, Api.API_VERSIONS)
-                || (encrypted && RequestDecoder.holds(frame, Api.SASL_HANDSHAKE));
+                || (policy.protocol().acceptsSasl(encrypted) && RequestDecoder.holds(frame, Api.SASL_HANDSHAKE));
     }
 
     /** Returns the principal of a client that skips SASL; empty if such a client is refused. */
     Optional<Principal> withoutSasl() {
+        ListenerProtocol protocol = policy.protocol();
+        boolean lacksTls = protocol.requiresTls() && !encrypted;
+        if (lacksTls || protocol.requiresSasl()) {
+            String what = lacksTls ? "speaks plain text" : "has not logged in with SASL";
+            String where = " at the listener " + policy.listener().value() + ", which has the protocol " + protocol;
+            security.audit()
+                    .refused(lacksTls ? Reason.TLS : Reason.LOGIN, "a client that " + what + where + " host=" + host);
+            log.refused(host, "it " + what + where + "; " + policy.remedy());
+            return Optional.empty();
+        }
         Optional<Refused> refusal =
                 security.authorizer().checkAuthenticated(client.requester(certified, clientId), encrypted);
         if (refusal.isEmpty()) {
@@ -112,13 +131,28 @@ final class ServerAuthenticator {
         log.refused(
                 host,
                 (encrypted ? "it has not logged in" : "it speaks plain text") + ", and this broker has"
-                        + " security=required; give it security.protocol=SASL_SSL, or SSL with a user's certificate");
+                        + " security=required; " + policy.remedy());
         return Optional.empty();
     }
 
     /** Records the client's identity now, since it may stay idle after its login. */
     void admitted(Principal principal) {
         Requester unused = client.requester(principal, clientId);
+    }
+
+    /** Returns the client's SASL login, if it used SASL and must repeat that. */
+    Optional<ExpiringSession.Login> expiringLogin(Principal principal) {
+        Duration lifetime = policy.sasl().sessionLifetime();
+        return exchange == null || lifetime.isZero()
+                ? Optional.empty()
+                : Optional.of(new ExpiringSession.Login(
+                        principal, mechanism, lifetime, () -> newExchange().orElseThrow()));
+    }
+
+    private Optional<SaslExchange> newExchange() {
+        return policy.mechanisms().contains(mechanism)
+                ? SaslExchange.by(mechanism, security.authenticator(), host)
+                : Optional.empty();
     }
 
     /** Handles a frame for which {@link #handles} is true. The future fails only because of a bug. */
@@ -146,7 +180,9 @@ final class ServerAuthenticator {
 
     /** A plain text client of a secured broker gets an error that it logs. It would read a TLS alert as a huge frame. */
     private CompletableFuture<Reply> versions(KafkaRequest request) {
-        if (!encrypted && withoutSasl().isEmpty()) {
+        if (!encrypted
+                && policy.protocol() != ListenerProtocol.SASL_PLAINTEXT
+                && withoutSasl().isEmpty()) {
             return CompletableFuture.completedFuture(Reply.last(ResponseEncoder.write(
                     request, new ApiVersionsResponseData().setErrorCode(Errors.SASL_AUTHENTICATION_FAILED.code()))));
         }
@@ -157,14 +193,15 @@ final class ServerAuthenticator {
                                 host,
                                 request.version(),
                                 new ProduceOrder(System::nanoTime),
-                                ListenerName.DEFAULT))
+                                policy.listener()))
                 .thenApply(response -> Reply.of(
                         ResponseEncoder.write(request, response.message().orElseThrow())));
     }
 
-    private Reply begin(KafkaRequest request, String mechanism) {
-        SaslHandshakeResponseData response = new SaslHandshakeResponseData().setMechanisms(SaslExchange.MECHANISMS);
-        exchange = SaslExchange.by(mechanism, security.authenticator(), host).orElse(null);
+    private Reply begin(KafkaRequest request, String wanted) {
+        mechanism = wanted;
+        SaslHandshakeResponseData response = new SaslHandshakeResponseData().setMechanisms(policy.mechanisms());
+        exchange = newExchange().orElse(null);
         bare = request.version() == BARE_TOKENS;
         if (exchange == null) {
             log.refused(
@@ -176,12 +213,15 @@ final class ServerAuthenticator {
         return Reply.of(ResponseEncoder.write(request, response));
     }
 
-    /** Sessions do not expire, so clients never reauthenticate (KIP-368). */
     private CompletableFuture<Reply> authenticate(SaslExchange begun, KafkaRequest request, byte[] token) {
         var response = new SaslAuthenticateResponseData();
+        long lifetimeMillis = policy.sasl().sessionLifetime().toMillis();
         return begun.take(token)
                 .thenApply(step -> new Reply(
-                        ResponseEncoder.write(request, response.setAuthBytes(bytesOf(step.token()))),
+                        ResponseEncoder.write(
+                                request,
+                                response.setAuthBytes(bytesOf(step.token()))
+                                        .setSessionLifetimeMs(step.principal().isPresent() ? lifetimeMillis : 0)),
                         step.principal(),
                         false))
                 .exceptionally(failure -> finalRefusalIn(failure)
@@ -220,7 +260,7 @@ final class ServerAuthenticator {
         return CompletableFuture.completedFuture(Reply.END);
     }
 
-    private static byte[] bytesOf(ByteBuffer buffer) {
+    static byte[] bytesOf(ByteBuffer buffer) {
         byte[] bytes = new byte[buffer.remaining()];
         buffer.duplicate().get(bytes);
         return bytes;

@@ -1,35 +1,47 @@
 package io.flotilla.broker.kafka.net;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.flotilla.broker.access.Security;
 import io.flotilla.broker.access.SecurityMode;
 import io.flotilla.broker.kafka.Handlers;
+import io.flotilla.broker.kafka.ListenerName;
+import io.flotilla.broker.kafka.sasl.SaslSettings;
 import io.flotilla.broker.produce.ByteBudget;
 import io.flotilla.protocol.address.HostPort;
 import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The Netty server for Kafka clients. It binds its port at once, and serves connections after {@link #open}.
+ * The Netty server for all Kafka listeners of a broker, which share its threads and its limits on connections and memory.
+ *
+ * <p>A port is bound at once, but listens only after {@link #open}. Until then the kernel refuses connections, which every client
+ * retries; some do not retry a connection that is accepted and then closed.
  *
  * <p>Threading: every method may be called by any thread.
  */
@@ -39,78 +51,91 @@ public final class SocketServer implements AutoCloseable {
 
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
+    private final List<ClientListener> listeners;
+    private final SaslSettings sasl;
     private final PipelineInitializer pipelineInitializer;
     private final OpenConnections connections;
     private final EventLoopGroup loops;
-    private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
-    private volatile @Nullable Handlers handlers;
-    private volatile String closedBecause = "this broker has not found its cluster yet";
+    private final EventLoop acceptLoop;
+    private final Acceptor acceptor;
+    private final ChannelGroup ports = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
+    private final ChannelGroup clients = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
 
-    private SocketServer(KafkaLimits limits, PipelineInitializer pipelineInitializer, EventLoopGroup loops) {
+    /** Sockets that are bound and do not listen. They keep the kernel from giving the ports to outgoing connections. */
+    @GuardedBy("this")
+    private final Map<ClientListener, Socket> reserved = new HashMap<>();
+
+    @GuardedBy("this")
+    private final Set<ClientListener> listening = new HashSet<>();
+
+    @GuardedBy("this")
+    private boolean closed;
+
+    private SocketServer(
+            List<ClientListener> listeners,
+            KafkaLimits limits,
+            SaslSettings sasl,
+            PipelineInitializer pipelineInitializer) {
+        this.listeners = List.copyOf(listeners);
+        this.sasl = sasl;
         this.pipelineInitializer = pipelineInitializer;
-        this.loops = loops;
         this.connections = new OpenConnections(limits.connectionsMax(), limits.connectionsPerIpMax());
+        this.loops = new MultiThreadIoEventLoopGroup(
+                THREADS,
+                new DefaultThreadFactory("kafka-" + listeners.get(0).address().port(), true),
+                NioIoHandler.newFactory());
+        this.acceptLoop = loops.next();
+        this.acceptor = new Acceptor(connections, acceptLoop);
     }
 
     /**
-     * Binds the port. The caller owns the server and the executor.
+     * Binds the ports. The caller owns the server and the executor.
      *
+     * @param listeners one or more
      * @param budget limits the bytes of requests that have no response yet
      * @param fetched limits the bytes of records that clients have not read yet
      * @param requests runs requests
-     * @throws IOException naming address, setting and remedy if the port cannot be opened
+     * @throws IOException naming address, setting and remedy if a port is not available
      */
-    public static SocketServer listen(
-            HostPort address, KafkaLimits limits, ByteBudget budget, ByteBudget fetched, Executor requests)
-            throws IOException {
-        return listen(address, limits, new PipelineInitializer(limits, budget, fetched, requests, Optional.empty()));
-    }
-
-    /** Binds the port, with TLS and authentication as {@code security} requires. */
-    public static SocketServer listen(
-            HostPort address,
+    public static SocketServer reserve(
+            List<ClientListener> listeners,
             KafkaLimits limits,
+            SaslSettings sasl,
             ByteBudget budget,
             ByteBudget fetched,
             Executor requests,
             Security security)
             throws IOException {
-        return security.mode() == SecurityMode.OFF
-                ? listen(address, limits, budget, fetched, requests)
-                : listen(
-                        address,
-                        limits,
-                        new PipelineInitializer(limits, budget, fetched, requests, Optional.of(security)));
+        Optional<Security> checks = security.mode() == SecurityMode.OFF ? Optional.empty() : Optional.of(security);
+        SocketServer server = new SocketServer(
+                listeners, limits, sasl, new PipelineInitializer(limits, budget, fetched, requests, checks));
+        try {
+            for (ClientListener listener : listeners) {
+                server.reserve(listener);
+            }
+            return server;
+        } catch (Throwable failure) { // release the ports before the one that failed
+            server.close();
+            throw failure;
+        }
     }
 
-    private static SocketServer listen(HostPort address, KafkaLimits limits, PipelineInitializer pipelineInitializer)
-            throws IOException {
-        EventLoopGroup loops = new MultiThreadIoEventLoopGroup(
-                THREADS, new DefaultThreadFactory("kafka-" + address.port(), true), NioIoHandler.newFactory());
-        SocketServer port = new SocketServer(limits, pipelineInitializer, loops);
-        var bound = new ServerBootstrap()
-                .group(loops)
-                .channel(NioServerSocketChannel.class)
-                .childOption(ChannelOption.TCP_NODELAY, true)
-                .childOption(ChannelOption.SO_KEEPALIVE, true)
-                .childHandler(new ChannelInitializer<SocketChannel>() {
-                    @Override
-                    protected void initChannel(SocketChannel channel) {
-                        port.accept(channel);
-                    }
-                })
-                .bind(socketAddress(address))
-                .awaitUninterruptibly();
-        Throwable failure = bound.cause();
-        if (failure != null) {
-            port.close();
-            throw new IOException(
-                    "cannot listen on " + address + " (setting listeners, KAFKA): " + failure.getMessage()
-                            + "; stop the process that uses the port, or choose another one",
-                    failure);
+    private synchronized void reserve(ClientListener listener) throws IOException {
+        Socket socket = new Socket();
+        reserved.put(listener, socket);
+        try {
+            socket.setReuseAddress(true); // connections of the previous run may linger on the port
+            socket.bind(socketAddress(listener.address()));
+        } catch (IOException failure) {
+            throw notAvailable(listener, failure);
         }
-        port.channels.add(bound.channel());
-        return port;
+    }
+
+    private static IOException notAvailable(ClientListener listener, Throwable failure) {
+        return new IOException(
+                "cannot listen on " + listener.address() + " (setting listeners, " + listener.name() + "): "
+                        + failure.getMessage() + "; stop the process that uses the port, or choose another one",
+                failure);
     }
 
     private static InetSocketAddress socketAddress(HostPort address) {
@@ -119,42 +144,63 @@ public final class SocketServer implements AutoCloseable {
                 : new InetSocketAddress(address.host(), address.port());
     }
 
-    /** Starts serving clients. May be called again. */
-    public void open(Handlers current) {
-        handlers = current;
-    }
-
-    /** Sets the reason that is logged for clients that connect before {@link #open}. */
-    public void stayClosed(String reason) {
-        if (!reason.equals(closedBecause)) {
-            closedBecause = reason;
-            LOG.warn("Kafka's clients are refused: {}", reason);
-        }
-    }
-
-    private void accept(SocketChannel channel) {
-        Handlers current = handlers;
-        InetAddress client = channel.remoteAddress().getAddress();
-        Optional<String> refusal = current == null ? Optional.of(closedBecause) : connections.open(client);
-        if (current == null || refusal.isPresent()) {
-            LOG.info("refusing a Kafka connection: {} client={}", refusal.orElse(""), client.getHostAddress());
-            var unusedEnd = channel.close();
+    /**
+     * Starts serving the clients of one listener. Does nothing if it is open already, or if the server is closed.
+     *
+     * @throws IOException if another process has taken the port; the call may be repeated
+     */
+    public synchronized void open(ClientListener listener, Handlers handlers) throws IOException {
+        if (closed || listening.contains(listener)) {
             return;
         }
-        var unused = channel.closeFuture().addListener(closed -> connections.closed(client));
-        channels.add(channel);
-        pipelineInitializer.serve(channel, current);
+        Socket reservation = reserved.remove(listener);
+        if (reservation != null) {
+            reservation.close();
+        }
+        PipelineInitializer initializer = pipelineInitializer.with(new LoginPolicy(
+                new ListenerName(listener.name(), listener.equals(listeners.get(0))), listener.protocol(), sasl));
+        ChannelFuture bound = new ServerBootstrap()
+                .group(acceptLoop, loops)
+                .channel(NioServerSocketChannel.class)
+                .handler(acceptor)
+                .childOption(ChannelOption.TCP_NODELAY, true)
+                .childOption(ChannelOption.SO_KEEPALIVE, true)
+                .childHandler(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(Channel channel) {
+                        clients.add(channel);
+                        initializer.serve(channel, handlers);
+                    }
+                })
+                .bind(socketAddress(listener.address()))
+                .awaitUninterruptibly();
+        Throwable failure = bound.cause();
+        if (failure != null) {
+            throw notAvailable(listener, failure);
+        }
+        ports.add(bound.channel());
+        listening.add(listener);
     }
 
-    /** Returns the number of open connections. */
+    /** Returns the number of open connections, over all listeners. */
     public int connections() {
         return connections.count();
     }
 
-    /** Closes the port and every connection. May be called twice. */
+    /** Closes the ports and then the connections, so that a client that reconnects at once is refused. May be called twice. */
     @Override
-    public void close() {
-        channels.close().awaitUninterruptibly(CLOSE_TIMEOUT.toMillis());
+    public synchronized void close() {
+        closed = true;
+        for (Socket socket : reserved.values()) {
+            try {
+                socket.close();
+            } catch (IOException failure) {
+                LOG.warn("could not release a Kafka port port={}", socket.getLocalPort(), failure);
+            }
+        }
+        reserved.clear();
+        ports.close().awaitUninterruptibly(CLOSE_TIMEOUT.toMillis());
+        clients.close().awaitUninterruptibly(CLOSE_TIMEOUT.toMillis());
         loops.shutdownGracefully(0, CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .awaitUninterruptibly(CLOSE_TIMEOUT.toMillis());
     }

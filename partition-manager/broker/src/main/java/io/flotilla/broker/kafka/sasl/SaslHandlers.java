@@ -12,7 +12,7 @@ import io.flotilla.thirdparty.kafka.common.message.SaslHandshakeResponseData;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
 import java.util.concurrent.CompletableFuture;
 
-/** Rejects SASL requests that arrive without TLS, or on a connection that is already being served. */
+/** Rejects SASL requests that their listener does not accept, or that arrive on a connection that is already being served. */
 public final class SaslHandlers {
     private static final short OUT_OF_PLACE = Errors.ILLEGAL_SASL_STATE.code();
 
@@ -21,7 +21,8 @@ public final class SaslHandlers {
     public static void add(Handlers handlers, SecurityMode mode) {
         String why = mode == SecurityMode.OFF
                 ? "the client speaks SASL, and this broker has security=off; set security.protocol=PLAINTEXT"
-                : "SASL is taken over TLS only, and before all other requests; set security.protocol=SASL_SSL";
+                : "this listener does not accept SASL on this connection, or not after other requests; set the"
+                        + " security.protocol that the listener has, which is SASL_SSL unless it names another";
         RefusalLog log = new RefusalLog();
         handlers.with(Api.SASL_HANDSHAKE, SaslHandshakeRequestData.class, (request, context) -> {
             log.refused(context.host(), why); // the response has no message field

@@ -44,7 +44,14 @@ class AuthenticationHandlerTest {
             EmbeddedChannel channel = new EmbeddedChannel(
                     gate,
                     new AuthenticationHandler(
-                            gate, handlers, security, new RefusalLog(), client, Runnable::run, principal -> {
+                            gate,
+                            handlers,
+                            security,
+                            LoginPolicy.DEFAULT,
+                            new RefusalLog(),
+                            client,
+                            Runnable::run,
+                            (principal, login) -> {
                                 throw new AssertionError(principal + " is served without a request");
                             }));
 

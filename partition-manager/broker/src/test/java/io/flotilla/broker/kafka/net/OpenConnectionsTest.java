@@ -14,12 +14,14 @@ class OpenConnectionsTest {
         for (int host = 0; host < 100; host++) {
             int accepted = 0;
             for (int attempt = 0; attempt < 20; attempt++) {
-                accepted += connections.open(address(host)).isEmpty() ? 1 : 0;
+                accepted +=
+                        !connections.isFull() && connections.open(address(host)).isEmpty() ? 1 : 0;
             }
             assertThat(accepted).isEqualTo(host < 10 ? 2 : 0);
         }
 
         connections.closed(address(0));
+        assertThat(connections.isFull()).isFalse();
         assertThat(connections.open(address(99))).isEmpty();
         assertThat(connections.count()).isEqualTo(20);
     }
