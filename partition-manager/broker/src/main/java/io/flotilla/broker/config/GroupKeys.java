@@ -4,7 +4,10 @@ import static io.flotilla.broker.config.ConfigKey.integer;
 import static io.flotilla.broker.config.ConfigKey.text;
 
 import io.flotilla.broker.group.GroupSettings;
+import io.flotilla.broker.group.KafkaGroupSettings;
+import io.flotilla.broker.group.MigrationPolicy;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 
 /** The broker settings for consumer groups and their offsets. */
@@ -137,6 +140,23 @@ final class GroupKeys {
                 Duration.ofMillis(max),
                 Duration.ofMillis(settings.number(REVOCATION_TIMEOUT)),
                 Duration.ofMinutes(settings.number(OFFSETS_RETENTION)),
-                settings.integer(COMMITS_WAITING));
+                settings.integer(COMMITS_WAITING),
+                new KafkaGroupSettings(
+                        Duration.ofMillis(settings.number(INITIAL_REBALANCE_DELAY)),
+                        settings.isSet(SESSION_TIMEOUT_MIN),
+                        settings.isSet(SESSION_TIMEOUT_MAX),
+                        settings.integer(CLASSIC_MEMBERS),
+                        settings.integer(CONSUMER_MEMBERS),
+                        settings.parsed(MIGRATION_POLICY, GroupKeys::migrationPolicy),
+                        settings.integer(OFFSET_METADATA),
+                        Duration.ofMillis(settings.number(EXPIRY_INTERVAL))));
+    }
+
+    private static MigrationPolicy migrationPolicy(String text) {
+        return Arrays.stream(MigrationPolicy.values())
+                .filter(policy -> policy.name().equalsIgnoreCase(text))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "there is no such policy; write bidirectional, upgrade, downgrade or disabled"));
     }
 }

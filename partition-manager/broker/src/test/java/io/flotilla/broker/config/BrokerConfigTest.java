@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.flotilla.broker.config.BrokerConfig.DescribedSetting;
 import io.flotilla.broker.config.BrokerConfig.TopicDefaults;
 import io.flotilla.broker.config.ConfigSources.Loaded;
+import io.flotilla.broker.group.GroupSettings;
+import io.flotilla.broker.group.KafkaGroupSettings;
 import io.flotilla.protocol.address.HostPort;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -111,6 +113,18 @@ class BrokerConfigTest {
         Loaded loaded = ConfigSources.load(Optional.empty(), Map.of(), with(Map.of(key, value)));
 
         assertThat(loaded.warnings()).singleElement().asString().contains(key, warning);
+    }
+
+    @Test
+    void shouldRejectSessionTimeoutsOnlyByLimitsThatWereSet() {
+        GroupSettings defaults = BrokerConfig.of(MINIMAL).groups();
+        GroupSettings limited = BrokerConfig.of(with(Map.of("group.max.session.timeout.ms", "30s")))
+                .groups();
+
+        assertThat(defaults.kafka()).isEqualTo(KafkaGroupSettings.DEFAULTS);
+        assertThat(limited.kafka().rejectsLongSessions()).isTrue();
+        assertThat(limited.kafka().rejectsShortSessions()).isFalse();
+        assertThat(limited.sessionTimeout()).hasSeconds(30);
     }
 
     @Test
