@@ -88,7 +88,7 @@ public record BrokerConfig(
      * The defaults of new topics.
      *
      * @param deleteGrace how long a deleted topic can be undeleted; zero purges it at once
-     * @param cleanup compaction and segment age settings that differ from the cluster's defaults
+     * @param cleanup the further topic settings, such as those of compaction, that differ from the cluster's defaults
      * @param deletionEnabled whether this broker accepts requests to delete a topic
      */
     public record TopicDefaults(

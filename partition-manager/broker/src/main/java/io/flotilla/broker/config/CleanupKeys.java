@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The broker settings for segment rolling and compaction. Their names are Kafka's. */
+/** The broker settings for segment rolling, compaction, compression and timestamps. Their names are Kafka's. */
 final class CleanupKeys {
     static final ConfigKey BACKOFF = ConfigKey.integer(
             "log.cleaner.backoff.ms",
@@ -29,7 +29,11 @@ final class CleanupKeys {
             text("log.cleaner.min.cleanable.ratio", TextSetting.DIRTY_RATIO),
             ofCleaner(TopicConfig.DELETE_RETENTION_MS),
             ofCleaner(TopicConfig.MIN_COMPACTION_LAG_MS),
-            ofCleaner(TopicConfig.MAX_COMPACTION_LAG_MS));
+            ofCleaner(TopicConfig.MAX_COMPACTION_LAG_MS),
+            text("compression.type", TextSetting.COMPRESSION_TYPE),
+            text("log.message.timestamp.type", TextSetting.TIMESTAMP_TYPE),
+            text("log.message.timestamp.before.max.ms", TextSetting.TIMESTAMP_BEFORE_MAX_MS),
+            text("log.message.timestamp.after.max.ms", TextSetting.TIMESTAMP_AFTER_MAX_MS));
 
     static final List<ConfigKey> ALL = Stream.concat(
                     Stream.of(BACKOFF), DEFAULTS.stream().map(Map.Entry::getKey))
@@ -77,7 +81,7 @@ final class CleanupKeys {
     }
 
     private static String checked(TextSetting setting, String value) {
-        setting.validate(value, 1).ifPresent(fault -> {
+        setting.validate(value).ifPresent(fault -> {
             throw new IllegalArgumentException(fault);
         });
         return value;

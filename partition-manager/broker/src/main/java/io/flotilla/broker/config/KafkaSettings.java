@@ -113,8 +113,8 @@ final class KafkaSettings {
             Map.entry("files and their indexes need no tuning", """
                     log.index.* log.preallocate log.segment.delete.delay.ms log.initial.task.delay.ms"""),
             Map.entry("all records are on the broker's disk", "log.local.* remote.*"),
-            Map.entry("records keep their producers' time, and go by the time of their append", "log.message.*"),
-            Map.entry("batches are stored as their producers compressed them", "compression.*"),
+            Map.entry("all records have Kafka's current format", "log.message.*"),
+            Map.entry("compression levels are settings of a topic", "compression.*"),
             Map.entry("leaders are spread and handed over by themselves", """
                     auto.leader.rebalance.enable leader.imbalance.* controlled.shutdown.*
                     unclean.leader.election.interval.ms"""),

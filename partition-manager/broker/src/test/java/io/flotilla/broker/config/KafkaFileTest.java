@@ -299,6 +299,15 @@ class KafkaFileTest {
     }
 
     @Test
+    void shouldGiveTopicsWhatTheFileSaysOfBatches() throws IOException {
+        assertThat(load(SERVER + "log.message.timestamp.type=LogAppendTime\ncompression.type=zstd\n")
+                        .config()
+                        .topicDefaults()
+                        .cleanup())
+                .isEqualTo(Map.of("message.timestamp.type", "LogAppendTime", "compression.type", "zstd"));
+    }
+
+    @Test
     void shouldGiveTopicsWhatTheFileSaysOfCompaction() throws IOException {
         assertThat(load(SERVER + "log.cleanup.policy=Compact, delete\nlog.roll.hours=2\n")
                         .config()
