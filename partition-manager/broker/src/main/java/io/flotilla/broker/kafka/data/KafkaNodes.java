@@ -28,11 +28,6 @@ public final class KafkaNodes {
                 .toList();
     }
 
-    /** Empty for a broker that Kafka's clients cannot reach. */
-    public static Optional<Node> node(MetadataImage image, int id) {
-        return node(image, id, ListenerName.DEFAULT);
-    }
-
     /** Returns empty for an unknown broker, and for one without this listener. The broker may be fenced. */
     public static Optional<Node> node(MetadataImage image, int id, ListenerName listener) {
         return image.broker(id).flatMap(broker -> of(broker, listener));
