@@ -25,6 +25,7 @@ import org.apache.kafka.clients.consumer.RangeAssignor;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -146,17 +147,21 @@ class KafkaGroupMigrationTest {
     }
 
     private void awaitShared(String group, GroupType type) {
-        await().atMost(PATIENCE).pollInterval(POLL).pollInSameThread().until(() -> {
-            members.forEach(member -> member.consumer.poll(POLL));
-            if (!members.stream()
-                    .allMatch(member -> member.consumer.assignment().size() == PARTITIONS / members.size())) {
-                return false;
-            }
-            ConsumerGroupDescription description = describe(group);
-            return description.type() == type && description.groupState() == GroupState.STABLE;
-        });
+        await().atMost(PATIENCE)
+                .ignoreException(RebalanceInProgressException.class)
+                .pollInterval(POLL)
+                .pollInSameThread()
+                .until(() -> {
+                    members.forEach(member -> member.consumer.poll(POLL));
+                    if (!members.stream()
+                            .allMatch(member -> member.consumer.assignment().size() == PARTITIONS / members.size())) {
+                        return false;
+                    }
+                    members.forEach(member -> member.consumer.commitSync());
+                    ConsumerGroupDescription description = describe(group);
+                    return description.type() == type && description.groupState() == GroupState.STABLE;
+                });
         assertThat(owners).hasSize(PARTITIONS);
-        members.forEach(member -> member.consumer.commitSync());
     }
 
     private Set<Set<TopicPartition>> assignments() {

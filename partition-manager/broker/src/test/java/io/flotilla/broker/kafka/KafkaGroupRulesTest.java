@@ -11,6 +11,7 @@ import io.flotilla.protocol.address.HostPort;
 import io.flotilla.protocol.v1.DescribeGroupRequest;
 import io.flotilla.protocol.v1.FetchOffsetsRequest;
 import io.flotilla.protocol.v1.GroupPartition;
+import io.flotilla.thirdparty.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import io.flotilla.thirdparty.kafka.common.message.JoinGroupRequestData;
 import io.flotilla.thirdparty.kafka.common.message.JoinGroupResponseData;
 import io.flotilla.thirdparty.kafka.common.message.OffsetCommitRequestData;
@@ -33,6 +34,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.MemberToRemove;
@@ -49,6 +52,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -353,6 +357,33 @@ class KafkaGroupRulesTest {
             assertThat(tooLong.errorCode()).isEqualTo(Errors.INVALID_SESSION_TIMEOUT.code());
             assertThat(tooLong.protocolName()).isNull();
             assertThat(tooShort.errorCode()).isEqualTo(Errors.MEMBER_ID_REQUIRED.code());
+        }
+    }
+
+    @Test
+    void shouldUseTheSessionTimeoutAndHeartbeatIntervalThatAreSetForAGroup() throws Exception {
+        List<AlterConfigOp> settings = List.of(
+                new AlterConfigOp(new ConfigEntry("consumer.session.timeout.ms", "50000"), AlterConfigOp.OpType.SET),
+                new AlterConfigOp(new ConfigEntry("consumer.heartbeat.interval.ms", "6000"), AlterConfigOp.OpType.SET));
+        admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, "configured"), settings))
+                .all()
+                .get();
+
+        try (WireKafka client = wire();
+                WireClient grpc = new WireClient(cluster.brokers().get(0))) {
+            var joined = (ConsumerGroupHeartbeatResponseData)
+                    client.ask(new WireConsumer("configured", "m", TOPIC).joining(), 1);
+
+            assertThat(joined.heartbeatIntervalMs()).isEqualTo(6_000);
+            assertThat(grpc.groups()
+                            .describeGroup(DescribeGroupRequest.newBuilder()
+                                    .setGroup("configured")
+                                    .build())
+                            .getDescription()
+                            .getMembers(0)
+                            .getSessionTimeout()
+                            .getSeconds())
+                    .isEqualTo(50);
         }
     }
 

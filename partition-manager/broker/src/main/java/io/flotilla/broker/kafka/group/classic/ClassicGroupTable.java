@@ -87,8 +87,11 @@ final class ClassicGroupTable {
                 new MixedGroup(coordinator, entry.orElseThrow().group()));
     }
 
-    /** Runs an event under the lock, unless the group is server-assigned. */
+    /** Runs an event under the lock, unless the group is server-assigned or has another coordinator by now. */
     void stepIfClassic(GroupCoordinator coordinator, String name, Consumer<ClassicGroup> event) {
+        if (!coordinator.isCoordinator()) {
+            return;
+        }
         var unused = step(
                 coordinator,
                 name,
