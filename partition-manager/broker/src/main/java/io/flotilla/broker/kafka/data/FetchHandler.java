@@ -74,29 +74,6 @@ public final class FetchHandler implements Handler<FetchRequestData> {
         this.readers = readers;
     }
 
-    /** Creates a handler that sends no consumer to a follower. */
-    public FetchHandler(
-            ClusterMetadata metadata,
-            FetchService service,
-            ByteBudget budget,
-            int bytesMax,
-            ScheduledExecutorService timer,
-            Executor readers) {
-        this(
-                metadata,
-                service,
-                new ReplicaSelector(
-                        -1,
-                        false,
-                        metadata,
-                        new ReplicaReportCache(
-                                (image, topics, timeout) -> new CompletableFuture<>(), System::nanoTime)),
-                budget,
-                bytesMax,
-                timer,
-                readers);
-    }
-
     @Override
     public CompletableFuture<Response> handle(FetchRequestData request, RequestContext context) {
         if (request.sessionEpoch() != NO_EPOCH && request.sessionEpoch() != END_OF_SESSION) {

@@ -15,11 +15,7 @@ import java.util.Optional;
  */
 record LeaderHint(KafkaNodes.Node node, int epoch) {
 
-    static Optional<LeaderHint> of(MetadataImage image, PartitionName partition, NotLeader refusal) {
-        return of(image, partition, refusal, ListenerName.DEFAULT);
-    }
-
-    /** Returns empty if no leader is known, or if it lacks the listener. */
+    /** Returns empty if no leader is known, or if it is fenced or lacks the listener. */
     static Optional<LeaderHint> of(
             MetadataImage image, PartitionName partition, NotLeader refusal, ListenerName listener) {
         Optional<Integer> leader = refusal.leaderBrokerId();
@@ -28,6 +24,10 @@ record LeaderHint(KafkaNodes.Node node, int epoch) {
                 .filter(known -> known.leader().equals(leader))
                 .map(PartitionAssignment::leaderEpoch)
                 .orElse(refusal.leaderEpoch());
-        return leader.flatMap(id -> KafkaNodes.node(image, id, listener)).map(node -> new LeaderHint(node, epoch));
+        return leader.filter(id -> image.broker(id)
+                        .filter(broker -> !broker.status().isFenced())
+                        .isPresent())
+                .flatMap(id -> KafkaNodes.node(image, id, listener))
+                .map(node -> new LeaderHint(node, epoch));
     }
 }

@@ -67,6 +67,15 @@ class LeaderHintTest {
     }
 
     @Test
+    void shouldNotNameALeaderWhoseBrokerIsFenced() {
+        led(1, 7);
+
+        apply(new MetadataCommand.FenceBroker(1, "d1", 1_000));
+
+        assertThat(hint(7, 1)).isEmpty();
+    }
+
+    @Test
     void shouldNameNobodyWhoIsNotKnownOrCannotBeReached() {
         assertThat(hint(8, null)).isEmpty();
         assertThat(hint(8, 3)).as("it has no port for Kafka's clients").isEmpty();
