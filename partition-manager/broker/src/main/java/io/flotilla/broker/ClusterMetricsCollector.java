@@ -34,7 +34,7 @@ final class ClusterMetricsCollector {
         collectMetadata(samples);
         collectDisk(samples);
         member.groups().ifPresent(coordinator -> collectGroups(samples, coordinator));
-        member.groupLag().ifPresent(lag -> collectLag(samples, lag.lags()));
+        member.groupLag().ifPresent(lag -> collectLag(samples, lag.lags(), lag.omittedGroups()));
         ScrubProgress scrub = member.partitions().scrubProgress();
         samples.add(Metric.SCRUB_BYTES, scrub.checkedBytes());
         samples.add(Metric.SCRUB_ROUNDS, scrub.rounds());
@@ -81,9 +81,9 @@ final class ClusterMetricsCollector {
         samples.add(Metric.GROUP_MEMBERS, members);
     }
 
-    private void collectLag(Samples samples, List<GroupLag.Lag> lags) {
+    private void collectLag(Samples samples, List<GroupLag.Lag> lags, int omittedGroups) {
         int reported = Math.min(lags.size(), config.metricsGroupsMax());
-        samples.add(Metric.GROUP_LAGS_UNTOLD, lags.size() - reported);
+        samples.add(Metric.GROUP_LAGS_UNTOLD, lags.size() - reported + omittedGroups);
         lags.subList(0, reported).forEach(lag -> {
             samples.add(Metric.GROUP_LAG_UNKNOWN, lag.unknownPartitions(), lag.group(), lag.topic());
             lag.records().ifPresent(records -> samples.add(Metric.GROUP_LAG, records, lag.group(), lag.topic()));

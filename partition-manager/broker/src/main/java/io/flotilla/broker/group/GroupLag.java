@@ -60,6 +60,7 @@ public final class GroupLag implements AutoCloseable {
     private final int positionsMax;
     private final RecordTimestampCache times = new RecordTimestampCache();
     private volatile List<Lag> lags = List.of();
+    private volatile int omittedGroups;
     private @Nullable ScheduledFuture<?> refreshing;
 
     /** The caller owns the result. */
@@ -86,6 +87,11 @@ public final class GroupLag implements AutoCloseable {
         return coordinator.isCoordinator() ? lags : List.of();
     }
 
+    /** Returns the number of groups that the last refresh left out, because there were too many. */
+    public int omittedGroups() {
+        return coordinator.isCoordinator() ? omittedGroups : 0;
+    }
+
     /** Returns the current lag of each partition that the group reads. An unresponsive broker does not make it fail. */
     public CompletableFuture<List<PartitionLag>> of(GroupEntry group) {
         MetadataImage image = coordinator.image();
@@ -109,10 +115,9 @@ public final class GroupLag implements AutoCloseable {
         }
         MetadataImage image = coordinator.image();
         List<GroupEntry> all = coordinator.groups().all();
-        List<GroupEntry> groups = all.stream()
-                .filter(entry -> !entry.isUnused())
-                .limit(REFRESHED_GROUPS_MAX)
-                .toList();
+        List<GroupEntry> used = all.stream().filter(entry -> !entry.isUnused()).toList();
+        List<GroupEntry> groups = used.subList(0, Math.min(used.size(), REFRESHED_GROUPS_MAX));
+        omittedGroups = used.size() - groups.size();
         StartPolicies starts = coordinator.starts();
         starts.retain(all);
         // In a fixed order, the groups past the limit of one request would never be queried.

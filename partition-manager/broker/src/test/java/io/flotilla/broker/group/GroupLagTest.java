@@ -115,6 +115,7 @@ class GroupLagTest {
             lag.refresh();
 
             assertThat(lag.lags()).hasSize(GroupLag.REFRESHED_GROUPS_MAX);
+            assertThat(lag.omittedGroups()).isEqualTo(9 * GroupLag.REFRESHED_GROUPS_MAX);
         }
     }
 
