@@ -269,6 +269,21 @@ class KafkaGroupRulesTest {
     }
 
     @Test
+    void shouldDropALeaderEpochFromAMembersCommitIfThePartitionHasNotReachedIt() {
+        try (Consumer<String, String> consumer = consumer("epochs", "consumer", Map.of())) {
+            consumer.subscribe(List.of(TOPIC));
+            pollUntilAssigned(consumer, 2);
+            OffsetAndMetadata reached = new OffsetAndMetadata(0, Optional.of(0), "");
+
+            consumer.commitSync(Map.of(FIRST, new OffsetAndMetadata(1, Optional.of(50), ""), SECOND, reached));
+
+            assertThat(consumer.committed(Set.of(FIRST, SECOND)))
+                    .containsEntry(FIRST, new OffsetAndMetadata(1))
+                    .containsEntry(SECOND, reached);
+        }
+    }
+
+    @Test
     void shouldAcceptACommitOfAPartitionThatHasMovedAway() {
         try (Consumer<String, String> first = consumer("moving", "consumer", Map.of())) {
             first.subscribe(List.of(TOPIC));

@@ -13,6 +13,7 @@ import io.flotilla.broker.kafka.group.classic.ClassicGroups;
 import io.flotilla.broker.kafka.group.classic.MemberIdentifier;
 import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.metadata.MetadataImage;
+import io.flotilla.metadata.PartitionAssignment;
 import io.flotilla.metadata.access.Operation;
 import io.flotilla.metadata.group.CommittedOffset;
 import io.flotilla.metadata.group.GroupCommand;
@@ -22,6 +23,7 @@ import io.flotilla.metadata.group.GroupMember;
 import io.flotilla.metadata.group.GroupResult.CommitResult;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.Refused;
+import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.thirdparty.kafka.common.message.OffsetCommitRequestData;
 import io.flotilla.thirdparty.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import io.flotilla.thirdparty.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
@@ -106,10 +108,12 @@ public final class OffsetCommitHandler implements Handler<OffsetCommitRequestDat
                     PartitionName name =
                             RequestedPartition.of(image, topic.name(), topic.topicId(), partition.partitionIndex());
                     authorizer.requireOnTopic(Operation.READ, name.topic(), topic.topicId());
+                    PartitionId id = name.idIn(image);
+                    int leaderEpoch = leaderEpochOf(request, partition, image, id);
                     GroupCommand.Position position = new GroupCommand.Position(
-                            name.idIn(image),
+                            id,
                             partition.committedOffset(),
-                            Math.max(leaderEpochMin, partition.committedLeaderEpoch()),
+                            Math.max(leaderEpochMin, leaderEpoch),
                             Objects.requireNonNullElse(partition.committedMetadata(), ""));
                     offsets.add(new PendingOffset(position, result));
                 } catch (LogException refused) {
@@ -118,6 +122,23 @@ public final class OffsetCommitHandler implements Handler<OffsetCommitRequestDat
             }
         }
         return offsets;
+    }
+
+    /**
+     * A member's last commit for a deleted topic can arrive for the recreated one, with a leader epoch that this has not
+     * reached. A Java consumer that fetched that epoch would ignore all of the partition's metadata as outdated. Without an
+     * epoch it only skips the check for truncation.
+     */
+    private static int leaderEpochOf(
+            OffsetCommitRequestData request,
+            OffsetCommitRequestPartition partition,
+            MetadataImage image,
+            PartitionId id) {
+        int current = image.partition(id).map(PartitionAssignment::leaderEpoch).orElse(0);
+        boolean fromMember = request.generationIdOrMemberEpoch() >= 0;
+        return fromMember && partition.committedLeaderEpoch() > current
+                ? CommittedOffset.UNKNOWN_EPOCH
+                : partition.committedLeaderEpoch();
     }
 
     private CompletableFuture<Void> commit(
