@@ -197,7 +197,7 @@ public record TextSetting(String key, Effect effect, Type type, String defaultVa
         };
     }
 
-    /** Returns an error message with a remedy if the value is invalid at feature level 5. */
+    /** Returns an error message with a remedy if Kafka would reject the value. */
     public Optional<String> validate(String value) {
         return validateForm(value, LENGTH_MAX).or(() -> {
             if (!type.holds(value)) {

@@ -38,10 +38,12 @@ final class ConfigRules {
             if (!TopicConfig.exists(key, featureLevel)) {
                 return Optional.of(unknown(key, featureLevel));
             }
+            // Feature level 5 adds Kafka's values. Those of earlier levels remain valid, even if they mean nothing.
+            Optional<String> byKafka = faultOf(key, entry.getValue());
+            Optional<String> earlier = faultBelowFifthLevel(key, entry.getValue(), replicationFactor);
             Optional<String> fault = featureLevel >= FeatureLevels.FIFTH
-                    ? faultOf(key, entry.getValue())
-                    : faultBelowFifthLevel(key, entry.getValue(), replicationFactor)
-                            .map(why -> faultOf(key, entry.getValue()).isEmpty() ? why + UPGRADE : why);
+                    ? byKafka.filter(why -> earlier.isPresent())
+                    : earlier.map(why -> byKafka.isEmpty() ? why + UPGRADE : why);
             if (fault.isPresent()) {
                 return Optional.of(new Rejected(
                         ErrorCode.INVALID_CONFIG, fault.get(), Map.of("config", key, "value", entry.getValue())));

@@ -21,6 +21,7 @@ import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.SettingNames;
 import io.flotilla.metadata.SettingScope;
 import io.flotilla.metadata.TargetReplicas;
+import io.flotilla.metadata.TextSetting;
 import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.store.CommandFormat;
 import io.flotilla.metadata.store.DeltaFormat;
@@ -156,13 +157,15 @@ class SettingRulesTest {
         "min.insync.replicas, 0",
         "leader.replication.throttled.replicas, x"
     })
-    void shouldRejectWhatKafkaRejectsOnlyFromTheFifthLevel(String key, String value) {
-        assertThat(rejected(fifth, forTopic(key, value)).message()).contains(key, value);
-        assertThat(imageAfter(fourth, forTopic(key, value))
-                        .topic("t")
-                        .orElseThrow()
-                        .config())
-                .containsEntry(key, value);
+    void shouldStillAcceptWhatEarlierLevelsAcceptAndKafkaRejects(String key, String value) {
+        assertThat(TextSetting.ofKey(key).orElseThrow().validate(value)).isPresent();
+        for (MetadataImage image : List.of(fourth, fifth)) {
+            assertThat(imageAfter(image, forTopic(key, value))
+                            .topic("t")
+                            .orElseThrow()
+                            .config())
+                    .containsEntry(key, value);
+        }
     }
 
     @ParameterizedTest

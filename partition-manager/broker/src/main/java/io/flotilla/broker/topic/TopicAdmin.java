@@ -50,10 +50,6 @@ public final class TopicAdmin {
     private final Clock clock;
     private final Executor executor;
 
-    public TopicAdmin(ClusterMetadata metadata, TopicDefaults defaults, Clock clock, Executor executor) {
-        this(-1, metadata, defaults, clock, executor);
-    }
-
     /**
      * @param self this broker's id
      * @param clock stamps commands

@@ -345,4 +345,16 @@ class KafkaOperationsTest {
                 .hasCauseInstanceOf(TopicDeletionDisabledException.class);
         assertThat(admin.listTopics().names().get()).contains("kept");
     }
+
+    @Test
+    void shouldRejectTheTopicValuesThatKafkaRejects() throws Exception {
+        assertThatThrownBy(() -> create(on("strict", 1).configs(Map.of("compression.type", "none")))
+                        .get())
+                .hasCauseInstanceOf(InvalidConfigurationException.class);
+        create(on("strict", 1)).get();
+
+        assertThatThrownBy(() -> alter(topic("strict"), OpType.SET, "flush.messages", "0")
+                        .get())
+                .hasCauseInstanceOf(InvalidConfigurationException.class);
+    }
 }

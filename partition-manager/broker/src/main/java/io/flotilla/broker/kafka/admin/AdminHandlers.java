@@ -29,23 +29,6 @@ import java.time.Clock;
 public final class AdminHandlers {
     private AdminHandlers() {}
 
-    public static void addTopics(Handlers handlers, BrokerConfig config, ClusterMetadata metadata, TopicAdmin topics) {}
-
-    public static void addCluster(
-            Handlers handlers,
-            BrokerConfig config,
-            BrokerMetadata metadata,
-            PartitionHost partitions,
-            PeerClient peerClient) {
-        add(
-                handlers,
-                config,
-                metadata,
-                new TopicAdmin(config.nodeId(), metadata, config.topicDefaults(), Clock.systemUTC(), Runnable::run),
-                partitions,
-                peerClient);
-    }
-
     public static void add(
             Handlers handlers,
             BrokerConfig config,

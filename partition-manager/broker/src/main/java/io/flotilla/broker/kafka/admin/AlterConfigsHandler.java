@@ -162,10 +162,10 @@ final class AlterConfigsHandler implements Handler<IncrementalAlterConfigsReques
                         image.featureLevel() >= FeatureLevels.FIFTH || !key.equals(TopicConfig.SEGMENT_BYTES.key()))
                 .toList());
         unset.removeIf(key -> !TopicConfig.exists(key, image.featureLevel()));
-        AlterTopicConfig command = topics.alteration(
-                topic.name(),
-                topics.storable(change.set(topic.config(), Optional::of), topic.replicationFactor()),
-                unset);
+        Map<String, String> set = change.set(topic.config(), Optional::of);
+        ConfigResources.requireKafkaValues(image, set, topic.config());
+        AlterTopicConfig command =
+                topics.alteration(topic.name(), topics.storable(set, topic.replicationFactor()), unset);
         if (command.set().isEmpty() && command.remove().isEmpty()) { // nothing changes
             return CompletableFuture.completedFuture(topic);
         }

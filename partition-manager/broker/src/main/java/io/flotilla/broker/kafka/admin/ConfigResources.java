@@ -2,12 +2,15 @@ package io.flotilla.broker.kafka.admin;
 
 import io.flotilla.broker.kafka.RequestAuthorizer;
 import io.flotilla.broker.replica.PartitionName;
+import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataImage;
+import io.flotilla.metadata.TextSetting;
 import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.access.Operation;
 import io.flotilla.metadata.access.Resource;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
+import java.util.Map;
 
 /** The types of resources that have settings, by Kafka's codes, and the rules for their names. */
 final class ConfigResources {
@@ -18,6 +21,24 @@ final class ConfigResources {
     static final byte GROUP = 32;
 
     private ConfigResources() {}
+
+    /**
+     * Rejects the values of topic settings that Kafka rejects and the metadata stores without effect.
+     *
+     * @param present the topic's settings; a value that it has already is not checked
+     * @throws Refused INVALID_CONFIG
+     */
+    static void requireKafkaValues(MetadataImage image, Map<String, String> wanted, Map<String, String> present) {
+        if (image.featureLevel() < FeatureLevels.FIFTH) {
+            return;
+        }
+        wanted.forEach((key, value) -> TextSetting.ofKey(key)
+                .filter(setting -> !value.equals(present.get(key)))
+                .flatMap(setting -> setting.validate(setting.normalize(value)))
+                .ifPresent(fault -> {
+                    throw new Refused(ErrorCode.INVALID_CONFIG, fault, Map.of("config", key, "value", value));
+                }));
+    }
 
     /**
      * Requires a permission on the topic, on the group, or else on the cluster.

@@ -117,6 +117,7 @@ public final class CreateTopicsHandler implements Handler<CreateTopicsRequestDat
             }
             config.put(setting.name(), setting.value());
         }
+        ConfigResources.requireKafkaValues(metadata.image(), config, Map.of());
         if (!wanted.assignments().isEmpty()
                 && (wanted.replicationFactor() != BY_DEFAULT || wanted.numPartitions() != BY_DEFAULT)) {
             throw new Refused(
