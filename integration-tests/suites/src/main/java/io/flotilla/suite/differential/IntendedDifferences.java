@@ -76,7 +76,7 @@ final class IntendedDifferences {
         List<Entry> entries = new ArrayList<>();
         Optional<Kind> kind = Optional.empty();
         for (String line : lines) {
-            if (line.isBlank() || line.startsWith("#")) {
+            if (line.isBlank() || line.strip().startsWith("#")) {
                 continue;
             }
             if (!line.startsWith(" ")) {

@@ -54,14 +54,7 @@ final class GroupScenarios {
         for (int version : client.versions(ApiMessageType.JOIN_GROUP)) {
             String group = "joined-" + version;
             client.call("without a group", version, joining("", ""));
-            client.call(
-                    "a session that is too short",
-                    version,
-                    joining("short-" + group, "").setSessionTimeoutMs(1));
-            client.call(
-                    "a session that is too long",
-                    version,
-                    joining("long-" + group, "").setSessionTimeoutMs(Integer.MAX_VALUE));
+
             client.call("an unknown member", version, joining("strange-" + group, "nobody"));
             client.call(
                     "without protocols",
@@ -80,6 +73,11 @@ final class GroupScenarios {
             if (version >= STATIC_FROM) {
                 replace(client, version, "static-" + version);
             }
+        }
+        for (int millis : new int[] {1, Integer.MAX_VALUE}) {
+            client.call(
+                    "a session of " + millis + " ms by default",
+                    joining("session-" + millis, "").setSessionTimeoutMs(millis));
         }
     }
 

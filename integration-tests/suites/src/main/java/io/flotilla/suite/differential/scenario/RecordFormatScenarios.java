@@ -103,7 +103,10 @@ final class RecordFormatScenarios {
                         configChange("compression.type", SET, "gzip")));
         Topics.awaitMetadata(client);
         client.call("after the record format has changed", produce(client, topic, 0, Batches.of(2)));
-        client.call("after the record format has changed", fetch(client, topic, 0, 0));
+        client.call(
+                "from before the record format changed",
+                fetch(client, topic, 0, 0).setMaxBytes(1));
+        client.call("after the record format has changed", fetch(client, topic, 0, 2));
 
         client.call(
                 "a small segment.bytes",

@@ -148,8 +148,13 @@ final class ReplicaScenarios {
                 "a follower waits for records", FETCH_BY_ID, follower.receive(FETCH_BY_ID, new FetchResponseData()));
 
         client.call("with a follower", deleteRecords(topic, 0, 3));
-        follower.call(
-                "deleted records at a follower", fetch(client, topic, 0, 0).setRackId("rack-2"));
+        // Kafka responds once all live replicas have deleted the records, and Flotilla once a majority has logged it.
+        follower.callUntil(
+                "deleted records at a follower",
+                FETCH_BY_ID,
+                fetch(client, topic, 0, 0).setRackId("rack-2"),
+                new FetchResponseData(),
+                response -> partitionOf(response).errorCode() != 0);
     }
 
     /** Each cluster chooses its coordinator, so brokers are compared by their role. */

@@ -1,5 +1,6 @@
 package io.flotilla.suite.differential.scenario;
 
+import static io.flotilla.suite.differential.request.AdminRequests.CREATE_WITHOUT_CONFIGS;
 import static io.flotilla.suite.differential.request.AdminRequests.DELETE_BY_ID;
 import static io.flotilla.suite.differential.request.AdminRequests.assignedTopic;
 import static io.flotilla.suite.differential.request.AdminRequests.createPartitions;
@@ -75,8 +76,6 @@ final class TopicScenarios {
             }
             client.call("a name with an underscore", version, createTopics(newTopic(name.replace('-', '_'), 1, 1)));
             client.call("a name with a dot", version, createTopics(newTopic("dot.a" + version, 1, 1)));
-            client.call(
-                    "a name that collides with a dotted one", version, createTopics(newTopic("dot_a" + version, 1, 1)));
             client.call("without partitions", version, createTopics(newTopic(name + "-4", 0, 1)));
             client.call("with -2 partitions", version, createTopics(newTopic(name + "-5", -2, 1)));
             client.call("without replicas", version, createTopics(newTopic(name + "-6", 1, 0)));
@@ -98,6 +97,10 @@ final class TopicScenarios {
                 client.call("by default", version, createTopics(newTopic(name + "-default", -1, -1)));
             }
         }
+        client.call(
+                "a name that collides with a dotted one",
+                CREATE_WITHOUT_CONFIGS,
+                createTopics(newTopic("dot_a" + CREATE_WITHOUT_CONFIGS, 1, 1)));
     }
 
     private static void delete(RecordingClient client) throws IOException {

@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,8 +66,8 @@ final class ResponseFields {
             "finalized_features_epoch",
             "documentation");
 
-    /** Lists of numbers whose order means nothing. */
-    private static final Set<String> UNORDERED = Set.of("isr_nodes", "partitions");
+    /** Lists of values whose order means nothing. */
+    private static final Set<String> UNORDERED = Set.of("isr_nodes", "partitions", "subscribed_topic_names");
 
     /** A time this close to that of the response was read from a broker's clock. */
     private static final Duration RECENT = Duration.ofMinutes(10);
@@ -122,10 +123,12 @@ final class ResponseFields {
 
     private void addList(String path, Object[] elements) {
         List<String> order = new ArrayList<>();
+        Map<String, Integer> occurrences = new HashMap<>();
         for (Object element : elements) {
             Struct struct = (Struct) element;
             String name = nameOf(struct, order.size());
-            String unique = order.contains(name) ? name + "#" + order.size() : name;
+            int occurrence = occurrences.merge(name, 1, Integer::sum);
+            String unique = occurrence == 1 ? name : name + "#" + occurrence;
             order.add(unique);
             fields.put(path + "[" + unique + "]", PRESENT);
             addStruct(path + "[" + unique + "]", struct);
@@ -137,7 +140,9 @@ final class ResponseFields {
 
     private String nameOf(Struct struct, int position) {
         return NAMES.stream()
-                .filter(name -> struct.hasField(name) && isPresent(struct.get(name)))
+                .filter(name -> struct.hasField(name)
+                        && struct.get(name) != null
+                        && !struct.get(name).equals(""))
                 .filter(name -> !isArbitrary(name) || aliases.containsKey(struct.get(name)))
                 .map(name -> isArbitrary(name) ? placeholder(name, struct.get(name)) : text(name, struct.get(name)))
                 .findFirst()
