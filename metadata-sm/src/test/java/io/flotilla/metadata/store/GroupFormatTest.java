@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -90,7 +91,7 @@ class GroupFormatTest {
         };
     }
 
-    private static GroupCommand kafkaJoin(Random random, String group, String member, TreeSet<String> topics) {
+    private static GroupCommand kafkaJoin(Random random, String group, String member, SortedSet<String> topics) {
         KafkaMember kafka =
                 random.nextBoolean() ? KafkaMember.inRack("r") : new KafkaMember("", List.of("range", "sticky"), 3);
         MemberInfo info =

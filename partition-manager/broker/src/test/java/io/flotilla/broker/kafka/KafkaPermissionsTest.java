@@ -21,6 +21,7 @@ import io.flotilla.metadata.access.Operation;
 import io.flotilla.metadata.access.Resource;
 import io.flotilla.thirdparty.kafka.common.Uuid;
 import io.flotilla.thirdparty.kafka.common.message.ConsumerGroupDescribeRequestData;
+import io.flotilla.thirdparty.kafka.common.message.ConsumerGroupDescribeResponseData;
 import io.flotilla.thirdparty.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import io.flotilla.thirdparty.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import io.flotilla.thirdparty.kafka.common.message.DeleteTopicsRequestData;
@@ -279,7 +280,7 @@ class KafkaPermissionsTest {
 
         holdOnly(joins, may(READ, TOPIC));
         var joined = (ConsumerGroupHeartbeatResponseData) client.ask(beat, 1);
-        assertThat(client.ask(description, 1).toString()).contains("subscribedTopicNames=[orders]");
+        assertThat(targetTopics(description)).containsExactly("orders");
 
         holdOnly(joins, may(READ, Resource.topic("others")));
         assertThat(errorsIn(client.ask(description, 1))).containsOnly(Errors.TOPIC_AUTHORIZATION_FAILED);
@@ -287,6 +288,13 @@ class KafkaPermissionsTest {
                 .isEmpty();
 
         holdOnly(joins, may(READ, Resource.topic(Acl.ANY)));
-        assertThat(client.ask(description, 1).toString()).contains("subscribedTopicNames=[others]");
+        assertThat(targetTopics(description)).containsExactly("others");
+    }
+
+    private List<String> targetTopics(ConsumerGroupDescribeRequestData request) throws IOException {
+        var response = (ConsumerGroupDescribeResponseData) client.ask(request, 1);
+        return response.groups().get(0).members().get(0).targetAssignment().topicPartitions().stream()
+                .map(ConsumerGroupDescribeResponseData.TopicPartitions::topicName)
+                .toList();
     }
 }
