@@ -50,33 +50,8 @@ record PartitionMetadata(
             PartitionAssignment partition = topic.partitions().get(number);
             PartitionStatus status =
                     PartitionStatus.of(image, topic, partition, reports.getOrDefault(name, ReplicaReports.NONE));
-            return of(image, partition, withExpectedLeader(image, partition, status), reachable);
+            return of(image, partition, status, reachable);
         });
-    }
-
-    /**
-     * Names the preferred replica as the leader while a new partition holds its first election. A Kafka partition is created
-     * with its leader, and kafkajs fails a request for all topics if any partition has none. A client that comes too early gets
-     * a retriable error, as it does from a Kafka broker that has not opened the partition yet.
-     */
-    private static PartitionStatus withExpectedLeader(
-            MetadataImage image, PartitionAssignment partition, PartitionStatus status) {
-        if (status.leader().isPresent() || partition.leaderEpoch() > 0) {
-            return status;
-        }
-        List<Integer> live = PartitionStatus.voters(image, partition).stream()
-                .filter(broker -> isLive(image, broker))
-                .toList();
-        if (live.size() <= partition.voters().size() / 2) {
-            return status;
-        }
-        return new PartitionStatus(
-                Optional.of(live.get(0)),
-                status.leaderEpoch(),
-                status.logStartOffset(),
-                status.highWatermark(),
-                Optional.of(live),
-                List.of());
     }
 
     /** @param reachable live brokers that have the client's listener */
