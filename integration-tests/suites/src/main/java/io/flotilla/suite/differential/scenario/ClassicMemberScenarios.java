@@ -102,12 +102,12 @@ final class ClassicMemberScenarios {
         a.joinAlone("two protocols");
         a.admit("one common protocol", new ClassicMember(client, group, "b", TOPIC));
 
-        ClassicMember stranger = new ClassicMember(client, group, "stranger", TOPIC);
-        stranger.offer(new ConsumerProtocolSubscription(), "sticky");
-        stranger.join("no common protocol");
-        stranger.offer(new ConsumerProtocolSubscription(), "range");
-        stranger.request().setProtocolType("connect");
-        stranger.join("another protocol type");
+        ClassicMember incompatible = new ClassicMember(client, group, "incompatible", TOPIC);
+        incompatible.offer(new ConsumerProtocolSubscription(), "sticky");
+        incompatible.join("no common protocol");
+        incompatible.offer(new ConsumerProtocolSubscription(), "range");
+        incompatible.request().setProtocolType("connect");
+        incompatible.join("another protocol type");
         a.heartbeat("after rejected members");
     }
 

@@ -68,7 +68,7 @@ final class GroupAdminScenarios {
         Groups.coordinator(client, "classic")
                 .call("of a classic group", offsetCommit(client, "classic", "beaten", 0, 1));
         for (int version : client.versions(ApiMessageType.CONSUMER_GROUP_HEARTBEAT)) {
-            String group = "beats-" + version;
+            String group = "heartbeats-" + version;
             client.call("before members join", offsetCommit(client, group, "beaten", 0, 1));
             client.call("a new member", version, joining(group, "member"));
             client.call("a future epoch", version, heartbeatOf(group, "member", 99));

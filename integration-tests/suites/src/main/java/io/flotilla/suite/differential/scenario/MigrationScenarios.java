@@ -100,8 +100,8 @@ final class MigrationScenarios {
         new ConsumerMember(client, "workers", "consumer", TOPIC).join("a group of another protocol type");
 
         new ConsumerMember(client, "consumers", "consumer", TOPIC).join("before another protocol type joins");
-        ClassicMember stranger = new ClassicMember(client, "consumers", "stranger", TOPIC);
-        stranger.request().setProtocolType("connect");
-        stranger.join("another protocol type in a consumer group");
+        ClassicMember incompatible = new ClassicMember(client, "consumers", "incompatible", TOPIC);
+        incompatible.request().setProtocolType("connect");
+        incompatible.join("another protocol type in a consumer group");
     }
 }
