@@ -12,6 +12,7 @@ import io.flotilla.broker.kafka.data.DeleteRecordsHandler;
 import io.flotilla.broker.kafka.data.DescribeProducersHandler;
 import io.flotilla.broker.kafka.data.DescribeTopicPartitionsHandler;
 import io.flotilla.broker.kafka.data.FetchHandler;
+import io.flotilla.broker.kafka.data.FirstElectionAwaiter;
 import io.flotilla.broker.kafka.data.InitProducerIdHandler;
 import io.flotilla.broker.kafka.data.ListOffsetsHandler;
 import io.flotilla.broker.kafka.data.MetadataHandler;
@@ -180,10 +181,11 @@ final class KafkaListener implements AutoCloseable {
             TopicAdmin topics,
             ReplicaReportCache reports) {
         TopicCreator maker = config.autoCreateTopics() ? new AutoTopicCreator(topics) : TopicCreator.NONE;
+        FirstElectionAwaiter elections = new FirstElectionAwaiter(metadata, threads.requests(), System::nanoTime);
         handlers.with(
                         Api.METADATA,
                         MetadataRequestData.class,
-                        new MetadataHandler(config.nodeId(), metadata, maker, reports))
+                        new MetadataHandler(config.nodeId(), metadata, maker, reports, elections))
                 .with(Api.PRODUCE, ProduceRequestData.class, new ProduceHandler(metadata, services.produce(), metrics))
                 .with(
                         Api.INIT_PRODUCER_ID,
@@ -212,7 +214,7 @@ final class KafkaListener implements AutoCloseable {
                 .with(
                         Api.DESCRIBE_TOPIC_PARTITIONS,
                         DescribeTopicPartitionsRequestData.class,
-                        new DescribeTopicPartitionsHandler(metadata, reports))
+                        new DescribeTopicPartitionsHandler(metadata, reports, elections))
                 .with(
                         Api.OFFSET_FOR_LEADER_EPOCH,
                         OffsetForLeaderEpochRequestData.class,

@@ -17,6 +17,7 @@ import io.flotilla.thirdparty.kafka.common.message.DescribeTopicPartitionsRespon
 import io.flotilla.thirdparty.kafka.common.message.DescribeTopicPartitionsResponseData.DescribeTopicPartitionsResponsePartition;
 import io.flotilla.thirdparty.kafka.common.message.DescribeTopicPartitionsResponseData.DescribeTopicPartitionsResponseTopic;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -31,15 +32,28 @@ public final class DescribeTopicPartitionsHandler implements Handler<DescribeTop
 
     private final ClusterMetadata metadata;
     private final ReplicaReportCache reports;
+    private final FirstElectionAwaiter elections;
 
-    public DescribeTopicPartitionsHandler(ClusterMetadata metadata, ReplicaReportCache reports) {
+    public DescribeTopicPartitionsHandler(
+            ClusterMetadata metadata, ReplicaReportCache reports, FirstElectionAwaiter elections) {
         this.metadata = metadata;
         this.reports = reports;
+        this.elections = elections;
     }
 
     @Override
     public CompletableFuture<Response> handle(DescribeTopicPartitionsRequestData request, RequestContext context) {
-        MetadataImage image = metadata.image();
+        MetadataImage onArrival = metadata.image();
+        Collection<Topic> requested = request.topics().isEmpty()
+                ? onArrival.topics().values()
+                : request.topics().stream()
+                        .flatMap(topic -> onArrival.topic(topic.name()).stream())
+                        .toList();
+        return elections.await(onArrival, requested).thenCompose(image -> respond(image, request, context));
+    }
+
+    private CompletableFuture<Response> respond(
+            MetadataImage image, DescribeTopicPartitionsRequestData request, RequestContext context) {
         DescribeTopicPartitionsResponseData response =
                 hasValidCursor(request) ? describe(image, request, context.authorizer()) : refusal(request);
         List<DescribeTopicPartitionsResponseTopic> found = response.topics().stream()

@@ -19,8 +19,8 @@ import io.flotilla.thirdparty.kafka.common.message.MetadataResponseData.Metadata
 import io.flotilla.thirdparty.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
 import io.flotilla.thirdparty.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
-import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,24 +39,28 @@ public final class MetadataHandler implements Handler<MetadataRequestData> {
     /** From this version on topics can be requested by id alone. The two previous versions already have the field. */
     private static final short VERSION_WITHOUT_NAMES = 12;
 
-    /** The connection's later requests wait as long, and some clients give up on metadata after five seconds. */
-    private static final Duration CREATION_WAIT_MAX = Duration.ofSeconds(3);
-
     private final RefusalLog failures = new RefusalLog();
     private final int self;
     private final ClusterMetadata metadata;
     private final TopicCreator maker;
     private final ReplicaReportCache reports;
+    private final FirstElectionAwaiter elections;
 
     /**
      * @param self this broker, which is reported as the controller because every broker accepts controller requests
      * @param maker creates missing topics, if the request allows it
      */
-    public MetadataHandler(int self, ClusterMetadata metadata, TopicCreator maker, ReplicaReportCache reports) {
+    public MetadataHandler(
+            int self,
+            ClusterMetadata metadata,
+            TopicCreator maker,
+            ReplicaReportCache reports,
+            FirstElectionAwaiter elections) {
         this.self = self;
         this.metadata = metadata;
         this.maker = maker;
         this.reports = reports;
+        this.elections = elections;
     }
 
     @Override
@@ -69,15 +73,38 @@ public final class MetadataHandler implements Handler<MetadataRequestData> {
                     .denialOfCreation(name)
                     .ifPresentOrElse(denial -> refused.put(name, denial.error()), () -> wanted.add(name)));
         }
+        MetadataImage onArrival = metadata.image();
+        CompletableFuture<MetadataImage> elected = elections.await(onArrival, requestedIn(onArrival, request, context));
         if (wanted.isEmpty()) {
-            return describe(request, context, refused);
+            return elected.thenCompose(image -> describe(image, onArrival, request, context, refused));
         }
         // As in Kafka, a topic that is not created yet, for whatever reason, is unknown, and the client asks again.
         return maker.create(wanted)
                 .thenAccept(failed -> failed.forEach((name, error) -> failures.refused(
                         context.host(), "could not create the topic '" + name + "' on first use: " + error)))
-                .completeOnTimeout(null, CREATION_WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS)
-                .thenCompose(done -> describe(request, context, refused));
+                .completeOnTimeout(null, FirstElectionAwaiter.WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS)
+                .thenCompose(created -> elected)
+                .thenCompose(done -> describe(metadata.image(), onArrival, request, context, refused));
+    }
+
+    private static boolean asksForAll(MetadataRequestData request, RequestContext context) {
+        return request.topics() == null || (request.topics().isEmpty() && context.version() == FIRST_VERSION);
+    }
+
+    private static Collection<Topic> requestedIn(
+            MetadataImage image, MetadataRequestData request, RequestContext context) {
+        return asksForAll(request, context)
+                ? image.topics().values()
+                : request.topics().stream()
+                        .flatMap(asked -> find(image, asked).stream())
+                        .toList();
+    }
+
+    private static Optional<Topic> find(MetadataImage image, MetadataRequestTopic asked) {
+        Uuid id = asked.topicId();
+        return isById(asked) || asked.name() == null
+                ? image.topic(new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits()))
+                : image.topic(asked.name());
     }
 
     private List<String> missingOf(MetadataRequestData request) {
@@ -93,10 +120,16 @@ public final class MetadataHandler implements Handler<MetadataRequestData> {
                         .toList();
     }
 
-    /** @param refused errors of the topics that the client may not create */
+    /**
+     * @param onArrival the image when the request arrived; a list of all topics omits newer ones, which may have no leaders yet
+     * @param refused errors of the topics that the client may not create
+     */
     private CompletableFuture<Response> describe(
-            MetadataRequestData request, RequestContext context, Map<String, Errors> refused) {
-        MetadataImage image = metadata.image();
+            MetadataImage image,
+            MetadataImage onArrival,
+            MetadataRequestData request,
+            RequestContext context,
+            Map<String, Errors> refused) {
         List<KafkaNodes.Node> nodes = KafkaNodes.in(image, context.listener());
         MetadataResponseData response =
                 new MetadataResponseData().setClusterId(image.clusterId()).setControllerId(controllerAmong(nodes));
@@ -109,13 +142,13 @@ public final class MetadataHandler implements Handler<MetadataRequestData> {
                             .setRack(node.rack()));
         }
 
-        List<MetadataRequestTopic> asked = request.topics();
-        if (asked == null || (asked.isEmpty() && context.version() == FIRST_VERSION)) {
+        if (asksForAll(request, context)) {
             image.topics().values().stream()
+                    .filter(topic -> onArrival.topic(topic.id()).isPresent())
                     .filter(topic -> context.authorizer().mayDescribeTopic(topic.name()))
                     .forEach(topic -> response.topics().add(described(topic)));
         } else {
-            asked.stream().distinct().forEach(topic -> response.topics()
+            request.topics().stream().distinct().forEach(topic -> response.topics()
                     .add(described(image, topic, refused, context)));
         }
         if (request.includeTopicAuthorizedOperations()) {
@@ -163,9 +196,7 @@ public final class MetadataHandler implements Handler<MetadataRequestData> {
                     .setTopicId(id)
                     .setErrorCode(Errors.INVALID_REQUEST.code());
         }
-        Optional<Topic> found = name == null
-                ? image.topic(new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits()))
-                : image.topic(name);
+        Optional<Topic> found = find(image, asked);
         Optional<Denial> denial = found.map(Topic::name)
                 .or(() -> Optional.ofNullable(name))
                 .flatMap(meant -> context.authorizer().denial(Operation.DESCRIBE, Resource.topic(meant)));
