@@ -49,13 +49,26 @@ public final class DescribeTopicPartitionsHandler implements Handler<DescribeTop
                 : request.topics().stream()
                         .flatMap(topic -> onArrival.topic(topic.name()).stream())
                         .toList();
-        return elections.await(onArrival, requested).thenCompose(image -> respond(image, request, context));
+        // A list of all topics omits those created during the wait, which may have no leaders yet.
+        return elections.await(onArrival, requested).thenCompose(image -> {
+            List<String> names = request.topics().isEmpty()
+                    ? requested.stream()
+                            .filter(topic -> image.topic(topic.id()).isPresent())
+                            .map(Topic::name)
+                            .filter(context.authorizer()::mayDescribeTopic)
+                            .toList()
+                    : request.topics().stream().map(TopicRequest::name).toList();
+            return respond(image, new TreeSet<>(names), request, context);
+        });
     }
 
     private CompletableFuture<Response> respond(
-            MetadataImage image, DescribeTopicPartitionsRequestData request, RequestContext context) {
+            MetadataImage image,
+            SortedSet<String> names,
+            DescribeTopicPartitionsRequestData request,
+            RequestContext context) {
         DescribeTopicPartitionsResponseData response =
-                hasValidCursor(request) ? describe(image, request, context.authorizer()) : refusal(request);
+                hasValidCursor(request) ? describe(image, names, request, context.authorizer()) : refusal(request);
         List<DescribeTopicPartitionsResponseTopic> found = response.topics().stream()
                 .filter(topic -> !topic.partitions().isEmpty())
                 .toList();
@@ -94,14 +107,10 @@ public final class DescribeTopicPartitionsHandler implements Handler<DescribeTop
     }
 
     private static DescribeTopicPartitionsResponseData describe(
-            MetadataImage image, DescribeTopicPartitionsRequestData request, RequestAuthorizer authorizer) {
-        boolean all = request.topics().isEmpty();
-        SortedSet<String> names = new TreeSet<>(
-                all
-                        ? image.topics().keySet().stream()
-                                .filter(authorizer::mayDescribeTopic)
-                                .toList()
-                        : request.topics().stream().map(TopicRequest::name).toList());
+            MetadataImage image,
+            SortedSet<String> names,
+            DescribeTopicPartitionsRequestData request,
+            RequestAuthorizer authorizer) {
         DescribeTopicPartitionsRequestData.@Nullable Cursor from = request.cursor();
         int remaining = Math.max(1, Math.min(request.responsePartitionLimit(), PARTITIONS_MAX));
         DescribeTopicPartitionsResponseData response = new DescribeTopicPartitionsResponseData();

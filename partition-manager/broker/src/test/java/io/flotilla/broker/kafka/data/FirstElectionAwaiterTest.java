@@ -2,6 +2,11 @@ package io.flotilla.broker.kafka.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.broker.health.ReplicaReports;
+import io.flotilla.broker.kafka.ListenerName;
+import io.flotilla.broker.kafka.ProduceOrder;
+import io.flotilla.broker.kafka.RequestContext;
+import io.flotilla.broker.kafka.Response;
 import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.metadata.BrokerRegistration;
 import io.flotilla.metadata.BrokerStatus;
@@ -14,6 +19,8 @@ import io.flotilla.metadata.PartitionAssignment;
 import io.flotilla.metadata.Topic;
 import io.flotilla.raftlog.partition.Partition;
 import io.flotilla.raftlog.raft.PeerId;
+import io.flotilla.thirdparty.kafka.common.message.DescribeTopicPartitionsRequestData;
+import io.flotilla.thirdparty.kafka.common.message.DescribeTopicPartitionsResponseData;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -77,6 +84,25 @@ class FirstElectionAwaiterTest {
         put(2, LED);
         assertThat(elected).isCompletedWithValue(image);
         assertThat(listeners).isEmpty();
+    }
+
+    @Test
+    void shouldOmitATopicThatIsCreatedWhileADescriptionOfAllTopicsWaits() {
+        ReplicaReportCache reports = new ReplicaReportCache(
+                (asked, topics, timeout) -> CompletableFuture.completedFuture(ReplicaReports.NONE), () -> nowNanos);
+        RequestContext context =
+                new RequestContext("c", "127.0.0.1", (short) 0, new ProduceOrder(() -> 0), ListenerName.DEFAULT);
+        put(1, ELECTING);
+        CompletableFuture<Response> response = new DescribeTopicPartitionsHandler(metadata, reports, awaiter)
+                .handle(new DescribeTopicPartitionsRequestData(), context);
+
+        put(2, ELECTING);
+        assertThat(response).isNotDone();
+        put(1, LED);
+
+        var described =
+                (DescribeTopicPartitionsResponseData) response.join().message().orElseThrow();
+        assertThat(described.topics().stream().map(topic -> topic.name())).containsExactly("t1");
     }
 
     @Test
