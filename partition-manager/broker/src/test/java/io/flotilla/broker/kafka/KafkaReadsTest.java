@@ -25,6 +25,7 @@ import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
@@ -317,6 +318,38 @@ class KafkaReadsTest {
         }
         await().atMost(PATIENCE)
                 .until(() -> errorOf(follower, request("near", from(0, 5)), VERSION_WITH_RACKS) == Errors.NONE);
+    }
+
+    @Test
+    void shouldReturnToTheLeaderWhenTheFollowerInItsRackIsRemoved() throws Exception {
+        TopicPartition partition = create("removed", Map.of());
+        write(partition, 3);
+        int leader = leaderOf(partition);
+        int follower = followerOf(partition);
+
+        try (Consumer<String, String> consumer = consumer(partition, Map.of("client.rack", rackOf(follower)))) {
+            assertThat(readUpTo(3, consumer)).containsExactly(0L, 1L, 2L);
+            await().atMost(PATIENCE).pollInSameThread().until(() -> {
+                consumer.poll(Duration.ofMillis(50));
+                return readsFrom(consumer) == follower;
+            });
+
+            NewPartitionReassignment others = new NewPartitionReassignment(List.of(leader, follower % 3 + 1));
+            admin.alterPartitionReassignments(Map.of(partition, Optional.of(others)))
+                    .all()
+                    .get();
+            await().atMost(PATIENCE).until(() -> admin.listPartitionReassignments()
+                    .reassignments()
+                    .get()
+                    .isEmpty());
+            write(partition, 1);
+
+            assertThat(readUpTo(4, consumer)).containsExactly(3L);
+            assertThat(readsFrom(consumer)).isNotEqualTo(follower);
+        }
+        await().atMost(PATIENCE)
+                .until(() -> errorOf(follower, request("removed", from(0, 0)), VERSION_WITH_RACKS)
+                        == Errors.NOT_LEADER_OR_FOLLOWER);
     }
 
     private static int readsFrom(Consumer<String, String> consumer) {
