@@ -181,6 +181,9 @@ final class ResponseFields {
         if (value instanceof Object[] elements) {
             return "(" + elements.length + " elements)";
         }
+        if ("".equals(value)) { // some clients pass it on as it is, and programs compare it with null
+            return "(empty)";
+        }
         if (!isPresent(value)) {
             return name.equals("member_epoch") ? String.valueOf(value) : "(none)";
         }
@@ -193,7 +196,6 @@ final class ResponseFields {
 
     private static boolean isPresent(@Nullable Object value) {
         return value != null
-                && !value.equals("")
                 && !value.equals(Uuid.ZERO_UUID)
                 && !(value instanceof ByteBuffer bytes && !bytes.hasRemaining())
                 && !(value instanceof Number number && number.longValue() < 0);

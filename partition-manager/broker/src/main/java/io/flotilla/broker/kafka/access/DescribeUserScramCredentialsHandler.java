@@ -34,7 +34,7 @@ final class DescribeUserScramCredentialsHandler implements Handler<DescribeUserS
         ApiError apiError = refusal.orElse(ApiError.NONE);
         var response = new DescribeUserScramCredentialsResponseData()
                 .setErrorCode(apiError.code())
-                .setErrorMessage(apiError.message());
+                .setErrorMessage(refusal.isEmpty() ? "" : apiError.message());
         if (refusal.isEmpty()) {
             Map<String, User> users = accessOperations.current().users();
             @Nullable List<UserName> asked = request.users();

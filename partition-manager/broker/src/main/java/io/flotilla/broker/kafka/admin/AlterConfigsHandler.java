@@ -76,7 +76,8 @@ final class AlterConfigsHandler implements Handler<IncrementalAlterConfigsReques
         List<CompletableFuture<Boolean>> outcomes = alterAll(changes, request.validateOnly(), context, change -> {
             var result = new IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse()
                     .setResourceType(change.type())
-                    .setResourceName(change.name());
+                    .setResourceName(change.name())
+                    .setErrorMessage(null);
             response.responses().add(result);
             return failure ->
                     result.setErrorCode(AdminErrors.of(failure).code()).setErrorMessage(AdminErrors.messageOf(failure));
@@ -99,7 +100,8 @@ final class AlterConfigsHandler implements Handler<IncrementalAlterConfigsReques
         List<CompletableFuture<Boolean>> outcomes = alterAll(changes, request.validateOnly(), context, change -> {
             var result = new AlterConfigsResponseData.AlterConfigsResourceResponse()
                     .setResourceType(change.type())
-                    .setResourceName(change.name());
+                    .setResourceName(change.name())
+                    .setErrorMessage(null);
             response.responses().add(result);
             return failure ->
                     result.setErrorCode(AdminErrors.of(failure).code()).setErrorMessage(AdminErrors.messageOf(failure));

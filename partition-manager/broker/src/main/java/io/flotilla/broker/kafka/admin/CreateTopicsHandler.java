@@ -63,7 +63,8 @@ public final class CreateTopicsHandler implements Handler<CreateTopicsRequestDat
                     var unused = fill(result, null, refusal, context.authorizer());
                 });
         for (CreatableTopic wanted : wantedTopics) {
-            CreatableTopicResult result = new CreatableTopicResult().setName(wanted.name());
+            CreatableTopicResult result =
+                    new CreatableTopicResult().setName(wanted.name()).setErrorMessage(null);
             response.topics().add(result);
             creations.add(context.authorizer()
                     .denialOfCreation(wanted.name())
