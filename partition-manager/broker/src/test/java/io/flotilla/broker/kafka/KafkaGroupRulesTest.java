@@ -12,6 +12,8 @@ import io.flotilla.protocol.v1.DescribeGroupRequest;
 import io.flotilla.protocol.v1.FetchOffsetsRequest;
 import io.flotilla.protocol.v1.GroupPartition;
 import io.flotilla.thirdparty.kafka.common.message.ConsumerGroupHeartbeatResponseData;
+import io.flotilla.thirdparty.kafka.common.message.DescribeGroupsRequestData;
+import io.flotilla.thirdparty.kafka.common.message.DescribeGroupsResponseData;
 import io.flotilla.thirdparty.kafka.common.message.JoinGroupRequestData;
 import io.flotilla.thirdparty.kafka.common.message.JoinGroupResponseData;
 import io.flotilla.thirdparty.kafka.common.message.OffsetCommitRequestData;
@@ -269,17 +271,25 @@ class KafkaGroupRulesTest {
     }
 
     @Test
-    void shouldDropALeaderEpochFromAMembersCommitIfThePartitionHasNotReachedIt() {
+    void shouldDropALeaderEpochFromAMembersCommitOnlyIfItMayBeThatOfADeletedTopic() throws Exception {
+        TopicPartition ahead = new TopicPartition("epochs", 0);
+        TopicPartition behind = new TopicPartition("epochs", 1);
+        List<NewTopic> topic = List.of(new NewTopic("epochs", 2, (short) 1));
+        admin.createTopics(topic).all().get();
+        admin.deleteTopics(List.of("epochs")).all().get();
+        admin.createTopics(topic).all().get();
         try (Consumer<String, String> consumer = consumer("epochs", "consumer", Map.of())) {
-            consumer.subscribe(List.of(TOPIC));
+            consumer.subscribe(List.of("epochs"));
             pollUntilAssigned(consumer, 2);
             OffsetAndMetadata reached = new OffsetAndMetadata(0, Optional.of(0), "");
+            OffsetAndMetadata unreached = new OffsetAndMetadata(1, Optional.of(50), "");
 
-            consumer.commitSync(Map.of(FIRST, new OffsetAndMetadata(1, Optional.of(50), ""), SECOND, reached));
+            consumer.commitSync(Map.of(ahead, unreached, behind, reached, FIRST, unreached));
 
-            assertThat(consumer.committed(Set.of(FIRST, SECOND)))
-                    .containsEntry(FIRST, new OffsetAndMetadata(1))
-                    .containsEntry(SECOND, reached);
+            assertThat(consumer.committed(Set.of(ahead, behind, FIRST)))
+                    .containsEntry(ahead, new OffsetAndMetadata(1))
+                    .containsEntry(behind, reached)
+                    .containsEntry(FIRST, unreached);
         }
     }
 
@@ -339,6 +349,20 @@ class KafkaGroupRulesTest {
                 .setRebalanceTimeoutMs(60_000);
         join.protocols().add(new JoinGroupRequestData.JoinGroupRequestProtocol().setName("p"));
         return join;
+    }
+
+    @Test
+    void shouldDescribeNoMemberWhoseSessionHasTimedOut() throws IOException {
+        try (WireKafka client = wire()) {
+            client.ask(joining("silent").setGroupInstanceId("i").setSessionTimeoutMs(1_000), 5);
+            long expiredNanos = System.nanoTime() + Duration.ofMillis(1_002).toNanos(); // the broker's clock rounds
+            await().pollInterval(Duration.ofMillis(1)).until(() -> System.nanoTime() - expiredNanos > 0);
+
+            var described = (DescribeGroupsResponseData)
+                    client.ask(new DescribeGroupsRequestData().setGroups(List.of("silent")), 5);
+
+            assertThat(described.groups().get(0).members()).isEmpty();
+        }
     }
 
     @Test

@@ -102,12 +102,12 @@ final class ClassicGroupTable {
                 mixed -> false);
     }
 
-    /** Reads the groups under the lock. */
+    /** Reads the groups under the lock. A session that has timed out since the last tick is ended first. */
     <T> T inspect(GroupCoordinator coordinator, Function<Map<String, ClassicGroup>, T> query) {
         List<Runnable> responses = new ArrayList<>();
         T result;
         synchronized (this) {
-            follow(coordinator, responses);
+            expire(coordinator, responses);
             result = query.apply(groupsByName);
         }
         responses.forEach(Runnable::run);
@@ -220,13 +220,7 @@ final class ClassicGroupTable {
         try {
             GroupCoordinator coordinator = access.coordinator();
             synchronized (this) {
-                follow(coordinator, responses);
-                long now = nowMillis();
-                if (now - lastTickMillis > PROCESS_PAUSE_MIN.toMillis()) {
-                    groupsByName.values().forEach(group -> group.resetSessions(now));
-                }
-                lastTickMillis = now;
-                checks.takeDue(now).forEach(name -> check(coordinator, name, now, responses));
+                expire(coordinator, responses);
             }
         } catch (LogException elsewhere) { // another broker is the coordinator
             synchronized (this) {
@@ -234,6 +228,17 @@ final class ClassicGroupTable {
             }
         }
         responses.forEach(Runnable::run);
+    }
+
+    /** The caller holds the lock. */
+    private void expire(GroupCoordinator coordinator, List<Runnable> responses) {
+        follow(coordinator, responses);
+        long now = nowMillis();
+        if (now - lastTickMillis > PROCESS_PAUSE_MIN.toMillis()) {
+            groupsByName.values().forEach(group -> group.resetSessions(now));
+        }
+        lastTickMillis = now;
+        checks.takeDue(now).forEach(name -> check(coordinator, name, now, responses));
     }
 
     private void check(GroupCoordinator coordinator, String name, long nowMillis, List<Runnable> responses) {

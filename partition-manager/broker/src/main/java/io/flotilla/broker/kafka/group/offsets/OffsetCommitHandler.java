@@ -136,9 +136,16 @@ public final class OffsetCommitHandler implements Handler<OffsetCommitRequestDat
             PartitionId id) {
         int current = image.partition(id).map(PartitionAssignment::leaderEpoch).orElse(0);
         boolean fromMember = request.generationIdOrMemberEpoch() >= 0;
-        return fromMember && partition.committedLeaderEpoch() > current
+        return fromMember && partition.committedLeaderEpoch() > current && isRecreated(image, id)
                 ? CommittedOffset.UNKNOWN_EPOCH
                 : partition.committedLeaderEpoch();
+    }
+
+    /** Returns whether a deleted topic that has not been purged yet has the same name. */
+    private static boolean isRecreated(MetadataImage image, PartitionId id) {
+        String name = image.topic(id.topicId()).orElseThrow().name();
+        return image.deletedTopics().values().stream()
+                .anyMatch(deleted -> deleted.topic().name().equals(name));
     }
 
     private CompletableFuture<Void> commit(
