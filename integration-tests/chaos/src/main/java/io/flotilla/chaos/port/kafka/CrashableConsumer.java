@@ -21,6 +21,7 @@ import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -161,8 +162,13 @@ final class CrashableConsumer {
         lock.lock();
         try {
             consumer.close(how); // does nothing the second time
-            ended = true;
+        } catch (KafkaException failure) {
+            // It is closed even if it has stopped waiting for a commit, whose outcome stays unknown in the history.
+            if (!(failure.getCause() instanceof RetriableException || failure.getCause() instanceof WakeupException)) {
+                throw new IllegalStateException("closing the consumer failed: " + failure.getCause(), failure);
+            }
         } finally {
+            ended = true;
             lock.unlock();
         }
     }

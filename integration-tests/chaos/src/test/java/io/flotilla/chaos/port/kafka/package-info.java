@@ -1,0 +1,4 @@
+@NullMarked
+package io.flotilla.chaos.port.kafka;
+
+import org.jspecify.annotations.NullMarked;
