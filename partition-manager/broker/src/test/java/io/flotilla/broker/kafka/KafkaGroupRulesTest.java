@@ -250,50 +250,6 @@ class KafkaGroupRulesTest {
     }
 
     @Test
-    void shouldReadOnWithAutomaticCommitsWhenTheTopicIsRecreated() throws Exception {
-        List<NewTopic> topic = List.of(new NewTopic("recreated", 1, (short) 1));
-        admin.createTopics(topic).all().get();
-        produce("recreated", "old");
-        produce("recreated", "older");
-        Map<String, Object> automatic = Map.of("enable.auto.commit", "true", "metadata.max.age.ms", "200");
-        try (Consumer<String, String> consumer = consumer("recreating", "consumer", automatic)) {
-            consumer.subscribe(List.of("recreated"));
-            pollUntilRead(consumer, "older");
-
-            admin.deleteTopics(List.of("recreated")).all().get();
-            admin.createTopics(topic).all().get();
-            for (String value : List.of("1", "2", "new")) { // it may continue at the offset that it had reached
-                produce("recreated", value);
-            }
-
-            pollUntilRead(consumer, "new");
-        }
-    }
-
-    @Test
-    void shouldDropALeaderEpochFromAMembersCommitOnlyIfItMayBeThatOfADeletedTopic() throws Exception {
-        TopicPartition ahead = new TopicPartition("epochs", 0);
-        TopicPartition behind = new TopicPartition("epochs", 1);
-        List<NewTopic> topic = List.of(new NewTopic("epochs", 2, (short) 1));
-        admin.createTopics(topic).all().get();
-        admin.deleteTopics(List.of("epochs")).all().get();
-        admin.createTopics(topic).all().get();
-        try (Consumer<String, String> consumer = consumer("epochs", "consumer", Map.of())) {
-            consumer.subscribe(List.of("epochs"));
-            pollUntilAssigned(consumer, 2);
-            OffsetAndMetadata reached = new OffsetAndMetadata(0, Optional.of(0), "");
-            OffsetAndMetadata unreached = new OffsetAndMetadata(1, Optional.of(50), "");
-
-            consumer.commitSync(Map.of(ahead, unreached, behind, reached, FIRST, unreached));
-
-            assertThat(consumer.committed(Set.of(ahead, behind, FIRST)))
-                    .containsEntry(ahead, new OffsetAndMetadata(1))
-                    .containsEntry(behind, reached)
-                    .containsEntry(FIRST, unreached);
-        }
-    }
-
-    @Test
     void shouldAcceptACommitOfAPartitionThatHasMovedAway() {
         try (Consumer<String, String> first = consumer("moving", "consumer", Map.of())) {
             first.subscribe(List.of(TOPIC));

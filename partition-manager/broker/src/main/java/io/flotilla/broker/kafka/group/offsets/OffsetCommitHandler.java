@@ -117,11 +117,24 @@ public final class OffsetCommitHandler implements Handler<OffsetCommitRequestDat
                             Objects.requireNonNullElse(partition.committedMetadata(), ""));
                     offsets.add(new PendingOffset(position, result));
                 } catch (LogException refused) {
-                    result.setErrorCode(GroupErrors.of(refused).code());
+                    result.setErrorCode(errorOf(request, refused).code());
                 }
             }
         }
         return offsets;
+    }
+
+    private static boolean isFromMember(OffsetCommitRequestData request) {
+        return request.generationIdOrMemberEpoch() >= 0;
+    }
+
+    /**
+     * Before it releases a partition, the Java consumer retries a commit that fails with UNKNOWN_TOPIC_ID until its rebalance
+     * timeout, without refreshing its metadata. It only gives up on UNKNOWN_TOPIC_OR_PARTITION.
+     */
+    private static Errors errorOf(OffsetCommitRequestData request, LogException refused) {
+        Errors error = GroupErrors.of(refused);
+        return error == Errors.UNKNOWN_TOPIC_ID && isFromMember(request) ? Errors.UNKNOWN_TOPIC_OR_PARTITION : error;
     }
 
     /**
@@ -135,8 +148,7 @@ public final class OffsetCommitHandler implements Handler<OffsetCommitRequestDat
             MetadataImage image,
             PartitionId id) {
         int current = image.partition(id).map(PartitionAssignment::leaderEpoch).orElse(0);
-        boolean fromMember = request.generationIdOrMemberEpoch() >= 0;
-        return fromMember && partition.committedLeaderEpoch() > current && isRecreated(image, id)
+        return isFromMember(request) && partition.committedLeaderEpoch() > current && isRecreated(image, id)
                 ? CommittedOffset.UNKNOWN_EPOCH
                 : partition.committedLeaderEpoch();
     }
