@@ -25,13 +25,15 @@ import java.util.function.IntPredicate;
  * <ul>
  *   <li>A voter leaves if its broker is being decommissioned, or now has another directory so that the voter no longer
  *       exists.
- *   <li>A non-voting broker in service replaces it. The order of preference is: the broker nominated earlier, so that a
- *       change in progress continues; the same broker with its new directory; a broker in a rack without another voter;
+ *   <li>A non-voting broker in service replaces it. The order of preference is: the broker that voted or was nominated
+ *       earlier, so that a change in progress continues; the same broker with its new directory; a broker in a rack without another voter;
  *       the broker with the fewest replicas; the lowest id.
  *   <li>From an even number of four or more, one voter leaves without a replacement: three tolerate as many failures as
  *       four, with a smaller quorum. If there are too few replacements the set shrinks, but never below
  *       {@value #VOTERS_MIN}, or below its previous size if that was smaller: a voter that should leave stays until
  *       another broker is added.
+ *   <li>Voters change one at a time, so the configuration can have one more or one fewer than the quorum's size. That
+ *       size is taken from the last report, and a missing voter is replaced like one that leaves.
  * </ul>
  */
 public final class VoterRules {
@@ -60,8 +62,22 @@ public final class VoterRules {
      * @param voters the committed configuration
      */
     public static List<PeerId> target(MetadataImage image, List<PeerId> voters) {
-        List<PeerId> wanted = new VoterRules(image, voters, id -> isLeaving(image, id)).wanted();
-        return PartitionAssignment.sameMembers(wanted, voters) ? List.of() : wanted;
+        MetadataVoters reported = image.metadataVoters();
+        List<PeerId> intended = reported.target().isEmpty() ? reported.voters() : reported.target();
+        int size = reported.target().isEmpty() ? Math.max(voters.size(), brokerCount(intended)) : intended.size();
+        List<PeerId> wanted = new VoterRules(image, voters, id -> isLeaving(image, id)).wanted(size);
+        // An unavailable peer that nobody can replace stays in the target, which is the only record of the size.
+        intended.stream()
+                .filter(peer -> !isLeaving(image, peer.nodeId()))
+                .filter(peer -> wanted.stream().noneMatch(chosen -> chosen.nodeId() == peer.nodeId()))
+                .limit(Math.max(0, Math.min(VOTERS_MIN, size) - wanted.size()))
+                .toList()
+                .forEach(wanted::add);
+        return PartitionAssignment.sameMembers(wanted, voters) ? List.of() : List.copyOf(wanted);
+    }
+
+    private static int brokerCount(List<PeerId> peers) {
+        return (int) peers.stream().map(PeerId::nodeId).distinct().count();
     }
 
     /** Rejects the decommission of a voter that no broker can replace. */
@@ -71,7 +87,7 @@ public final class VoterRules {
             return Optional.empty();
         }
         VoterRules rules = new VoterRules(image, voters, id -> id == leaving || isLeaving(image, id));
-        if (rules.wanted().stream().noneMatch(rules::mustLeave)) {
+        if (rules.wanted(voters.size()).stream().noneMatch(rules::mustLeave)) {
             return Optional.empty();
         }
         List<Integer> ids = voters.stream().map(PeerId::nodeId).sorted().toList();
@@ -100,15 +116,11 @@ public final class VoterRules {
         return image.broker(id).filter(broker -> broker.status().leaving()).isPresent();
     }
 
-    private List<PeerId> wanted() {
+    private List<PeerId> wanted(int size) {
         List<PeerId> wanted = new ArrayList<>(voters);
         wanted.removeIf(this::mustLeave);
         int staying = wanted.size();
-        if (staying == voters.size()) {
-            return voters;
-        }
-        boolean isEven = voters.size() % 2 == 0;
-        int count = isEven && voters.size() > VOTERS_MIN ? voters.size() - 1 : voters.size();
+        int count = size % 2 == 0 && size > VOTERS_MIN ? size - 1 : size;
         for (Optional<PeerId> next = successor(wanted);
                 next.isPresent() && wanted.size() < count;
                 next = successor(wanted)) {
@@ -119,7 +131,7 @@ public final class VoterRules {
         }
         voters.stream()
                 .filter(this::mustLeave)
-                .limit(Math.max(0, Math.min(VOTERS_MIN, voters.size()) - wanted.size()))
+                .limit(Math.max(0, Math.min(VOTERS_MIN, size) - wanted.size()))
                 .forEach(wanted::add);
         return wanted;
     }
@@ -143,7 +155,7 @@ public final class VoterRules {
                 .filter(broker -> broker.status().isInService() && !leaves.test(broker.id()))
                 .filter(broker -> !taken.contains(broker.id()) && !voters.contains(broker.peerId()))
                 .min(Comparator.comparing((BrokerRegistration broker) ->
-                                !image.metadataVoters().target().contains(broker.peerId()))
+                                !image.metadataVoters().wants(broker.peerId()))
                         .thenComparing(broker -> voters.stream().noneMatch(voter -> voter.nodeId() == broker.id()))
                         .thenComparing(broker -> racks.contains(broker.rack()))
                         .thenComparing(broker -> replicas.getOrDefault(broker.id(), 0))

@@ -61,6 +61,20 @@ class VoterRulesTest {
         return VoterRules.target(image, image.metadataVoters().voters());
     }
 
+    /** The image after the leader has reported each of these configurations in turn. */
+    private static MetadataImage reported(MetadataImage image, int[]... configurations) {
+        MetadataImage after = image;
+        for (int[] voters : configurations) {
+            MetadataVoters report = new MetadataVoters(peers(voters), VoterRules.target(after, peers(voters)));
+            after = imageAfter(after, new ChangeMetadataVoters(report));
+        }
+        return after;
+    }
+
+    private static int[] ids(int... ids) {
+        return ids;
+    }
+
     private static FenceBroker fenced(int id) {
         return new FenceBroker(id, "dir_" + id, 1);
     }
@@ -147,6 +161,41 @@ class VoterRulesTest {
         MetadataImage image = imageAfter(cluster(3, 5), decommission(1), decommission(2), fenced(5));
 
         assertThat(target(image)).hasSize(3).contains(PeerId.of(3, "dir_3"), PeerId.of(4, "dir_4"));
+    }
+
+    @Test
+    void shouldStillWantTheSuccessorAfterAnUnresponsiveVoterWasRemovedFirst() {
+        MetadataImage three = reported(imageAfter(cluster(3, 4), decommission(2)), ids(1, 2, 3), ids(1, 3));
+        MetadataImage five = reported(imageAfter(cluster(5, 6), decommission(1)), ids(1, 2, 3, 4, 5), ids(2, 3, 4, 5));
+
+        assertThat(three.metadataVoters().target()).isEqualTo(peers(1, 3, 4));
+        assertThat(five.metadataVoters().target()).isEqualTo(peers(2, 3, 4, 5, 6));
+        assertThat(reported(three, ids(1, 3, 4)).metadataVoters().target()).isEmpty();
+    }
+
+    @Test
+    void shouldReturnToThreeVotersWhenTheSuccessorIsLostAndAnotherBrokerIsAddedLater() {
+        MetadataImage two = reported(imageAfter(cluster(3, 4), decommission(2)), ids(1, 2, 3), ids(1, 3));
+
+        MetadataImage waiting = reported(imageAfter(two, fenced(4)), ids(1, 3), ids(1, 3));
+
+        assertThat(target(imageAfter(waiting, broker(5, "rack-5")))).isEqualTo(peers(1, 3, 5));
+    }
+
+    @Test
+    void shouldWantAVoterBackThatWasRemovedToRepairItsFiles() {
+        MetadataImage image = imageAfter(cluster(3, 5), voting(1, 2, 5));
+
+        assertThat(reported(image, ids(1, 2)).metadataVoters().target()).isEqualTo(peers(1, 2, 5));
+    }
+
+    @Test
+    void shouldStillRemoveTheLeavingVoterOfOneOrTwoAfterItsSuccessorWasAdded() {
+        MetadataImage one = reported(imageAfter(cluster(1, 2), decommission(1)), ids(1), ids(1, 2));
+        MetadataImage two = reported(imageAfter(cluster(2, 3), decommission(1)), ids(1, 2), ids(1, 2, 3));
+
+        assertThat(one.metadataVoters().target()).isEqualTo(peers(2));
+        assertThat(two.metadataVoters().target()).isEqualTo(peers(2, 3));
     }
 
     @Test
