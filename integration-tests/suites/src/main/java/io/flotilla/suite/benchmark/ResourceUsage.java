@@ -17,8 +17,10 @@ import java.util.stream.Stream;
  * @param contextSwitches of live threads only; the counts of terminated threads are not available
  * @param threads the number of live threads
  * @param residentBytes the resident set size
+ * @param writtenBytes the bytes that they have caused to be written to a disk
  */
-public record ResourceUsage(long cpuMillis, long contextSwitches, int threads, long residentBytes, long openFiles) {
+public record ResourceUsage(
+        long cpuMillis, long contextSwitches, int threads, long residentBytes, long openFiles, long writtenBytes) {
     /** Linux reports CPU time in hundredths of a second on every architecture that Java supports. */
     private static final long MILLIS_PER_TICK = 10;
 
@@ -29,7 +31,7 @@ public record ResourceUsage(long cpuMillis, long contextSwitches, int threads, l
 
     /** Returns the sum over all brokers, which must be running. */
     public static ResourceUsage of(Brokers brokers) throws IOException {
-        ResourceUsage sum = new ResourceUsage(0, 0, 0, 0, 0);
+        ResourceUsage sum = new ResourceUsage(0, 0, 0, 0, 0, 0);
         for (int id : brokers.brokerIds()) {
             sum = sum.plus(of(brokers.pid(id)));
         }
@@ -45,20 +47,24 @@ public record ResourceUsage(long cpuMillis, long contextSwitches, int threads, l
         int threads = 0;
         try (DirectoryStream<Path> tasks = Files.newDirectoryStream(process.resolve("task"))) {
             for (Path task : tasks) {
-                switches += statusOf(task, "ctxt_switches:");
+                switches += sumOf(task.resolve("status"), "ctxt_switches:");
                 threads++;
             }
         }
         try (Stream<Path> files = Files.list(process.resolve("fd"))) {
-            long residentBytes = statusOf(process, "VmRSS:") << 10;
-            return new ResourceUsage(ticks * MILLIS_PER_TICK, switches, threads, residentBytes, files.count());
+            long residentBytes = sumOf(process.resolve("status"), "VmRSS:") << 10;
+            Path io = process.resolve("io");
+            // The first name is part of the second.
+            long writtenBytes = sumOf(io, "write_bytes:") - sumOf(io, "cancelled_write_bytes:");
+            return new ResourceUsage(
+                    ticks * MILLIS_PER_TICK, switches, threads, residentBytes, files.count(), writtenBytes);
         }
     }
 
-    /** Sums the values of the lines in a {@code status} file that contain {@code name}. */
-    private static long statusOf(Path task, String name) throws IOException {
+    /** Sums the values of the lines in a file that contain {@code name}. */
+    private static long sumOf(Path file, String name) throws IOException {
         try {
-            return Files.readAllLines(task.resolve("status")).stream()
+            return Files.readAllLines(file).stream()
                     .filter(line -> line.contains(name))
                     .mapToLong(line -> Long.parseLong(line.split("\\s+")[1]))
                     .sum();
@@ -73,15 +79,22 @@ public record ResourceUsage(long cpuMillis, long contextSwitches, int threads, l
                 contextSwitches + other.contextSwitches,
                 threads + other.threads,
                 residentBytes + other.residentBytes,
-                openFiles + other.openFiles);
+                openFiles + other.openFiles,
+                writtenBytes + other.writtenBytes);
     }
 
     /**
-     * Returns the CPU time and context switches since an earlier sample, with the current values of the other fields.
+     * Returns the CPU time, context switches and written bytes since an earlier sample, with the current values of the other fields.
      */
     public ResourceUsage since(ResourceUsage earlier) {
         long switches = contextSwitches - earlier.contextSwitches;
-        return new ResourceUsage(cpuMillis - earlier.cpuMillis, switches, threads, residentBytes, openFiles);
+        return new ResourceUsage(
+                cpuMillis - earlier.cpuMillis,
+                switches,
+                threads,
+                residentBytes,
+                openFiles,
+                writtenBytes - earlier.writtenBytes);
     }
 
     /** Returns the average number of busy cores if this CPU time was used during {@code time}. */

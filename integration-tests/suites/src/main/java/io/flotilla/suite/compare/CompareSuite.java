@@ -127,6 +127,10 @@ public final class CompareSuite implements Callable<Integer> {
             ours.put("replicas.max", Integer.toString(2 * manyPartitions));
         }
         ours.putAll(settings);
+        Files.createDirectories(directory);
+        double diskMegabytes = DiskBenchmark.bytesPerSecond(directory.resolve("probe")) / 1e6;
+        System.out.println("the disk writes " + ResultTable.decimal(diskMegabytes, 0) + " MB/s, which allows "
+                + ResultTable.decimal(diskMegabytes / BROKERS, 0) + " MB/s with " + BROKERS + " replicas on it");
         Map<String, String> theirs =
                 Map.of("group.initial.rebalance.delay.ms", "0", "log.segment.delete.delay.ms", "1000");
         try (ProcessCluster flotilla = ProcessCluster.start(

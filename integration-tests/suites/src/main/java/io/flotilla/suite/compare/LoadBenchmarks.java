@@ -6,6 +6,7 @@ import io.flotilla.suite.benchmark.ResourceUsage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -69,10 +70,12 @@ final class LoadBenchmarks {
         double perSecond = systemUnderTest.sdk().isPresent()
                 ? writeLoad.runWith(systemUnderTest.sdk().get(), topic.name())
                 : tools.produce(topic, writeLoad);
-        return moved(
-                perSecond * writeLoad.recordBytes(),
-                writeLoad.bytes(),
-                systemUnderTest.usage().since(before));
+        ResourceUsage work = systemUnderTest.usage().since(before);
+        Map<Metric, Double> measured =
+                new EnumMap<>(moved(perSecond * writeLoad.recordBytes(), writeLoad.bytes(), work));
+        int replicas = systemUnderTest.brokers().brokerIds().size();
+        measured.put(Metric.AMPLIFICATION, work.writtenBytes() / (replicas * writeLoad.bytes()));
+        return measured;
     }
 
     private Map<Metric, Double> read(BenchmarkTopic topic, WriteLoad written) throws IOException {
