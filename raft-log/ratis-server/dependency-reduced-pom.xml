@@ -75,6 +75,7 @@
                     <exclude>org/apache/ratis/server/impl/FollowerState*</exclude>
                     <exclude>org/apache/ratis/server/impl/LeaderStateImpl$EventProcessor*</exclude>
                     <exclude>org/apache/ratis/server/raftlog/memory/*</exclude>
+                    <exclude>org/apache/ratis/server/storage/StorageImplUtils*</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                   </excludes>
                 </filter>
@@ -100,6 +101,10 @@
                 <relocation>
                   <pattern>org.apache.ratis.server.raftlog.memory.MemoryRaftLog</pattern>
                   <shadedPattern>io.flotilla.raftlog.raft.ratis.GroupLog</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.apache.ratis.server.storage.StorageImplUtils</pattern>
+                  <shadedPattern>org.apache.ratis.server.storage.StorageFactory</shadedPattern>
                 </relocation>
               </relocations>
             </configuration>

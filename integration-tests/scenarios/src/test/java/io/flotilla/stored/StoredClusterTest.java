@@ -27,9 +27,9 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Current brokers read everything that an earlier release stored, and resume the operations that it started. */
@@ -37,12 +37,13 @@ final class StoredClusterTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int LINE_CHARACTERS_MAX = 2_000;
 
-    @Test
-    void shouldOpenWhatTheFirstReleaseStored(@TempDir Path directory) throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldOpenWhatTheFirstReleaseStored(boolean walOnly, @TempDir Path directory) throws IOException {
         unpack("ef44f48.zip", directory);
         String stored = Files.readString(directory.resolve(StoredCluster.DESCRIPTION));
 
-        try (EmbeddedCluster cluster = StoredCluster.open(directory, Map.of(), Map.of());
+        try (EmbeddedCluster cluster = StoredCluster.open(directory, settings(walOnly), Map.of());
                 FlotillaClient client = FlotillaClient.connect(cluster.bootstrap())) {
             assertWhole(cluster, client, stored);
             StoredCluster.awaitMove(client, StoredCluster.MOVE_TO);
@@ -56,25 +57,28 @@ final class StoredClusterTest {
             client.admin().upgradeCluster(OptionalInt.empty());
             Awaiting.until(PATIENCE, "a port for Kafka's clients", () -> servesKafkasClients(kafka), kafka::toString);
             restartAll(cluster);
-            assertThat(hasSharedLog(directory)).isTrue();
+            assertThat(hasSharedLog(directory)).isNotEqualTo(walOnly);
+            assertThat(isImported(directory)).isEqualTo(walOnly);
             assertWhole(cluster, client, stored);
         }
     }
 
     /** Releases are named by their commits; {@code keep-release} adds one. */
     @ParameterizedTest
-    @ValueSource(strings = {"fe8bd5e"})
-    void shouldOpenWhatALaterReleaseStored(String release, @TempDir Path data, @TempDir Path tls) throws IOException {
+    @CsvSource({"fe8bd5e, false", "fe8bd5e, true"})
+    void shouldOpenWhatALaterReleaseStored(String release, boolean walOnly, @TempDir Path data, @TempDir Path tls)
+            throws IOException {
         unpack(release + ".zip", data);
         String stored = Files.readString(data.resolve(StoredCluster.DESCRIPTION));
         assertThat(hasSharedLog(data)).isTrue();
 
-        try (EmbeddedCluster cluster =
-                        StoredCluster.open(data, Map.of(), BrokerCertificates.issue(tls, StoredCluster.BROKERS));
+        try (EmbeddedCluster cluster = StoredCluster.open(
+                        data, settings(walOnly), BrokerCertificates.issue(tls, StoredCluster.BROKERS));
                 FlotillaClient client = StoredFeatures.connectAsBroker(cluster, tls)) {
             assertWhole(cluster, client, stored);
             assertThat(StoredFeatures.describeAccess(client.access()))
                     .isEqualTo(Files.readString(data.resolve(StoredFeatures.ACCESS)));
+            assertThat(isImported(data)).isEqualTo(walOnly);
             assertPasswordWorks(cluster, ClientSecurity.tls(tls.resolve("ca.pem")));
             assertNewestValues(client);
             assertClassicMemberResumes(cluster);
@@ -83,6 +87,17 @@ final class StoredClusterTest {
             client.admin().upgradeCluster(OptionalInt.empty());
             restartAll(cluster);
             assertWhole(cluster, client, stored);
+        }
+    }
+
+    private static Map<String, String> settings(boolean walOnly) {
+        return Map.of("raft.log.wal.only", Boolean.toString(walOnly));
+    }
+
+    /** Returns whether only the metadata has a Raft directory on the first broker. */
+    private static boolean isImported(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory.resolve("broker-1/raft"), 2)) {
+            return files.filter(path -> path.endsWith("current")).count() == 1;
         }
     }
 

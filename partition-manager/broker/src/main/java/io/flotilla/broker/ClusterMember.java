@@ -284,7 +284,11 @@ final class ClusterMember implements AutoCloseable {
                         RaftSettings.Log.DEFAULT.entryBytesMax(),
                         config.capacity().raftSegmentBytes(),
                         config.catchUp().raftLogKeptBytesMax(),
-                        new LogSharing(config.capacity().sharedLogBytes(), this::sharesLog)));
+                        new LogSharing(
+                                config.capacity().sharedLogBytes(),
+                                this::sharesLog,
+                                config.wal().only(),
+                                config.wal().sideloadBytesMin())));
     }
 
     /**

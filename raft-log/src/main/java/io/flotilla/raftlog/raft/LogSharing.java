@@ -8,8 +8,14 @@ import java.util.function.Predicate;
  *
  * @param bytes the size of the shared log on disk; 0 disables it
  * @param groups evaluated whenever a member opens
+ * @param exclusive whether the shared log is their only Raft log and holds their hard state. A member that has opened
+ *     that way stays there
+ * @param sideloadedBytesMin the size from which such a member's entries are offered to its {@link Sideloader}
  */
-public record LogSharing(long bytes, Predicate<GroupId> groups) {
+public record LogSharing(long bytes, Predicate<GroupId> groups, boolean exclusive, int sideloadedBytesMin) {
+    /** From this size on, a second write of an entry costs more than a sync of its segment. */
+    public static final int SIDELOADED_BYTES_MIN = 256 << 10;
+
     public static final LogSharing NONE = ofAll(0);
 
     public LogSharing {
@@ -19,7 +25,11 @@ public record LogSharing(long bytes, Predicate<GroupId> groups) {
     }
 
     public static LogSharing ofAll(long bytes) {
-        return new LogSharing(bytes, group -> true);
+        return new LogSharing(bytes, group -> true, false, SIDELOADED_BYTES_MIN);
+    }
+
+    public LogSharing exclusively(int sideloadedFrom) {
+        return new LogSharing(bytes, groups, true, sideloadedFrom);
     }
 
     public boolean includes(GroupId group) {

@@ -51,6 +51,11 @@ public interface ReplicatedState extends AutoCloseable {
         return Optional.empty();
     }
 
+    /** Returns how this state stores large entries before they are committed. If empty, the log stores all entries. */
+    default Optional<Sideloader> sideloader() {
+        return Optional.empty();
+    }
+
     /** The member's view of leadership changed. */
     void leadershipChanged(Leadership leadership);
 

@@ -64,6 +64,12 @@ final class Segment implements AutoCloseable {
         return new Segment(baseOffset, path, SegmentFile.create(path, files), 0, true, IndexEntry.NONE_BEFORE);
     }
 
+    /** Starts a segment in a file that already has sideloaded batches. */
+    static Segment adopt(Path directory, long baseOffset, SegmentFileCache files) throws IOException {
+        Path path = directory.resolve(nameOf(baseOffset));
+        return new Segment(baseOffset, path, SegmentFile.create(path, files), 0, true, IndexEntry.NONE_BEFORE);
+    }
+
     /** Opens an existing segment whose content is durable. */
     static Segment open(Path directory, long baseOffset, SegmentFileCache files) throws IOException {
         Path path = directory.resolve(nameOf(baseOffset));
@@ -156,16 +162,34 @@ final class Segment implements AutoCloseable {
         writtenBytes += count;
     }
 
-    /** Truncates the segment to {@code size} and syncs it. */
-    void truncateTo(int size) throws IOException {
+    /** Counts bytes at the end that are already in the file. */
+    void appendWritten(int count) {
+        writtenBytes += count;
+    }
+
+    /**
+     * Ends the segment at {@code size}, and syncs it if its file shrinks.
+     *
+     * @param keptBytes the file keeps this many bytes if that is more, because they hold sideloaded batches
+     */
+    void truncateTo(int size, int keptBytes) throws IOException {
         if (writtenBytes < size) {
             throw corrupt("it has " + writtenBytes + " bytes, fewer than the " + size + " of its checkpoint");
         }
-        if (writtenBytes > size) {
+        shrinkFile(Math.max(size, keptBytes));
+        writtenBytes = size;
+        durableBytes = size;
+    }
+
+    /** Removes whatever follows the last batch, because the size of a closed segment is that of its file. */
+    void seal() throws IOException {
+        shrinkFile(writtenBytes);
+    }
+
+    private void shrinkFile(int size) throws IOException {
+        if (file.size() > size) {
             file.truncate(size);
             file.force();
-            writtenBytes = size;
-            durableBytes = size;
         }
     }
 

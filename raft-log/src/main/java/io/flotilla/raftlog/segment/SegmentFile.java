@@ -62,7 +62,7 @@ final class SegmentFile {
         return new SegmentFile(path, files, null);
     }
 
-    /** Opens a new, empty file with one reference. */
+    /** Opens a file for the writer, with one reference. */
     static SegmentFile create(Path path, SegmentFileCache files) throws IOException {
         return new SegmentFile(path, files, open(path));
     }
@@ -235,6 +235,10 @@ final class SegmentFile {
     /** As {@link DiskFile#write}; for the writer. */
     void write(ByteBuffer source, long position) throws IOException {
         opened().write(source, position);
+    }
+
+    long size() throws IOException {
+        return opened().size();
     }
 
     void truncate(long size) throws IOException {

@@ -7,8 +7,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -16,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Recovers a log's files and its index to the last point that is known to be durable. Everything after that point is
- * truncated, since Raft applies it again. The part before it is checked by reading the end of each segment: a missing
+ * truncated, since Raft applies it again; only sideloaded batches stay. The part before it is checked by reading the end of each segment: a missing
  * or short file must stop the replica before a consumer reaches it. Segments entirely before the log start offset are
  * deleted, which completes their interrupted deletion.
  */
@@ -29,38 +33,53 @@ final class SegmentRecovery {
     private final long startOffset;
     private final LogEnd end;
     private final CleanedRange cleaned;
+    private final Map<Long, Integer> sideloaded;
     private final LogIndex index;
     private final SegmentFileCache files;
     private final List<Segment> segments = new ArrayList<>();
+    private final Set<Long> sideloadedBases = new HashSet<>();
 
     private SegmentRecovery(
             Path directory,
             long startOffset,
             LogEnd end,
             CleanedRange cleaned,
+            List<Extent> kept,
             LogIndex index,
             SegmentFileCache files) {
         this.directory = directory;
         this.startOffset = startOffset;
         this.end = end;
         this.cleaned = cleaned;
+        this.sideloaded = kept.stream().collect(Collectors.toMap(Extent::segmentBase, Extent::end, Math::max));
         this.index = index;
         this.files = files;
     }
 
-    /** The recovered segments, which the caller then owns, and the position of the last index entry. */
-    record Recovered(List<Segment> segments, int lastEntryAt) {}
+    /**
+     * @param segments the caller then owns them
+     * @param lastEntryAt the position of the last index entry
+     * @param sideloadedBases the later segments whose files were kept
+     */
+    record Recovered(List<Segment> segments, int lastEntryAt, Set<Long> sideloadedBases) {}
 
     static Recovered recover(
-            Path directory, long startOffset, LogEnd end, CleanedRange cleaned, LogIndex index, SegmentFileCache files)
+            Path directory,
+            long startOffset,
+            LogEnd end,
+            CleanedRange cleaned,
+            List<Extent> kept,
+            LogIndex index,
+            SegmentFileCache files)
             throws IOException {
-        SegmentRecovery recovery = new SegmentRecovery(directory, startOffset, end, cleaned, index, files);
+        SegmentRecovery recovery = new SegmentRecovery(directory, startOffset, end, cleaned, kept, index, files);
         try {
             CleanedFiles.swapIn(directory, cleaned);
             recovery.openSegments();
             recovery.checkCleaned();
             recovery.restoreIndex();
-            return new Recovered(recovery.segments, recovery.lastEntryOf(recovery.segments.size() - 1));
+            return new Recovered(
+                    recovery.segments, recovery.lastEntryOf(recovery.segments.size() - 1), recovery.sideloadedBases);
         } catch (Throwable failure) {
             for (Segment segment : recovery.segments) {
                 segment.close();
@@ -73,7 +92,13 @@ final class SegmentRecovery {
         List<Long> bases = baseOffsets();
         for (int i = 0; i < bases.size(); i++) {
             long base = bases.get(i);
-            if (base > end.activeBase() || endsBeforeStart(base, i + 1 < bases.size() ? bases.get(i + 1) : UNKNOWN)) {
+            if (base > end.activeBase() && sideloaded.containsKey(base)) {
+                try (Segment later = Segment.adopt(directory, base, files)) {
+                    later.truncateTo(0, sideloaded.getOrDefault(base, 0));
+                }
+                sideloadedBases.add(base);
+            } else if (base > end.activeBase()
+                    || endsBeforeStart(base, i + 1 < bases.size() ? bases.get(i + 1) : UNKNOWN)) {
                 Files.delete(directory.resolve(Segment.nameOf(base)));
             } else {
                 segments.add(
@@ -93,7 +118,7 @@ final class SegmentRecovery {
         }
         Segment active = segments.get(segments.size() - 1);
         active.beginWriting();
-        active.truncateTo(end.activeBytes());
+        active.truncateTo(end.activeBytes(), sideloaded.getOrDefault(end.activeBase(), 0));
         DurableFiles.syncDirectory(directory);
     }
 

@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,7 @@ final class SegmentWriter {
     private final ByteBuffer placedHeader = ByteBuffer.allocate(StoredBatch.AFTER_LEADER_EPOCH);
     private final List<IndexEntry> unwrittenEntries = new ArrayList<>();
     private final List<Segment> newSegments = new ArrayList<>();
+    private final Set<Long> sideloadedBases;
     private volatile int segmentBytesMax; // any thread may read it
     private @Nullable ByteBuffer staging;
     private Segment active;
@@ -39,6 +42,7 @@ final class SegmentWriter {
     /**
      * @param active the active segment, truncated to the log's end; the caller keeps ownership
      * @param lastEntryAt the position of its last index entry; meaningless while it is empty
+     * @param sideloadedBases the later segments whose files exist and must be kept
      */
     SegmentWriter(
             Path directory,
@@ -47,7 +51,9 @@ final class SegmentWriter {
             SegmentFileCache files,
             Segment active,
             LogEnd end,
-            int lastEntryAt) {
+            int lastEntryAt,
+            Set<Long> sideloadedBases) {
+        this.sideloadedBases = new HashSet<>(sideloadedBases);
         this.directory = directory;
         this.segmentBytesMax = segmentBytesMax;
         this.index = index;
@@ -61,23 +67,28 @@ final class SegmentWriter {
 
     /** Appends a batch at the log's end. It may wait in memory until {@link #finish}. */
     void append(RecordBatch batch, int leaderEpoch) throws IOException {
-        int size = batch.sizeInBytes();
-        if (activeBytes + (long) size > segmentBytesMax) {
+        if (activeBytes + (long) batch.sizeInBytes() > segmentBytesMax) {
             roll();
         }
+        ByteBuffer bytes = batch.buffer();
+        stage(StoredBatch.placedHeader(placedHeader, bytes, endOffset, leaderEpoch));
+        stage(bytes.position(StoredBatch.AFTER_LEADER_EPOCH));
+        advance(batch);
+    }
+
+    /** Appends a batch whose bytes are already at the end of the active segment. Nothing may be staged. */
+    void appendWritten(RecordBatch batch) {
+        active.appendWritten(batch.sizeInBytes());
+        advance(batch);
+    }
+
+    private void advance(RecordBatch batch) {
         if (isIndexed(activeBytes, lastEntryAt)) {
             unwrittenEntries.add(new IndexEntry(endOffset, active.baseOffset(), activeBytes, maxTimestamp));
             lastEntryAt = activeBytes;
         }
-        ByteBuffer bytes = batch.buffer();
-        placedHeader.clear();
-        placedHeader.putLong(endOffset);
-        placedHeader.putInt(bytes.getInt(StoredBatch.LENGTH_AT));
-        placedHeader.putInt(leaderEpoch);
-        stage(placedHeader.flip());
-        stage(bytes.position(StoredBatch.AFTER_LEADER_EPOCH));
-        activeBytes += size;
-        appendedBytes += size;
+        activeBytes += batch.sizeInBytes();
+        appendedBytes += batch.sizeInBytes();
         endOffset += batch.lastOffsetDelta() + 1L;
         maxTimestamp = Math.max(maxTimestamp, batch.maxTimestamp());
         active.include(batch.maxTimestamp());
@@ -100,7 +111,10 @@ final class SegmentWriter {
     void roll() throws IOException {
         if (activeBytes > 0) {
             writeStaged();
-            active = Segment.create(directory, endOffset, files);
+            active.seal();
+            active = sideloadedBases.remove(endOffset)
+                    ? Segment.adopt(directory, endOffset, files)
+                    : Segment.create(directory, endOffset, files);
             newSegments.add(active);
             activeBytes = 0;
         }

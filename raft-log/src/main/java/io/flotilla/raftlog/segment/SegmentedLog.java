@@ -91,14 +91,36 @@ public final class SegmentedLog implements AutoCloseable {
             CleanedRange cleaned,
             SegmentFileCache files)
             throws IOException {
+        return open(directory, segmentBytesMax, index, startOffset, end, cleaned, List.of(), files);
+    }
+
+    /** Opens a log, and keeps the sideloaded batches after its end for {@link #appendWritten}. */
+    public static SegmentedLog open(
+            Path directory,
+            int segmentBytesMax,
+            LogIndex index,
+            long startOffset,
+            LogEnd end,
+            CleanedRange cleaned,
+            List<Extent> sideloaded,
+            SegmentFileCache files)
+            throws IOException {
         SegmentRecovery.Recovered recovered =
-                SegmentRecovery.recover(directory, startOffset, end, cleaned, index, files);
+                SegmentRecovery.recover(directory, startOffset, end, cleaned, sideloaded, index, files);
         List<Segment> segments = List.copyOf(recovered.segments());
         Segment active = segments.get(segments.size() - 1);
         return new SegmentedLog(
                 directory,
                 index,
-                new SegmentWriter(directory, segmentBytesMax, index, files, active, end, recovered.lastEntryAt()),
+                new SegmentWriter(
+                        directory,
+                        segmentBytesMax,
+                        index,
+                        files,
+                        active,
+                        end,
+                        recovered.lastEntryAt(),
+                        recovered.sideloadedBases()),
                 new LogView(segments, startOffset, end),
                 cleaned,
                 files);
@@ -126,6 +148,14 @@ public final class SegmentedLog implements AutoCloseable {
      */
     public void append(RecordBatch batch, int leaderEpoch) throws IOException {
         writer.append(batch, leaderEpoch);
+    }
+
+    /**
+     * Appends batches that an {@link ExtentWriter} has written at the published end. All earlier appends must have been
+     * published.
+     */
+    public void appendWritten(List<RecordBatch> batches) {
+        batches.forEach(writer::appendWritten);
     }
 
     /** Makes all appended batches visible to readers. */

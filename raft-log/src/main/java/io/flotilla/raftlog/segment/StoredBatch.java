@@ -48,6 +48,15 @@ record StoredBatch(
         return new StoredBatch(baseOffset, baseOffset + lastOffsetDelta, position, size, firstTimestamp, maxTimestamp);
     }
 
+    /** Fills a buffer with the first bytes of a batch as they are stored, with its offset and leader epoch. */
+    static ByteBuffer placedHeader(ByteBuffer header, ByteBuffer batch, long baseOffset, int leaderEpoch) {
+        return header.clear()
+                .putLong(baseOffset)
+                .putInt(batch.getInt(LENGTH_AT))
+                .putInt(leaderEpoch)
+                .flip();
+    }
+
     long nextOffset() {
         return lastOffset + 1;
     }

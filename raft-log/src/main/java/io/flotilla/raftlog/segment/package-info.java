@@ -1,6 +1,7 @@
 /**
  * A partition's records on disk: a {@link io.flotilla.raftlog.segment.SegmentedLog} of files that hold record batches
- * back to back, exactly as they are served. Everything in them is committed. Segment boundaries depend only on the
+ * back to back, exactly as they are served. Everything up to the published end is committed, and nothing after it is served; the
+ * last file may continue with sideloaded batches ({@link io.flotilla.raftlog.segment.ExtentWriter}). Segment boundaries depend only on the
  * content, so the replicas' files are byte-identical. Files that compaction wrote hold equal records, but their bytes
  * and boundaries can differ.
  *

@@ -93,6 +93,9 @@ final class SelftestFaults {
             try (Stream<Path> files = Files.walk(data.resolve("raft"))) {
                 return files.filter(Files::isRegularFile)
                         .filter(file -> file.startsWith(data.resolve("raft/shared"))
+                                || file.toString()
+                                        .startsWith(
+                                                data.resolve("raft/wal/log_").toString())
                                 || (file.getFileName().toString().startsWith("log_inprogress_")
                                         && partitions.contains(file.getName(file.getNameCount() - DIRECTORIES_ABOVE_LOG)
                                                 .toString())))

@@ -42,6 +42,7 @@ final class SimulatedChannel extends FileChannel {
     @Override
     public int read(ByteBuffer target, long from) throws IOException {
         disk.requirePower();
+        disk.ioRule().beforeRead(name, from, from + target.remaining());
         return file().current().read(Math.toIntExact(from), target);
     }
 
@@ -56,6 +57,7 @@ final class SimulatedChannel extends FileChannel {
     public int write(ByteBuffer source, long to) throws IOException {
         int count = source.remaining();
         if (count > 0) {
+            disk.ioRule().beforeWrite(name, to + count, size());
             disk.write(file(), name, Math.toIntExact(to), source);
         }
         return count;

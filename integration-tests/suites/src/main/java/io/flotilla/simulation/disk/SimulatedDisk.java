@@ -34,6 +34,7 @@ public final class SimulatedDisk {
     private final List<Change> pending = new ArrayList<>();
     private final List<Node> delayed = new ArrayList<>();
     private Observer observer = (operation, changed) -> {};
+    private IoRule ioRule = IoRule.HEALTHY;
     private int nodes;
     private int changes;
     private boolean off;
@@ -56,6 +57,14 @@ public final class SimulatedDisk {
 
     public void observe(Observer newObserver) {
         observer = newObserver;
+    }
+
+    public void failBy(IoRule rule) {
+        ioRule = rule;
+    }
+
+    IoRule ioRule() {
+        return ioRule;
     }
 
     /** Returns the unsynced changes, oldest first. */

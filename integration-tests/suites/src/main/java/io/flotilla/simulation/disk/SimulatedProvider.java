@@ -166,7 +166,7 @@ final class SimulatedProvider extends FileSystemProvider {
 
     @Override
     public FileStore getFileStore(Path path) {
-        throw new UnsupportedOperationException("store of " + path);
+        return new SimulatedFileStore();
     }
 
     @Override

@@ -17,13 +17,19 @@ final class BatchGenerator {
     private static final int PRODUCERS = 3;
 
     private final SplittableRandom random;
+    private final int sizeDivisor;
     private final int[] sequences = new int[PRODUCERS];
     private final short[] epochs = new short[PRODUCERS];
     private final List<ByteBuffer> recent = new ArrayList<>();
     private long millis = 1_000_000;
 
     BatchGenerator(SplittableRandom random) {
+        this(random, 1);
+    }
+
+    BatchGenerator(SplittableRandom random, int sizeDivisor) {
         this.random = random;
+        this.sizeDivisor = sizeDivisor;
     }
 
     /** Advances the leader's wall clock for the next entry and returns it. */
@@ -49,7 +55,7 @@ final class BatchGenerator {
         BatchBuilder batch = new BatchBuilder(Compression.NONE, BATCH_BYTES_MAX);
         int count = 1 + random.nextInt(4);
         for (int left = count; left > 0; left--) {
-            byte[] value = new byte[valueBytes() / count];
+            byte[] value = new byte[valueBytes() / sizeDivisor / count];
             random.nextBytes(value);
             if (!batch.tryAppend(Math.max(0, millis + random.nextInt(400) - 200), null, value, List.of())) {
                 throw new IllegalStateException(count + " values of " + value.length + " bytes do not fit one batch");

@@ -25,6 +25,7 @@ import picocli.CommandLine.Option;
                 + " result with a model.")
 public final class CrashStatesSuite implements Callable<Integer> {
     private static final int SHARED_LOG_STEPS = 1_000;
+    private static final int WAL_STEPS = 600;
     private static final int COMPACTION_STEPS = 60;
     private static final StorageSimulation.Plan ALL_MOMENTS =
             new StorageSimulation.Plan(300, new CrashStates.Limits(12, 96), -1);
@@ -109,6 +110,7 @@ public final class CrashStatesSuite implements Callable<Integer> {
             long done = StorageSimulation.run(seed, plan, Machine.HONEST);
             if (plan.only() < 0) {
                 done += SharedLogSimulation.run(seed, SHARED_LOG_STEPS, SyncRule.HONEST);
+                done += WalSimulation.run(seed, WAL_STEPS, SyncRule.HONEST);
                 done += CompactionSimulation.run(seed, COMPACTION_STEPS, SyncRule.HONEST);
             }
             System.out.println("seed " + seed + ": " + done + " crash states, " + tried.addAndGet(done) + " in all");

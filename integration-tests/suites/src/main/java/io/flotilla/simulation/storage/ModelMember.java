@@ -4,9 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import io.flotilla.raftlog.raft.DamagedMember;
 import io.flotilla.raftlog.raft.GroupId;
+import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.raft.ratis.files.OwnFiles;
-import io.flotilla.raftlog.raft.ratis.wal.MemberLog;
-import io.flotilla.raftlog.raft.ratis.wal.SharedLog;
+import io.flotilla.raftlog.raft.ratis.shared.MemberLog;
+import io.flotilla.raftlog.raft.ratis.shared.SharedLog;
+import io.flotilla.raftlog.raft.ratis.wal.EntryLog;
 import io.flotilla.simulation.disk.SimulatedDisk;
 import java.io.IOException;
 import java.util.HashMap;
@@ -22,7 +24,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /** Uses its log as a Raft member would, and tracks which entries the log has acknowledged as durable. */
-final class ModelMember implements MemberLog.Owner {
+final class ModelMember implements EntryLog.Owner {
     static final int ENTRY_BYTES_MAX = 6_000;
     private static final int OWN_FILE_BYTES = 8_000;
 
@@ -110,7 +112,7 @@ final class ModelMember implements MemberLog.Owner {
         neededFrom = next;
         acknowledged = next - 1;
         entries.clear();
-        log().skipTo(next - 1);
+        log().skipTo(new LogPosition(term, next - 1));
     }
 
     /** Reads all needed entries, from disk where they are durable. */

@@ -1,7 +1,7 @@
 package io.flotilla.simulation.storage;
 
 import io.flotilla.raftlog.io.DurableFiles;
-import io.flotilla.raftlog.raft.ratis.wal.SharedLog;
+import io.flotilla.raftlog.raft.ratis.shared.SharedLog;
 import io.flotilla.simulation.disk.CrashImage;
 import io.flotilla.simulation.disk.CrashStates;
 import io.flotilla.simulation.disk.SimulatedDisk;

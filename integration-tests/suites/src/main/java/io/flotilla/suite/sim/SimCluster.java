@@ -2,6 +2,7 @@ package io.flotilla.suite.sim;
 
 import io.flotilla.raftlog.partition.Partition;
 import io.flotilla.raftlog.raft.Leadership;
+import io.flotilla.raftlog.raft.LogSharing;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.simulation.network.Faults;
 import io.flotilla.simulation.network.Router;
@@ -21,11 +22,14 @@ import java.util.stream.IntStream;
  * <p>Threading: only the thread that runs the plan modifies it; any thread may read it.
  */
 final class SimCluster implements AutoCloseable {
+    /** Many of the producers' batches are this large. */
+    private static final int SIDELOADED_BYTES_MIN = 1_000;
+
     private final Router router;
     private final SimHooks hooks;
     private final List<SimNode> nodes;
     private final Set<Integer> rejoining = ConcurrentHashMap.newKeySet();
-    private final boolean sharesLogs;
+    private final LogSharing sharing;
     private final Set<Direction> cuts = ConcurrentHashMap.newKeySet();
 
     private record Direction(int from, int to) {}
@@ -33,15 +37,17 @@ final class SimCluster implements AutoCloseable {
     private SimCluster(SimPlan plan, Path directory, SimHooks hooks) {
         this.router = new Router(plan.seed());
         this.hooks = hooks;
-        this.sharesLogs = plan.seed() % 2 != 0;
+        this.sharing = plan.seed() % 2 != 0
+                ? LogSharing.ofAll(1).exclusively(SIDELOADED_BYTES_MIN)
+                : LogSharing.ofAll(plan.seed() % 4 == 0 ? 0 : 1);
         this.nodes = IntStream.rangeClosed(1, plan.nodes())
                 .mapToObj(number -> new SimNode(number, directory, this))
                 .toList();
     }
 
-    /** Returns whether the nodes use a shared Raft log of the minimum size, which they do for odd seeds. */
-    boolean sharesLogs() {
-        return sharesLogs;
+    /** Returns the nodes' kind of Raft log, which depends on the seed. A shared one has the minimum size. */
+    LogSharing sharing() {
+        return sharing;
     }
 
     /** Starts all nodes in an empty directory and creates the partition. */

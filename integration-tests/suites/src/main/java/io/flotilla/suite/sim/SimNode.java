@@ -8,7 +8,6 @@ import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.PartitionSettings;
 import io.flotilla.raftlog.partition.StorageSettings;
 import io.flotilla.raftlog.partition.replica.PartitionHost;
-import io.flotilla.raftlog.raft.LogSharing;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerId;
 import io.flotilla.raftlog.raft.RaftSettings;
@@ -116,7 +115,7 @@ final class SimNode {
         RaftSettings settings = RaftSettings.in(data.resolve("raft"))
                 .withElections(
                         new RaftSettings.Elections(TIMEOUT_MIN, TIMEOUT_MAX, FIRST_TIMEOUT_MIN, FIRST_TIMEOUT_MAX))
-                .withLog(cluster.sharesLogs() ? RAFT_LOG.withSharing(LogSharing.ofAll(1)) : RAFT_LOG)
+                .withLog(RAFT_LOG.withSharing(cluster.sharing()))
                 .withProposals(PROPOSALS)
                 .withCheckpoints(CHECKPOINT_INTERVAL, CHECKPOINT_BYTES)
                 .withLibraryProperties(LIBRARY);

@@ -53,6 +53,7 @@ public record BrokerConfig(
         SecuritySettings security,
         SaslSettings sasl,
         CatchUp catchUp,
+        Wal wal,
         Duration retentionCheckInterval,
         Duration cleanupInterval,
         ScrubSettings scrubbing,
@@ -145,6 +146,14 @@ public record BrokerConfig(
      */
     public record CatchUp(int raftLogKeptBytesMax, CatchUpSettings files) {}
 
+    /**
+     * How partitions use the write-ahead log.
+     *
+     * @param only whether it is their only Raft log
+     * @param sideloadBytesMin the size from which an entry is then written only to its segment
+     */
+    public record Wal(boolean only, int sideloadBytesMin) {}
+
     public BrokerConfig {
         Optional<SeedList.Seed> self = seeds.find(nodeId);
         HostPort grpc = advertised.grpc();
@@ -208,6 +217,9 @@ public record BrokerConfig(
                 security(settings),
                 sasl(settings),
                 catchUp(settings),
+                new Wal(
+                        settings.flag(BrokerKeys.RAFT_LOG_WAL_ONLY),
+                        settings.integer(BrokerKeys.RAFT_LOG_SIDELOAD_BYTES)),
                 Duration.ofMillis(settings.number(BrokerKeys.RETENTION_CHECK_INTERVAL)),
                 CleanupKeys.interval(settings),
                 new ScrubSettings(

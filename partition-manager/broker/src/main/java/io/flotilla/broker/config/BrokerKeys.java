@@ -9,6 +9,7 @@ import io.flotilla.metadata.Limits;
 import io.flotilla.raftlog.partition.PartitionSettings;
 import io.flotilla.raftlog.partition.repair.ScrubSettings;
 import io.flotilla.raftlog.partition.rules.RetentionSettings;
+import io.flotilla.raftlog.raft.LogSharing;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -260,6 +261,19 @@ public final class BrokerKeys {
             Integer.toString(512 << 20),
             "The size of the write-ahead log that all partitions of this broker share, with group commit. With 0,"
                     + " and at feature level 1, each partition writes and syncs its own Raft log.");
+    static final ConfigKey RAFT_LOG_WAL_ONLY = text(
+            "raft.log.wal.only",
+            "false",
+            "A preview. If true, the write-ahead log is the only Raft log of partitions, and large batches are written"
+                    + " to disk once instead of twice. A broker that has started with it cannot return to the previous"
+                    + " format or release, except with an empty data directory.");
+    static final ConfigKey RAFT_LOG_SIDELOAD_BYTES = integer(
+            "raft.log.sideload.bytes.min",
+            1,
+            Integer.MAX_VALUE,
+            Integer.toString(LogSharing.SIDELOADED_BYTES_MIN),
+            "With raft.log.wal.only, the size from which a Raft entry is written only to its segment. That costs one"
+                    + " more fsync, and saves a second write.");
     static final ConfigKey REPLICA_FETCHES = integer(
             "replica.fetches.max",
             1,
@@ -395,6 +409,8 @@ public final class BrokerKeys {
                             RAFT_TLS_CA,
                             RAFT_LOG_KEPT_BYTES,
                             RAFT_LOG_SHARED_BYTES,
+                            RAFT_LOG_WAL_ONLY,
+                            RAFT_LOG_SIDELOAD_BYTES,
                             REPLICA_FETCHES,
                             REPLICA_FETCH_RATE,
                             SHUTDOWN_TIMEOUT,

@@ -72,6 +72,14 @@ public final class EntryFormat {
         return entry.flip();
     }
 
+    /** Encodes an {@link AppendEntry} again, in its own version. */
+    public ByteBuffer append(AppendEntry entry) {
+        int level = entry.keepsTimestamps() ? LEVEL_ANY_SEQUENCE : entry.countsTime() ? LEVEL_COUNTING_TIME : 1;
+        List<ByteBuffer> batches =
+                entry.batches().stream().map(RecordBatch::buffer).toList();
+        return append(level, entry.proposedAtMillis(), batches, entry.anySequence()::get);
+    }
+
     /**
      * Encodes the {@link BatchPart} that starts at a position of a batch.
      *

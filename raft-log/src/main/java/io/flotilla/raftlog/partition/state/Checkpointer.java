@@ -21,6 +21,7 @@ final class Checkpointer {
     private final Path directory;
     private final SegmentedLog log;
     private final Supplier<Checkpoint> capture;
+    private final SegmentSideloader sideloader;
     private final long dueBytes;
     private final Duration dueInterval;
     private final LongSupplier nanoTime;
@@ -39,12 +40,14 @@ final class Checkpointer {
             SegmentedLog log,
             Checkpoint durable,
             Supplier<Checkpoint> capture,
+            SegmentSideloader sideloader,
             StorageSettings settings,
             LongSupplier nanoTime) {
         this.directory = directory;
         this.log = log;
         this.durable = durable.position();
         this.capture = capture;
+        this.sideloader = sideloader;
         this.dueBytes = settings.checkpointBytes();
         this.dueInterval = settings.checkpointInterval();
         this.nanoTime = nanoTime;
@@ -64,7 +67,9 @@ final class Checkpointer {
         if (applied.equals(durable)) {
             return;
         }
-        log.makeDurable(log.end());
+        if (!sideloader.isAttached()) { // otherwise only checkpoints and large entries sync the segments
+            log.makeDurable(log.end());
+        }
         boolean due = log.appendedBytes() - writtenAtBytes >= dueBytes
                 || nanoTime.getAsLong() - writtenAtNanos >= dueInterval.toNanos();
         if (due) {
@@ -108,6 +113,7 @@ final class Checkpointer {
         log.markIndexed(captured.end());
         CheckpointFile.write(directory, captured);
         durable = captured.position();
+        sideloader.checkpointed(captured.position().index());
     }
 
     private void deleteUnneeded(Checkpoint written) throws IOException {

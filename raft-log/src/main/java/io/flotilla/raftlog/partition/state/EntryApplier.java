@@ -34,13 +34,16 @@ final class EntryApplier implements PartitionEntry.Cases<Object> {
     private final PartitionId partition;
     private final SegmentedLog log;
     private final PartitionStateMachine.Owner owner;
+    private final SegmentSideloader sideloader;
     private final PartitionRules rules;
     private final PartialBatch partialBatch;
     private volatile CompactionState compactions;
     private PartitionSettings settings;
     private int leaderEpoch;
+    private long index;
 
-    EntryApplier(Checkpoint base, SegmentedLog log, PartitionStateMachine.Owner owner) {
+    EntryApplier(Checkpoint base, SegmentedLog log, SegmentSideloader sideloader, PartitionStateMachine.Owner owner) {
+        this.sideloader = sideloader;
         this.partition = base.partition();
         this.settings = base.settings();
         this.log = log;
@@ -54,8 +57,9 @@ final class EntryApplier implements PartitionEntry.Cases<Object> {
      * Returns the result for the proposer: the log start offset for an {@link AdvanceLogStart}, otherwise
      * {@link AppendOutcomes}.
      */
-    Object apply(PartitionEntry entry, long term) throws IOException {
-        leaderEpoch = Math.toIntExact(term);
+    Object apply(PartitionEntry entry, LogPosition position) throws IOException {
+        leaderEpoch = Math.toIntExact(position.term());
+        index = position.index();
         Object outcome = entry.match(this);
         notifyOwner();
         return outcome;
@@ -100,17 +104,23 @@ final class EntryApplier implements PartitionEntry.Cases<Object> {
             List<RecordBatch> batches, long atMillis, boolean keepsTimestamps, IntPredicate anySequence)
             throws IOException {
         List<AppendOutcome> outcomes = new ArrayList<>(batches.size());
-        boolean appended = false;
+        List<RecordBatch> accepted = new ArrayList<>(batches.size());
         for (RecordBatch batch : batches) {
             BatchInfo info = infoOf(batch, keepsTimestamps, anySequence.test(outcomes.size()));
             AppendOutcome appendOutcome = rules.apply(info, leaderEpoch, atMillis);
             if (appendOutcome instanceof AppendOutcome.Accepted) {
-                log.append(batch, leaderEpoch);
-                appended = true;
+                accepted.add(batch);
             }
             outcomes.add(appendOutcome);
         }
-        if (appended) {
+        if (sideloader.confirm(index, log.end(), accepted.size() == batches.size())) {
+            log.appendWritten(accepted);
+        } else {
+            for (RecordBatch batch : accepted) {
+                log.append(batch, leaderEpoch);
+            }
+        }
+        if (!accepted.isEmpty()) {
             owner.appendTimes(rules.appendTimes()); // before retention can see the records
             log.publish();
         }

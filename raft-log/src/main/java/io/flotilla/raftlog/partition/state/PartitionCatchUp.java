@@ -126,19 +126,21 @@ public final class PartitionCatchUp implements CatchUp {
     }
 
     /** Installs the staged files in the closed replica if they are complete and either newer or a repair. */
-    void finish(LogIndex index) throws IOException {
+    void finish(LogIndex index, SegmentSideloader sideloader) throws IOException {
         Optional<ReplicaManifest> complete = complete();
         if (complete.isEmpty()) {
             return;
         }
         Optional<LogPosition> own = ownPosition();
+        long fetchedIndex = complete.get().position().index();
         if (staged.isRepair()) {
+            sideloader.inlineAfter(fetchedIndex);
             Path quarantine = quarantine();
             log.error("a damaged replica is replaced, its files go to {} partition={}", quarantine, partition);
             discardCompactions(complete.get(), index);
             staged.install(own.isPresent(), Optional.of(quarantine));
-        } else if (own.isEmpty()
-                || complete.get().position().index() > own.get().index()) {
+        } else if (own.isEmpty() || fetchedIndex > own.get().index()) {
+            sideloader.inlineAfter(fetchedIndex);
             discardCompactions(complete.get(), index);
             staged.install(own.isPresent(), Optional.empty());
         } else {

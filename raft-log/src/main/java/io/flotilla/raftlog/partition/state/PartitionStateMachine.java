@@ -18,6 +18,7 @@ import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.Leadership;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.raft.ReplicatedState;
+import io.flotilla.raftlog.raft.Sideloader;
 import io.flotilla.raftlog.segment.CorruptLog;
 import io.flotilla.raftlog.segment.SegmentFileCache;
 import io.flotilla.raftlog.segment.SegmentedLog;
@@ -97,6 +98,7 @@ public final class PartitionStateMachine implements ReplicatedState {
     private final Owner owner;
     private final PartitionCatchUp catchUp;
     private final boolean canCatchUp;
+    private final SegmentSideloader sideloader;
     private final AtomicBoolean checkpointRequested = new AtomicBoolean();
     private final Object lock = new Object();
     private volatile LogPosition applied = LogPosition.NONE;
@@ -131,6 +133,7 @@ public final class PartitionStateMachine implements ReplicatedState {
         this.owner = owner;
         this.catchUp = new PartitionCatchUp(partition, group, directory, fetcher, this::reopen);
         this.canCatchUp = fetcher.hasSource();
+        this.sideloader = new SegmentSideloader(directory, partition.entries());
     }
 
     /** Creates a state machine that cannot fetch files and relies on its Raft log alone. */
@@ -168,7 +171,7 @@ public final class PartitionStateMachine implements ReplicatedState {
     @Override
     public LogPosition open() throws IOException {
         try {
-            catchUp.finish(index);
+            catchUp.finish(index, sideloader);
             beforeOpen.run();
             Checkpoint base = CheckpointFile.read(directory, partition);
             int segmentBytesMax = base.settings().segmentBytesMax();
@@ -179,11 +182,12 @@ public final class PartitionStateMachine implements ReplicatedState {
                     base.firstNeededOffset(),
                     base.end(),
                     base.cleaned(),
+                    sideloader.extentsAfter(base.position().index()),
                     segmentFileCache);
             log.advanceStart(base.logStartOffset());
-            EntryApplier applier = new EntryApplier(base, log, owner);
+            EntryApplier applier = new EntryApplier(base, log, sideloader, owner);
             Checkpointer checkpointer =
-                    new Checkpointer(directory, log, base, () -> capture(applier), settings, nanoTime);
+                    new Checkpointer(directory, log, base, () -> capture(applier), sideloader, settings, nanoTime);
             LogCleaner logCleaner = new LogCleaner(
                     directory,
                     base.settings(),
@@ -195,6 +199,7 @@ public final class PartitionStateMachine implements ReplicatedState {
                     nanoTime,
                     owner);
             applied = base.position();
+            sideloader.applied(applied.index(), log);
             Work repeated = () -> {
                 checkpointer.flush(applied);
                 logCleaner.maybeCompact();
@@ -243,8 +248,9 @@ public final class PartitionStateMachine implements ReplicatedState {
             PartitionEntry decoded = partition.entries().decode(entry);
             Object result;
             synchronized (lock) {
-                result = now.applier.apply(decoded, position.term());
+                result = now.applier.apply(decoded, position);
                 applied = position;
+                sideloader.applied(position.index(), now.log);
             }
             now.cleaner.maybeCompact();
             owner.advanced(position);
@@ -266,8 +272,12 @@ public final class PartitionStateMachine implements ReplicatedState {
 
     @Override
     public void applied(LogPosition position) {
+        Open now = open;
         synchronized (lock) {
             applied = position;
+            if (now != null) {
+                sideloader.applied(position.index(), now.log);
+            }
         }
         owner.advanced(position);
     }
@@ -288,6 +298,12 @@ public final class PartitionStateMachine implements ReplicatedState {
     @Override
     public Optional<CatchUp> catchUp() {
         return canCatchUp ? Optional.of(catchUp) : Optional.empty();
+    }
+
+    /** Only with snapshots, because sideloaded entries go with their segments. */
+    @Override
+    public Optional<Sideloader> sideloader() {
+        return canCatchUp ? Optional.of(sideloader) : Optional.empty();
     }
 
     /** Reopens the replica to install the staged files, discarding what was applied since the last checkpoint. */
@@ -333,6 +349,7 @@ public final class PartitionStateMachine implements ReplicatedState {
 
     private void closeFiles(Open closing, boolean lastCheckpoint) throws IOException {
         open = null;
+        sideloader.suspend();
         closing.flushing.stop();
         closing.cleaner.stop();
         owner.closed();

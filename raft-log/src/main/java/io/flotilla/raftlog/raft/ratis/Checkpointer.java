@@ -6,10 +6,8 @@ import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.raft.PeerId;
 import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.raft.ReplicatedState;
-import io.flotilla.raftlog.raft.ratis.files.LogFile;
 import io.flotilla.raftlog.raft.ratis.storage.CheckpointSchedule;
-import io.flotilla.raftlog.raft.ratis.storage.HardStateTracker;
-import io.flotilla.raftlog.raft.ratis.storage.PurgeLimit;
+import io.flotilla.raftlog.raft.ratis.store.MemberStorage;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Compacts a member's log (Raft dissertation, §5.2): it takes a checkpoint of the state machine when the
- * {@link CheckpointSchedule} says so, and then purges the log up to the {@link PurgeLimit}.
+ * {@link CheckpointSchedule} says so, and then purges the log as far as its peers allow.
  *
  * <p>Threading: thread-safe; checkpoints run on the host's workers.
  */
@@ -35,8 +33,7 @@ final class Checkpointer {
     private final ReplicatedState state;
     private final GroupStateMachine stateMachine;
     private final MemberLifecycle lifecycle;
-    private final HardStateTracker hardStateTracker;
-    private final HostLog hostLog;
+    private final MemberStorage storage;
     private final HostThreads threads;
     private final CheckpointSchedule schedule;
     private final BackgroundTask checkpoints;
@@ -47,16 +44,14 @@ final class Checkpointer {
             ReplicatedState state,
             GroupStateMachine stateMachine,
             MemberLifecycle lifecycle,
-            HardStateTracker hardStateTracker,
-            HostLog hostLog,
+            MemberStorage storage,
             HostThreads threads) {
         this.id = id;
         this.settings = settings;
         this.state = state;
         this.stateMachine = stateMachine;
         this.lifecycle = lifecycle;
-        this.hardStateTracker = hardStateTracker;
-        this.hostLog = hostLog;
+        this.storage = storage;
         this.threads = threads;
         this.schedule = new CheckpointSchedule(settings.checkpoints(), id.hashCode(), System.nanoTime());
         this.checkpoints = new BackgroundTask("a checkpoint of group " + id, this::checkpointInBackground);
@@ -122,7 +117,6 @@ final class Checkpointer {
         if (lifecycle.isStopping() || !open.getInfo().isAlive()) {
             return;
         }
-        hardStateTracker.syncConfiguration(open);
         List<PeerId> peers = open.getRaftConf().getAllPeers().stream()
                 .map(peer -> new PeerId(peer.getId().toString()))
                 .toList();
@@ -133,10 +127,10 @@ final class Checkpointer {
                         Math::min));
         // Without snapshots the log is kept for every peer, however long it is offline.
         long keptBytesMax = state.catchUp().isPresent() ? settings.log().keptForPeersBytesMax() : Long.MAX_VALUE;
-        List<LogFile> files = hostLog.partsOf(id);
         RaftLog log = open.getRaftLog();
         long firstIndexBefore = log.getStartIndex();
-        PurgeLimit.of(checkpoint.index(), peers, committed, files, keptBytesMax).ifPresent(log::purge);
+        storage.checkpointed(open, checkpoint.index(), peers, committed, keptBytesMax)
+                .ifPresent(log::purge);
         if (log.getStartIndex() > firstIndexBefore) {
             LOG.debug("purged the Raft log group={} firstIndex={}", id, log.getStartIndex());
         }

@@ -3,7 +3,7 @@ package io.flotilla.raftlog.raft.ratis;
 import static java.util.Objects.requireNonNull;
 
 import io.flotilla.raftlog.raft.ratis.transport.TransportType;
-import io.flotilla.raftlog.raft.ratis.wal.MemberLog;
+import io.flotilla.raftlog.raft.ratis.wal.EntryLog;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 public final class GroupLog extends RaftLogBase {
     private final GroupStateMachine machine;
     private final RaftServer.Division member;
-    private volatile @Nullable MemberLog entries;
+    private volatile @Nullable EntryLog entries;
 
     public GroupLog(RaftGroupMemberId id, LongSupplier stateIndex, RaftProperties properties) throws IOException {
         super(id, stateIndex, properties);
@@ -51,10 +51,21 @@ public final class GroupLog extends RaftLogBase {
 
     @Override
     protected void openImpl(long stateIndex, Consumer<LogEntryProto> reader) throws IOException {
-        entries = machine.openLog(stateIndex, reader);
+        EntryLog opened = machine.openLog(stateIndex, reader);
+        entries = opened;
+        var unused = super.updateCommitIndex(opened.commitIndex(), 0, false);
     }
 
-    private MemberLog entries() {
+    @Override
+    public boolean updateCommitIndex(long majorityIndex, long currentTerm, boolean isLeader) {
+        boolean advanced = super.updateCommitIndex(majorityIndex, currentTerm, isLeader);
+        if (advanced) {
+            requireNonNull(entries).committed(Math.min(majorityIndex, getLastCommittedIndex()));
+        }
+        return advanced;
+    }
+
+    private EntryLog entries() {
         checkLogState();
         return requireNonNull(entries);
     }
@@ -104,7 +115,7 @@ public final class GroupLog extends RaftLogBase {
 
     @Override
     protected CompletableFuture<Long> appendEntryImpl(LogEntryProto entry, @Nullable TransactionContext unused) {
-        MemberLog log = entries();
+        EntryLog log = entries();
         validateLogEntry(entry);
         log.release(machine.getLastAppliedTermIndex().getIndex());
         return log.append(entry);
@@ -167,7 +178,7 @@ public final class GroupLog extends RaftLogBase {
     @Override
     public CompletableFuture<Long> onSnapshotInstalled(long index) {
         updateSnapshotIndex(index);
-        entries().skipTo(index);
+        entries().skipTo(machine.installing());
         return CompletableFuture.completedFuture(index);
     }
 

@@ -1,7 +1,6 @@
 package io.flotilla.raftlog.raft.ratis;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.flotilla.raftlog.io.DurableFiles;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.raft.Peer;
@@ -10,16 +9,14 @@ import io.flotilla.raftlog.raft.ratis.follower.InstallSnapshotFetcher;
 import io.flotilla.raftlog.raft.ratis.mapping.RatisErrors;
 import io.flotilla.raftlog.raft.ratis.replication.PendingProposals;
 import io.flotilla.raftlog.raft.ratis.storage.CheckpointSnapshotInfo;
-import io.flotilla.raftlog.raft.ratis.storage.GroupDirectories;
-import io.flotilla.raftlog.raft.ratis.storage.HardStateFiles;
-import io.flotilla.raftlog.raft.ratis.storage.InitialConfiguration;
-import io.flotilla.raftlog.raft.ratis.wal.MemberLog;
+import io.flotilla.raftlog.raft.ratis.store.MemberStorage;
+import io.flotilla.raftlog.raft.ratis.wal.EntryLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -34,7 +31,7 @@ import org.apache.ratis.server.impl.HostedStateMachine;
 import org.apache.ratis.server.impl.RatisInternals;
 import org.apache.ratis.server.impl.UncachedTermIndex;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.server.storage.DelegatingMetadataFile;
+import org.apache.ratis.server.storage.ExternalHardState;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.TransactionContext;
@@ -55,7 +52,7 @@ final class GroupStateMachine extends BaseStateMachine implements HostedStateMac
     private static final Logger LOG = LoggerFactory.getLogger(GroupStateMachine.class);
 
     /** Receives the group's events. It must not block or call Ratis or the state. */
-    interface Observer extends MemberLog.Owner {
+    interface Observer extends EntryLog.Owner {
         /** Ratis has created the member's division. Called before any other method. */
         void opening(RaftServer.Division division);
 
@@ -68,12 +65,6 @@ final class GroupStateMachine extends BaseStateMachine implements HostedStateMac
 
         /** A thread or task of the member has died of an exception that Ratis does not handle. */
         void threadEnded(Thread thread, Throwable failure);
-
-        /** The log is about to be truncated from this index on. The entries were not committed. */
-        void truncating(long firstRemoved);
-
-        /** The latest committed configuration was written to its file. */
-        void configurationWritten();
 
         /** The member has failed and must stop. May be called several times; the first cause counts. */
         void broken(Throwable cause);
@@ -101,29 +92,27 @@ final class GroupStateMachine extends BaseStateMachine implements HostedStateMac
 
     private volatile @Nullable CheckpointSnapshotInfo checkpoint;
     private volatile @Nullable RaftStorage storage;
-    private volatile @Nullable HardStateFiles hardState;
+    private volatile LogPosition installing = LogPosition.NONE;
 
     /** Null for a state that cannot fetch a snapshot. */
     private final @Nullable InstallSnapshotFetcher snapshotFetcher;
 
     private final PendingProposals proposals;
-    private final HostLog hostLog;
+    private final MemberStorage memberStorage;
     private volatile boolean paused;
 
     /**
      * @param state already open
-     * @param opened the position at which it opened
      * @param initialPeers the initial peers of a new group; empty for an existing one
      */
     GroupStateMachine(
             GroupId group,
             ReplicatedState state,
-            LogPosition opened,
             List<Peer> initialPeers,
             PendingProposals proposals,
-            HostLog hostLog,
+            MemberStorage memberStorage,
             Observer observer) {
-        this.hostLog = hostLog;
+        this.memberStorage = memberStorage;
         this.proposals = proposals;
         this.group = group;
         this.initialPeers = List.copyOf(initialPeers);
@@ -132,6 +121,7 @@ final class GroupStateMachine extends BaseStateMachine implements HostedStateMac
         this.snapshotFetcher = state.catchUp()
                 .map(catchUp -> new InstallSnapshotFetcher(group, catchUp))
                 .orElse(null);
+        LogPosition opened = memberStorage.durable();
         if (!opened.isNone()) {
             checkpoint = CheckpointSnapshotInfo.at(opened);
             setLastAppliedTermIndex(TermIndex.valueOf(opened.term(), opened.index()));
@@ -142,34 +132,22 @@ final class GroupStateMachine extends BaseStateMachine implements HostedStateMac
     public void initialize(RaftServer server, RaftGroupId id, RaftStorage raftStorage) throws IOException {
         super.initialize(server, id, raftStorage);
         storage = raftStorage;
-        if (!initialPeers.isEmpty()) {
-            InitialConfiguration.write(group, raftStorage, initialPeers);
-        }
         RaftServer.Division opening = server.getDivision(id);
         RatisInternals.shareThreads(opening);
-        takeOverHardState(raftStorage, opening);
+        memberStorage.initialize(raftStorage, opening, failure -> notifyLogFailed(failure, null));
         observer.opening(opening);
         // Ratis starts one member at a time and creates its log next. "In memory" selects GroupLog.
-        RaftServerConfigKeys.Log.setUseMemory(server.getProperties(), hostLog.isFor(group));
+        RaftServerConfigKeys.Log.setUseMemory(server.getProperties(), memberStorage.sharesLog());
     }
 
-    private void takeOverHardState(RaftStorage raftStorage, RaftServer.Division member) throws IOException {
-        Path directory = raftStorage.getStorageDir().getRoot().toPath();
-        HardStateFiles files = new HardStateFiles(
-                directory,
-                raftStorage.getMetadataFile().getMetadata(),
-                () -> member.getRaftConf().getCurrentPeers().size() == 1,
-                DurableFiles::syncDirectory,
-                failure -> notifyLogFailed(failure, null));
-        hardState = files;
-        RatisInternals.replaceMetadataFile(
-                raftStorage,
-                new DelegatingMetadataFile(GroupDirectories.metaFile(directory).toFile(), files));
+    @Override
+    public Optional<ExternalHardState> externalHardState() {
+        return memberStorage.externalHardState();
     }
 
     /** Opens the member's part of the shared log. */
-    MemberLog openLog(long stateIndex, Consumer<LogEntryProto> reader) throws IOException {
-        return hostLog.open(group, stateIndex, reader, observer);
+    EntryLog openLog(long stateIndex, Consumer<LogEntryProto> reader) throws IOException {
+        return memberStorage.openLog(stateIndex, reader, observer);
     }
 
     @Override
@@ -265,17 +243,15 @@ final class GroupStateMachine extends BaseStateMachine implements HostedStateMac
         observer.applied(position, 0);
     }
 
-    /** Writes the configuration file. If that fails the member stops, so that no checkpoint passes the entry. */
+    /** Stores the configuration. If that fails the member stops, so that no checkpoint passes the entry. */
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto peers) {
         try {
-            Objects.requireNonNull(hardState)
-                    .writeConfiguration(LogEntryProto.newBuilder()
-                            .setTerm(term)
-                            .setIndex(index)
-                            .setConfigurationEntry(peers)
-                            .build());
-            observer.configurationWritten();
+            memberStorage.writeConfiguration(LogEntryProto.newBuilder()
+                    .setTerm(term)
+                    .setIndex(index)
+                    .setConfigurationEntry(peers)
+                    .build());
         } catch (IOException failure) {
             synchronized (stateLock) {
                 markBroken(failure);
@@ -286,7 +262,7 @@ final class GroupStateMachine extends BaseStateMachine implements HostedStateMac
     /** Ratis documents the argument as the last index kept, but it is the first index removed. */
     @Override
     public CompletableFuture<Void> truncate(long firstRemoved) {
-        observer.truncating(firstRemoved);
+        memberStorage.truncating(firstRemoved);
         return super.truncate(firstRemoved);
     }
 
@@ -340,7 +316,13 @@ final class GroupStateMachine extends BaseStateMachine implements HostedStateMac
     /** Called before Ratis installs the snapshot that {@link #notifyInstallSnapshotFromLeader} returned. */
     @Override
     public void pause() {
+        installing = Objects.requireNonNull(snapshotFetcher).ready().orElseThrow();
         paused = true;
+    }
+
+    /** Returns the position of the snapshot for which Ratis last paused the state machine. */
+    LogPosition installing() {
+        return installing;
     }
 
     @Override
@@ -376,10 +358,7 @@ final class GroupStateMachine extends BaseStateMachine implements HostedStateMac
     /** Called by Ratis whenever the division closes, for any reason. */
     @Override
     public void close() throws IOException {
-        HardStateFiles files = hardState;
-        if (files != null) {
-            files.close();
-        }
+        memberStorage.stopWriting();
         IOException failed = null;
         synchronized (stateLock) {
             if (stateClosed) {

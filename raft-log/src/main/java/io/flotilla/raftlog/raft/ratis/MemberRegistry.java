@@ -8,10 +8,8 @@ import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.raft.ReplicatedState;
 import io.flotilla.raftlog.raft.ReplicatedStateFactory;
 import io.flotilla.raftlog.raft.ratis.read.ReadIndexBarrier;
-import io.flotilla.raftlog.raft.ratis.storage.GroupDirectories;
-import io.flotilla.raftlog.raft.ratis.storage.RejoinMarker;
-import io.flotilla.raftlog.raft.ratis.storage.RemovalMarker;
-import io.flotilla.raftlog.raft.ratis.storage.StartupCheck;
+import io.flotilla.raftlog.raft.ratis.store.GroupStore;
+import io.flotilla.raftlog.raft.ratis.store.MemberStorage;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -34,19 +32,17 @@ final class MemberRegistry {
 
     private static final int LOCKS = 64;
 
-    /** Opens a member's state machine with one of the methods of {@link StartupCheck}. */
+    /** Opens a member's state machine and storage with one of the methods of {@link GroupStore}. */
     interface Opening {
-        StartupCheck.Start open(GroupId id, ReplicatedState state) throws IOException;
+        MemberStorage open(GroupId id, ReplicatedState state) throws IOException;
     }
 
     private final RaftSettings settings;
     private final ReplicatedStateFactory factory;
-    private final GroupDirectories directories;
+    private final GroupStore store;
     private final HostThreads threads;
     private final RatisServer server;
     private final InProcessRequests requests;
-    private final StartupCheck startupCheck;
-    private final HostLog log;
     private final RaftObserver observer;
     private final List<ReentrantLock> locks =
             Stream.generate(ReentrantLock::new).limit(LOCKS).toList();
@@ -56,21 +52,17 @@ final class MemberRegistry {
     MemberRegistry(
             RaftSettings settings,
             ReplicatedStateFactory factory,
-            GroupDirectories directories,
+            GroupStore store,
             HostThreads threads,
             RatisServer server,
             InProcessRequests requests,
-            StartupCheck startupCheck,
-            HostLog log,
             RaftObserver observer) {
         this.settings = settings;
         this.factory = factory;
-        this.directories = directories;
+        this.store = store;
         this.threads = threads;
         this.server = server;
         this.requests = requests;
-        this.startupCheck = startupCheck;
-        this.log = log;
         this.observer = observer;
     }
 
@@ -108,27 +100,14 @@ final class MemberRegistry {
     RatisMember open(GroupId id, ReplicatedState state, List<Peer> initialPeers, Opening opening) throws IOException {
         RatisMember member;
         try {
-            log.settle(id);
-            RemovalMarker.delete(directories.of(id));
-            StartupCheck.Start start = opening.open(id, state);
+            MemberStorage storage = opening.open(id, state);
             ReadIndexBarrier barrier = new ReadIndexBarrier(
                     id,
                     server.readIndexTracker(),
                     threads.timer(),
                     threads.work(),
                     settings.proposals().timeout());
-            member = new RatisMember(
-                    id,
-                    state,
-                    start,
-                    initialPeers,
-                    settings,
-                    requests,
-                    barrier,
-                    threads,
-                    log,
-                    directories.of(id),
-                    observer);
+            member = new RatisMember(id, state, storage, initialPeers, settings, requests, barrier, threads, observer);
             server.add(id, initialPeers, member.stateMachine(), !initialPeers.isEmpty(), requests);
         } catch (IOException | RuntimeException failure) {
             state.close();
@@ -149,7 +128,7 @@ final class MemberRegistry {
         if (member != null) {
             member.lifecycle().stopping();
             server.remove(id, requests, settings.work().closeTimeout());
-            member.lifecycle().logFailure().ifPresent(failure -> startupCheck.logFailed(id, failure));
+            member.lifecycle().logFailure().ifPresent(failure -> store.logFailed(id, failure));
             members.remove(id);
             member.ended(forGood);
             LOG.info("group {} group={}", forGood ? "removed" : "suspended", id);
@@ -188,12 +167,6 @@ final class MemberRegistry {
                     ? new DamagedMember(message, reason)
                     : new IOException(message, reason);
         }
-        RejoinMarker.refuseUnfinished(id, directories.of(id));
-        if (directories.isQuarantined(id)) {
-            throw new DamagedMember(
-                    "group " + id + " has files in " + directories.directory().resolve("quarantine")
-                            + "; a member that starts anew beside them could vote against what it once acknowledged."
-                            + " Use another group, or delete them if it never had acknowledged anything");
-        }
+        store.requireTrusted(id);
     }
 }

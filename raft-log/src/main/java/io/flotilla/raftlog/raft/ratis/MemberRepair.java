@@ -5,13 +5,8 @@ import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.Leadership;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.RaftHost;
-import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.raft.ReplicatedGroup;
-import io.flotilla.raftlog.raft.ratis.mapping.RatisProfile;
-import io.flotilla.raftlog.raft.ratis.storage.GroupDirectories;
-import io.flotilla.raftlog.raft.ratis.storage.QuorumLossRecovery;
-import io.flotilla.raftlog.raft.ratis.storage.RejoinMarker;
-import io.flotilla.raftlog.raft.ratis.storage.StartupCheck;
+import io.flotilla.raftlog.raft.ratis.store.GroupStore;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
@@ -28,23 +23,12 @@ import org.slf4j.LoggerFactory;
 final class MemberRepair {
     private static final Logger LOG = LoggerFactory.getLogger(MemberRepair.class);
 
-    private final RaftSettings settings;
     private final MemberRegistry registry;
-    private final GroupDirectories directories;
-    private final HostLog log;
-    private final StartupCheck startupCheck;
+    private final GroupStore store;
 
-    MemberRepair(
-            RaftSettings settings,
-            MemberRegistry registry,
-            GroupDirectories directories,
-            HostLog log,
-            StartupCheck startupCheck) {
-        this.settings = settings;
+    MemberRepair(MemberRegistry registry, GroupStore store) {
         this.registry = registry;
-        this.directories = directories;
-        this.log = log;
-        this.startupCheck = startupCheck;
+        this.store = store;
     }
 
     ReplicatedGroup rejoin(GroupId id) throws IOException {
@@ -53,17 +37,16 @@ final class MemberRepair {
         try {
             RatisMember open = registry.get(id);
             if (open != null && open.leadership().role() != Leadership.Role.STOPPED) {
-                if (RejoinMarker.exists(directories.of(id))) {
+                if (store.isRejoining(id)) {
                     return open;
                 }
                 throw new IOException("group " + id + " is open and has nothing to come back from");
             }
             registry.stop(id, false);
-            log.setAside(id);
-            RejoinMarker.begin(directories, id);
+            store.beginRejoin(id);
             registry.clearRefusal(id);
             try {
-                return registry.open(id, registry.newState(id), List.of(), startupCheck::openRejoining);
+                return registry.open(id, registry.newState(id), List.of(), store::openRejoining);
             } catch (IOException | RuntimeException failure) {
                 registry.refuse(
                         id, new DamagedMember("group " + id + " did not come back: " + failure.getMessage(), failure));
@@ -82,7 +65,7 @@ final class MemberRepair {
             if (member == null || member.leadership().role() == Leadership.Role.STOPPED) {
                 throw new IOException("group " + id + " is not open, so it has not come back");
             }
-            RejoinMarker.end(directories.of(id));
+            store.endRejoin(id);
             LOG.info("member came back group={}", id);
         } finally {
             lock.unlock();
@@ -98,9 +81,7 @@ final class MemberRepair {
                 throw new IOException(
                         "group " + successor + " cannot go on from group " + lost + " while one of them is open");
             }
-            log.settle(lost);
-            new QuorumLossRecovery(directories, RatisProfile.appendBytesMax(settings))
-                    .recover(lost, successor, self.get(), () -> registry.newState(successor), termMin);
+            store.inherit(lost, successor, self.get(), () -> registry.newState(successor), termMin);
             registry.clearRefusal(lost);
         } finally {
             lock.unlock();
@@ -113,8 +94,7 @@ final class MemberRepair {
         try {
             registry.stop(id, false);
             registry.clearRefusal(id);
-            log.setAside(id);
-            directories.setAside(id);
+            store.retire(id);
         } finally {
             lock.unlock();
         }

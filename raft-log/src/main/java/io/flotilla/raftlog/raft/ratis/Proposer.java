@@ -7,6 +7,7 @@ import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.ReplicatedGroup;
 import io.flotilla.raftlog.raft.ratis.mapping.RatisErrors;
 import io.flotilla.raftlog.raft.ratis.replication.PendingProposals;
+import io.flotilla.raftlog.raft.ratis.store.MemberStorage;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +33,7 @@ final class Proposer {
     private final PendingProposals proposals;
     private final MemberLifecycle lifecycle;
     private final LeadershipTracker leadership;
+    private final MemberStorage storage;
     private final HostThreads threads;
     private final BackgroundTask timeouts;
 
@@ -42,6 +44,7 @@ final class Proposer {
             PendingProposals proposals,
             MemberLifecycle lifecycle,
             LeadershipTracker leadership,
+            MemberStorage storage,
             HostThreads threads) {
         this.id = id;
         this.entryBytesMax = entryBytesMax;
@@ -50,6 +53,7 @@ final class Proposer {
         this.proposals = proposals;
         this.lifecycle = lifecycle;
         this.leadership = leadership;
+        this.storage = storage;
         this.threads = threads;
         this.timeouts =
                 new BackgroundTask("ending late proposals to group " + id, () -> proposals.expire(System.nanoTime()));
@@ -63,6 +67,12 @@ final class Proposer {
         RaftServer.Division open = lifecycle.division();
         if (open == null || lifecycle.hasFailed()) {
             return CompletableFuture.failedFuture(leadership.notLeader());
+        }
+        if (storage.refusesProposals() && leadership.current().isLeader()) {
+            return CompletableFuture.failedFuture(new Refused(
+                    ErrorCode.OVERLOADED,
+                    "the write-ahead log has too many uncommitted entries, among them some of group " + id
+                            + "; try again when its followers respond"));
         }
         StateMachineLogEntryProto proposal = StateMachineLogEntryProto.newBuilder()
                 .setLogData(UnsafeByteOperations.unsafeWrap(entry))

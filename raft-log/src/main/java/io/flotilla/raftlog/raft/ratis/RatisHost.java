@@ -11,11 +11,9 @@ import io.flotilla.raftlog.raft.ReplicatedGroup;
 import io.flotilla.raftlog.raft.ReplicatedState;
 import io.flotilla.raftlog.raft.ReplicatedStateFactory;
 import io.flotilla.raftlog.raft.ratis.election.FirstElectionTimeout;
-import io.flotilla.raftlog.raft.ratis.mapping.RatisProfile;
 import io.flotilla.raftlog.raft.ratis.net.Wire;
 import io.flotilla.raftlog.raft.ratis.storage.GroupDirectories;
-import io.flotilla.raftlog.raft.ratis.storage.RemovalMarker;
-import io.flotilla.raftlog.raft.ratis.storage.StartupCheck;
+import io.flotilla.raftlog.raft.ratis.store.GroupStore;
 import io.flotilla.raftlog.raft.ratis.transport.TransportType;
 import java.io.IOException;
 import java.util.List;
@@ -44,12 +42,10 @@ public final class RatisHost implements RaftHost {
     private final RaftSettings settings;
     private final PeerId self;
     private final ReplicatedStateFactory factory;
-    private final GroupDirectories directories;
     private final HostThreads threads;
     private final RatisServer server;
     private final InProcessRequests requests;
-    private final StartupCheck startupCheck;
-    private final HostLog log;
+    private final GroupStore store;
     private final FirstElectionTimeout firstElectionTimeout;
     private final RaftObserver observer;
     private final MemberRegistry registry;
@@ -68,19 +64,16 @@ public final class RatisHost implements RaftHost {
         this.settings = settings;
         this.self = self;
         this.factory = factory;
-        this.directories = directories;
         this.threads = threads;
         this.server = server;
         this.observer = observer;
         this.requests = new InProcessRequests(
                 server.peerId(), threads, settings.proposals().timeout());
         this.firstElectionTimeout = new FirstElectionTimeout(settings.elections(), server::setFirstElectionTimeout);
-        this.log = new HostLog(settings, self, directories, observer);
+        this.store = GroupStore.of(settings, self, directories, threads.memberPool(), observer);
         LogFlushTimers.watch(self, observer);
-        this.startupCheck = new StartupCheck(directories, RatisProfile.appendBytesMax(settings));
-        this.registry = new MemberRegistry(
-                settings, factory, directories, threads, server, requests, startupCheck, log, observer);
-        this.repair = new MemberRepair(settings, registry, directories, log, startupCheck);
+        this.registry = new MemberRegistry(settings, factory, store, threads, server, requests, observer);
+        this.repair = new MemberRepair(registry, store);
     }
 
     /**
@@ -152,8 +145,7 @@ public final class RatisHost implements RaftHost {
     public void start() throws IOException {
         server.start();
         listening = true;
-        new StartupRecovery(registry, factory, directories, log, startupCheck, firstElectionTimeout)
-                .run(threads.work());
+        new StartupRecovery(registry, factory, store, firstElectionTimeout).run(threads.work());
         BackgroundTask poll = new BackgroundTask("looking at the members of the groups", this::tick);
         threads.timer().scheduleWithFixedDelay(poll, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
         LOG.info(
@@ -171,6 +163,7 @@ public final class RatisHost implements RaftHost {
             leaderless += member.hasSeenLeader() ? 0 : 1;
         }
         firstElectionTimeout.waiting(leaderless);
+        store.poll();
     }
 
     @Override
@@ -186,19 +179,18 @@ public final class RatisHost implements RaftHost {
                 return open;
             }
             registry.requireTrusted(id);
-            if (directories.exists(id)) {
+            if (store.exists(id)) {
                 throw new IOException(
-                        "group " + id + " has files in " + directories.of(id) + " that were not there at start"
+                        "group " + id + " has files in " + store.placeOf(id) + " that were not there at start"
                                 + " or could not be removed; stop the broker, look at them and remove them");
             }
             ReplicatedState state = registry.newState(id);
             firstElectionTimeout.opening(1);
             try {
-                return registry.open(id, state, peers, startupCheck::openNew);
+                return registry.open(id, state, peers, (group, opening) -> store.openNew(group, opening, peers));
             } catch (IOException | RuntimeException failure) {
                 // The member never ran, so no hard state is lost, and the next attempt starts clean.
-                log.abandon(id);
-                directories.delete(id);
+                store.delete(id);
                 throw failure;
             } finally {
                 firstElectionTimeout.opened(registry.isOpen(id));
@@ -215,7 +207,7 @@ public final class RatisHost implements RaftHost {
 
     @Override
     public long logStart(GroupId id) throws IOException {
-        return log.startOf(id);
+        return store.logStart(id);
     }
 
     @Override
@@ -228,7 +220,7 @@ public final class RatisHost implements RaftHost {
         ReentrantLock lock = registry.lockOf(id);
         lock.lock();
         try {
-            RemovalMarker.create(directories.of(id));
+            store.announceRemoval(id);
         } finally {
             lock.unlock();
         }
@@ -241,8 +233,7 @@ public final class RatisHost implements RaftHost {
         try {
             registry.stop(id, true);
             registry.clearRefusal(id);
-            log.abandon(id);
-            directories.delete(id);
+            store.delete(id);
         } finally {
             lock.unlock();
         }
@@ -270,10 +261,10 @@ public final class RatisHost implements RaftHost {
             }
             registry.clearRefusalUnlessDamaged(id);
             registry.requireTrusted(id);
-            if (!directories.exists(id)) {
-                throw new IOException("group " + id + " has no files in " + directories.of(id) + " to resume from");
+            if (!store.exists(id)) {
+                throw new IOException("group " + id + " has no files in " + store.placeOf(id) + " to resume from");
             }
-            return registry.open(id, registry.newState(id), List.of(), startupCheck::openExisting);
+            return registry.open(id, registry.newState(id), List.of(), store::openExisting);
         } finally {
             lock.unlock();
         }
@@ -314,7 +305,7 @@ public final class RatisHost implements RaftHost {
         }
         registry.members().forEach(member -> member.lifecycle().stopping());
         IOException failed = null;
-        try (log) {
+        try (store) {
             server.close(settings.work().closeTimeout());
         } catch (IOException failure) {
             failed = failure;

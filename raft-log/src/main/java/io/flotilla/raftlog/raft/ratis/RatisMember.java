@@ -13,17 +13,12 @@ import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.raft.ReplicatedGroup;
 import io.flotilla.raftlog.raft.ReplicatedState;
 import io.flotilla.raftlog.raft.ratis.mapping.RatisPeers;
-import io.flotilla.raftlog.raft.ratis.mapping.RatisProfile;
 import io.flotilla.raftlog.raft.ratis.read.ReadIndexBarrier;
 import io.flotilla.raftlog.raft.ratis.replication.FollowerProgress;
 import io.flotilla.raftlog.raft.ratis.replication.PendingProposals;
-import io.flotilla.raftlog.raft.ratis.storage.GroupDirectories;
-import io.flotilla.raftlog.raft.ratis.storage.HardStateTracker;
-import io.flotilla.raftlog.raft.ratis.storage.RaftLogScrubber;
-import io.flotilla.raftlog.raft.ratis.storage.StartupCheck;
+import io.flotilla.raftlog.raft.ratis.store.MemberStorage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -45,54 +40,44 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
     private final GroupId id;
     private final RaftSettings settings;
     private final HostThreads threads;
-    private final Path directory;
     private final MemberLifecycle lifecycle;
     private final LeadershipTracker leadership;
     private final LeaderRequests asLeader;
     private final Proposer proposer;
     private final GroupStateMachine stateMachine;
-    private final HardStateTracker hardStateTracker;
+    private final MemberStorage storage;
     private final Checkpointer checkpointer;
     private final BackgroundTask polls;
-    private final BackgroundTask watermarkUpdates;
 
     /**
      * @param state already open; the member takes ownership of it
-     * @param start the positions at which the member starts
      * @param initialPeers the peers of a new group; empty for an existing one
-     * @param directory the group's Raft directory
      */
     RatisMember(
             GroupId id,
             ReplicatedState state,
-            StartupCheck.Start start,
+            MemberStorage storage,
             List<Peer> initialPeers,
             RaftSettings settings,
             InProcessRequests requests,
             ReadIndexBarrier barrier,
             HostThreads threads,
-            HostLog hostLog,
-            Path directory,
             RaftObserver observer) {
         PeerId self = new PeerId(requests.self().toString());
         PendingProposals proposals = new PendingProposals(id, settings.proposals());
         this.id = id;
         this.settings = settings;
         this.threads = threads;
-        this.directory = directory;
+        this.storage = storage;
         this.lifecycle = new MemberLifecycle(id, state, threads);
         this.leadership = new LeadershipTracker(id, self, state, lifecycle, threads, observer);
         this.asLeader = new LeaderRequests(
                 id, requests, barrier, settings.elections().timeoutMax(), leadership::current, lifecycle::working);
-        this.proposer =
-                new Proposer(id, settings.log().entryBytesMax(), requests, proposals, lifecycle, leadership, threads);
-        this.stateMachine = new GroupStateMachine(id, state, start.durable(), initialPeers, proposals, hostLog, this);
-        this.hardStateTracker = new HardStateTracker(id, directory, start.base());
-        this.checkpointer =
-                new Checkpointer(id, settings, state, stateMachine, lifecycle, hardStateTracker, hostLog, threads);
+        this.proposer = new Proposer(
+                id, settings.log().entryBytesMax(), requests, proposals, lifecycle, leadership, storage, threads);
+        this.stateMachine = new GroupStateMachine(id, state, initialPeers, proposals, storage, this);
+        this.checkpointer = new Checkpointer(id, settings, state, stateMachine, lifecycle, storage, threads);
         this.polls = new BackgroundTask("looking at the member of group " + id, () -> tick(System.nanoTime()));
-        this.watermarkUpdates = new BackgroundTask(
-                "guarding the member of group " + id, () -> hardStateTracker.update(lifecycle.requireDivision()));
     }
 
     // The caller's requests.
@@ -206,16 +191,6 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
     }
 
     @Override
-    public void truncating(long firstRemoved) {
-        hardStateTracker.truncating(firstRemoved);
-    }
-
-    @Override
-    public void configurationWritten() {
-        hardStateTracker.configurationWritten();
-    }
-
-    @Override
     public void leadershipMayHaveChanged() {
         leadership.mayHaveChanged();
     }
@@ -246,7 +221,7 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
         proposer.steppedDown();
         leadership.mayHaveChanged();
         if (lifecycle.isGracefulStop()) {
-            hardStateTracker.closing(lifecycle.requireDivision());
+            storage.closing(lifecycle.requireDivision());
         } else {
             lifecycle.reportFailure();
         }
@@ -276,23 +251,19 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
         leadership.poll();
         checkpointer.poll(nowNanos);
         RaftServer.Division open = lifecycle.division();
-        if (open != null && !lifecycle.isStoppingOrStopped() && hardStateTracker.isBehind(open)) {
-            watermarkUpdates.queue(threads.work());
+        if (open != null && !lifecycle.isStoppingOrStopped()) {
+            storage.poll(open, threads.work());
         }
     }
 
     /**
-     * Verifies the closed files of the log.
+     * Verifies the log on disk.
      *
      * @throws DamagedMember if a file is corrupt, which also stops the member
      */
     void verifyLog() throws IOException {
         try {
-            RaftLogScrubber.verify(
-                    id,
-                    GroupDirectories.current(directory),
-                    RatisProfile.appendBytesMax(settings),
-                    hardStateTracker::mayBeTruncating);
+            storage.verifyLog();
         } catch (DamagedMember damaged) {
             lifecycle.fail(damaged);
             throw damaged;
@@ -305,6 +276,6 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
      * @param forGood whether its directory is about to be deleted, so that the watermark needs no update
      */
     void ended(boolean forGood) {
-        hardStateTracker.stopped(lifecycle.division(), lifecycle.isGracefulStop() && !forGood);
+        storage.stopped(lifecycle.division(), lifecycle.isGracefulStop() && !forGood);
     }
 }

@@ -4,18 +4,13 @@ import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.ReplicatedState;
 import io.flotilla.raftlog.raft.ReplicatedStateFactory;
 import io.flotilla.raftlog.raft.ratis.election.FirstElectionTimeout;
-import io.flotilla.raftlog.raft.ratis.storage.GroupDirectories;
-import io.flotilla.raftlog.raft.ratis.storage.RejoinMarker;
-import io.flotilla.raftlog.raft.ratis.storage.RemovalMarker;
-import io.flotilla.raftlog.raft.ratis.storage.StartupCheck;
+import io.flotilla.raftlog.raft.ratis.store.GroupStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Opens the groups in a host's directory at startup, after finishing the work that a crash interrupted. A group that
@@ -24,35 +19,25 @@ import org.slf4j.LoggerFactory;
  * <p>Threading: groups open in parallel on the host's workers.
  */
 final class StartupRecovery {
-    private static final Logger LOG = LoggerFactory.getLogger(StartupRecovery.class);
-
     private final MemberRegistry registry;
     private final ReplicatedStateFactory factory;
-    private final GroupDirectories directories;
-    private final HostLog log;
-    private final StartupCheck startupCheck;
+    private final GroupStore store;
     private final FirstElectionTimeout firstElectionTimeout;
 
     StartupRecovery(
             MemberRegistry registry,
             ReplicatedStateFactory factory,
-            GroupDirectories directories,
-            HostLog log,
-            StartupCheck startupCheck,
+            GroupStore store,
             FirstElectionTimeout firstElectionTimeout) {
         this.registry = registry;
         this.factory = factory;
-        this.directories = directories;
-        this.log = log;
-        this.startupCheck = startupCheck;
+        this.store = store;
         this.firstElectionTimeout = firstElectionTimeout;
     }
 
     /** Returns when every group is open, refused, deleted or quarantined. */
     void run(Executor workers) throws IOException {
-        directories.finishDeletions();
-        log.recover();
-        List<GroupId> found = directories.groups();
+        List<GroupId> found = store.recover();
         firstElectionTimeout.opening(found.size());
         List<CompletableFuture<Void>> openings = new ArrayList<>();
         for (GroupId id : found) {
@@ -63,30 +48,19 @@ final class StartupRecovery {
 
     private void recover(GroupId id) {
         try {
-            if (!RejoinMarker.exists(directories.of(id)) && directories.isUnfinished(id)) {
-                LOG.warn("deleted the folder of a group that was never finished group={}", id);
-                directories.delete(id);
+            if (store.deleteIfUnfinished(id)) {
                 return;
             }
             Optional<ReplicatedState> state = factory.stateOf(id);
             if (state.isEmpty()) {
-                discardUnknown(id);
+                store.discardUnknown(id);
                 return;
             }
-            registry.open(id, state.get(), List.of(), startupCheck::openExisting);
+            registry.open(id, state.get(), List.of(), store::openExisting);
         } catch (IOException | RuntimeException failure) {
             registry.refuse(id, failure);
         } finally {
             firstElectionTimeout.opened(registry.isOpen(id));
-        }
-    }
-
-    private void discardUnknown(GroupId id) throws IOException {
-        if (RemovalMarker.exists(directories.of(id))) {
-            directories.delete(id);
-            LOG.info("finished the removal of a group that the end of the process had interrupted group={}", id);
-        } else {
-            LOG.error("unknown group, its Raft files went to {} group={}", directories.quarantine(id), id);
         }
     }
 }

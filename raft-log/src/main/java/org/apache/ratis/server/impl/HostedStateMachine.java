@@ -1,6 +1,8 @@
 package org.apache.ratis.server.impl;
 
+import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.storage.ExternalHardState;
 
 /**
  * A state machine that applies proposed entries without Ratis's client bookkeeping, and completes their proposals
@@ -15,4 +17,7 @@ public interface HostedStateMachine {
 
     /** Returns whether the group is new and another member is its preferred first leader. */
     boolean yieldsFirstTerm();
+
+    /** Returns the member's hard state, unless it is in a directory that Ratis reads. */
+    Optional<ExternalHardState> externalHardState();
 }

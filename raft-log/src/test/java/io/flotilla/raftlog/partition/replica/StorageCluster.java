@@ -13,6 +13,7 @@ import io.flotilla.raftlog.partition.ValidBatch;
 import io.flotilla.raftlog.partition.repair.ScrubSettings;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.Leadership;
+import io.flotilla.raftlog.raft.LogSharing;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerChanges;
 import io.flotilla.raftlog.raft.PeerId;
@@ -61,6 +62,7 @@ final class StorageCluster implements AutoCloseable {
     private static final Duration ELECTION_TIMEOUT_MAX = Duration.ofMillis(800);
 
     private final Path root;
+    private final LogSharing sharing;
     private final Duration electionTimeoutMax;
     private final Map<Integer, Broker> brokers = new ConcurrentSkipListMap<>();
     private final Map<Integer, Integer> ports = new ConcurrentHashMap<>();
@@ -90,6 +92,11 @@ final class StorageCluster implements AutoCloseable {
 
     /** @param electionTimeoutMax also how long a leader goes on that nobody follows any more */
     StorageCluster(Path root, Duration electionTimeoutMax) throws IOException {
+        this(root, electionTimeoutMax, LogSharing.NONE);
+    }
+
+    StorageCluster(Path root, Duration electionTimeoutMax, LogSharing sharing) throws IOException {
+        this.sharing = sharing;
         this.root = root;
         this.electionTimeoutMax = electionTimeoutMax;
         for (int node = 1; node <= 3; node++) {
@@ -112,7 +119,7 @@ final class StorageCluster implements AutoCloseable {
         RaftSettings settings = RaftSettings.in(data.resolve("raft"))
                 .withElectionTimeout(electionTimeoutMax.dividedBy(2), electionTimeoutMax)
                 .withCheckpoints(Duration.ofMillis(300), 64 << 10)
-                .withLog(new RaftSettings.Log((1 << 20) + (64 << 10), RAFT_FILE_BYTES, KEPT_FOR_PEERS_BYTES))
+                .withLog(new RaftSettings.Log((1 << 20) + (64 << 10), RAFT_FILE_BYTES, KEPT_FOR_PEERS_BYTES, sharing))
                 .withAddress("127.0.0.1", "127.0.0.1", ports.getOrDefault(node, 0));
         RatisHost raft = RatisHost.open(settings, PeerId.of(node, "d" + node), storage::stateOf);
         raft.start();

@@ -1,12 +1,17 @@
 package io.flotilla.raftlog.partition.replica;
 
+import io.flotilla.raftlog.catchup.CatchUpSettings;
+import io.flotilla.raftlog.catchup.ReplicaFetcher;
 import io.flotilla.raftlog.index.LogIndex;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.StorageSettings;
 import io.flotilla.raftlog.partition.state.FlushScheduler;
+import io.flotilla.raftlog.partition.state.LogCleaner;
 import io.flotilla.raftlog.partition.state.PartitionStateMachine;
 import io.flotilla.raftlog.raft.Leadership;
 import io.flotilla.raftlog.raft.LogPosition;
+import io.flotilla.raftlog.raft.Sideloader;
+import io.flotilla.raftlog.segment.SegmentFileCache;
 import io.flotilla.raftlog.segment.SegmentedLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -24,6 +29,12 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: confined to one thread.
  */
 public final class SteppedReplica implements AutoCloseable {
+    private static final ReplicaFetcher UNREACHABLE_PEERS = new ReplicaFetcher(
+            (group, minIndex) -> {
+                throw new IOException("no peer is simulated");
+            },
+            CatchUpSettings.DEFAULT);
+
     private final PartitionStateMachine state;
     private final Queue<Runnable> queued = new ArrayDeque<>();
     private @Nullable Runnable repeated;
@@ -32,6 +43,23 @@ public final class SteppedReplica implements AutoCloseable {
 
     SteppedReplica(PartitionId id, Path directory, LogIndex index, StorageSettings settings, LongSupplier nanoTime) {
         this.state = new PartitionStateMachine(id, directory, index, settings, new Background(), nanoTime, new Owner());
+    }
+
+    /** Creates a replica that sideloads entries, which it does only if it has peers. */
+    SteppedReplica(PartitionId id, Path directory, LogIndex index) {
+        this.state = new PartitionStateMachine(
+                id,
+                id.groupId(),
+                directory,
+                index,
+                SegmentFileCache.ofProcess(),
+                StorageSettings.DEFAULT,
+                new Background(),
+                () -> 0,
+                UNREACHABLE_PEERS,
+                () -> LogCleaner.LEVEL_RECOMPRESSING,
+                () -> {},
+                new Owner());
     }
 
     /** Queues tasks without running them. */
@@ -76,6 +104,10 @@ public final class SteppedReplica implements AutoCloseable {
         public void closed() {
             log = null;
         }
+    }
+
+    public Optional<Sideloader> sideloader() {
+        return state.sideloader();
     }
 
     /** Recovers the replica. Every entry after the returned position must be applied again. */

@@ -88,4 +88,9 @@ public final class SteppedStorage {
     public SteppedReplica replica(PartitionId id, LogIndex index, StorageSettings settings, LongSupplier nanoTime) {
         return new SteppedReplica(id, directories.of(id), index, settings, nanoTime);
     }
+
+    /** Returns an existing replica that is not yet open, and offers to sideload entries. */
+    public SteppedReplica sideloadingReplica(PartitionId id, LogIndex index) {
+        return new SteppedReplica(id, directories.of(id), index);
+    }
 }

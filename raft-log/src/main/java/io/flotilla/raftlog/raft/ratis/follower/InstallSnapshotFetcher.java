@@ -60,7 +60,9 @@ public final class InstallSnapshotFetcher {
         if (!startsFromSnapshot && (firstAvailable <= 0 || applied >= firstAvailable)) {
             return CompletableFuture.completedFuture(null); // a new member always gets one InstallSnapshot
         }
-        if (!fetched.isNone() && fetched.index() >= firstAvailable) {
+        // The leader's log may be empty, and then no snapshot includes its next entry.
+        long minIndex = Math.max(0, firstAvailable - 1);
+        if (!fetched.isNone() && fetched.index() >= minIndex) {
             return CompletableFuture.completedFuture(TermIndex.valueOf(fetched.term(), fetched.index()));
         }
         if (!fetching) {
@@ -69,7 +71,7 @@ public final class InstallSnapshotFetcher {
                     group,
                     applied,
                     firstAvailable);
-            fetch(firstAvailable);
+            fetch(minIndex);
         }
         CompletableFuture<@Nullable TermIndex> response = new CompletableFuture<>();
         pending = response;
@@ -78,11 +80,11 @@ public final class InstallSnapshotFetcher {
 
     @GuardedBy("this")
     @SuppressWarnings("FutureReturnValueIgnored") // the callback handles the result
-    private void fetch(long firstAvailable) {
+    private void fetch(long minIndex) {
         fetching = true;
         fetched = LogPosition.NONE;
         // Asynchronous: the fetch may already be complete, and the callback must not run before Ratis has the future.
-        catchUp.fetch(firstAvailable).whenCompleteAsync(this::fetched);
+        catchUp.fetch(minIndex).whenCompleteAsync(this::fetched);
     }
 
     private void fetched(@Nullable LogPosition position, @Nullable Throwable failure) {

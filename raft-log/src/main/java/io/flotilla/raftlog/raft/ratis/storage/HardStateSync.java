@@ -13,6 +13,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.storage.ExternalHardState;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.thirdparty.com.google.common.collect.MapMaker;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +71,10 @@ public final class HardStateSync implements AutoCloseable {
      * @throws IOException if the sync failed or the thread was interrupted; the caller must not send its message
      */
     public void ensureDurable(RaftServer.Division member) throws IOException {
+        if (member.getRaftStorage().getMetadataFile() instanceof ExternalHardState external) {
+            var unused = external.getMetadata(); // durable when it is written, and throws if that has failed
+            return;
+        }
         MemberState memberState = members.computeIfAbsent(member, opened -> new MemberState());
         if (memberState.isDurable(member)) {
             return;

@@ -25,15 +25,19 @@ public final class InitialConfiguration {
 
     private InitialConfiguration() {}
 
-    public static void write(GroupId group, RaftStorage storage, List<Peer> peers) throws IOException {
+    /** Returns the entry that stands for the initial configuration. */
+    public static LogEntryProto entryOf(List<Peer> peers) {
         RaftConfigurationProto.Builder configuration = RaftConfigurationProto.newBuilder();
         peers.forEach(peer -> configuration.addPeers(RatisPeers.toRatis(peer).getRaftPeerProto()));
+        return LogEntryProto.newBuilder()
+                .setIndex(INDEX)
+                .setConfigurationEntry(configuration)
+                .build();
+    }
+
+    public static void write(GroupId group, RaftStorage storage, List<Peer> peers) throws IOException {
         // Atomic and synced; Ratis only logs a failure.
-        ((RaftStorageImpl) storage)
-                .writeRaftConfiguration(LogEntryProto.newBuilder()
-                        .setIndex(INDEX)
-                        .setConfigurationEntry(configuration)
-                        .build());
+        ((RaftStorageImpl) storage).writeRaftConfiguration(entryOf(peers));
         if (((RaftStorageImpl) storage).readRaftConfiguration() == null) {
             throw new IOException("the peers of a new group could not be written to " + storage.getStorageDir());
         }

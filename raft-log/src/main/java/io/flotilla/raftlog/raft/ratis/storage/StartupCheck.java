@@ -8,7 +8,7 @@ import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.raft.ReplicatedState;
 import io.flotilla.raftlog.raft.ratis.files.LogFile;
-import io.flotilla.raftlog.raft.ratis.wal.SharedLog;
+import io.flotilla.raftlog.raft.ratis.shared.SharedLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

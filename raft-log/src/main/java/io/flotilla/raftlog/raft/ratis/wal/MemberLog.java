@@ -2,253 +2,440 @@ package io.flotilla.raftlog.raft.ratis.wal;
 
 import static java.util.Objects.requireNonNull;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.flotilla.raftlog.raft.DamagedMember;
-import io.flotilla.raftlog.raft.ratis.files.LogFile;
-import io.flotilla.raftlog.raft.ratis.files.OwnFiles;
+import io.flotilla.raftlog.raft.DamagedState;
+import io.flotilla.raftlog.raft.GroupId;
+import io.flotilla.raftlog.raft.LogPosition;
+import io.flotilla.raftlog.raft.Sideloader;
+import io.flotilla.raftlog.raft.ratis.wal.MemberState.Entry;
+import io.flotilla.raftlog.raft.ratis.wal.WalRecord.Action;
+import io.flotilla.raftlog.raft.ratis.wal.WalRecord.Kind;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto.LogEntryBodyCase;
 import org.apache.ratis.server.impl.UncachedTermIndex;
 import org.apache.ratis.server.raftlog.LogEntryHeader;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The Raft log of one open member. Older entries may be in its own files, and newer ones are in the shared write-ahead
- * log. After one write has failed, all later ones fail.
+ * The Raft log of one open member: its durable entries, followed by those that are being written. It also knows the
+ * term of the entry before its first, so it can be empty.
  *
- * <p>Threading: thread-safe. Appends and term lookups never wait for the disk.
+ * <p>Threading: thread-safe, under the lock of the member's state.
  */
-public final class MemberLog {
-    /** Receives the log's events. No method may block. */
-    public interface Owner {
-        /** More entries are durable. */
-        void synced();
+public final class MemberLog implements EntryLog {
+    private static final Logger LOG = LoggerFactory.getLogger(MemberLog.class);
 
-        /** The log takes no more entries. */
-        void logFailed(IOException failure);
+    private final MemberState state;
+    private final WriteQueue queue;
+    private final WalFiles files;
+    private final WriteAheadLog.Settings settings;
+    private final @Nullable Sideloading sideloading;
 
-        /** Many entries will be copied soon, unless a checkpoint lets them be purged. */
-        void wantsCheckpoint();
-    }
+    /** The entries from {@link #tailStart} on. They hide durable ones whose truncation is not durable yet. */
+    private final List<Write> tail = new ArrayList<>();
 
-    /** Copying fewer bytes than this is cheaper than a checkpoint. */
-    private static final int CHECKPOINT_BYTES_MIN = 1 << 20;
+    private volatile long tailStart;
 
-    private final SharingMark mark;
-    private final LogWriter writer;
-    private final Owner owner;
+    /** The latest snapshot, which hides the entries up to it before that is durable. */
+    private volatile LogPosition skipped = LogPosition.NONE;
 
-    /** Its lock is held while entries are read from disk or moved there. */
-    private final OwnFiles files;
-
-    @GuardedBy("files")
-    private boolean left;
-
-    @GuardedBy("this")
-    private final Slots slots = new Slots();
-
-    /** Entries before this index are in the own files, if the log has them. */
-    @GuardedBy("this")
-    private long ownEnd;
-
-    /** The own files hold entries that the log has dropped. */
-    @GuardedBy("this")
-    private boolean untidy;
-
-    @GuardedBy("this")
-    private long neededFrom;
-
-    @GuardedBy("this")
-    private long onHeapFrom;
-
-    @GuardedBy("this")
+    private long releasedUpTo = -1;
     private CompletableFuture<Long> lastWrite = CompletableFuture.completedFuture(0L);
-
-    @GuardedBy("this")
-    private boolean closed;
-
+    private volatile @Nullable Owner owner;
     private volatile @Nullable IOException failure;
-    private volatile long durableIndex;
+    private volatile boolean closed;
+    private volatile long pausedUntil = -1;
 
-    MemberLog(SharingMark mark, OwnFiles files, LogWriter writer, Owner owner) {
-        this.mark = mark;
+    MemberLog(
+            MemberState state,
+            WriteQueue queue,
+            WalFiles files,
+            WriteAheadLog.Settings settings,
+            Optional<Sideloader> sideloader) {
+        this.state = state;
+        this.queue = queue;
         this.files = files;
-        this.writer = writer;
-        this.owner = owner;
+        this.settings = settings;
+        this.tailStart = state.end();
+        this.sideloading = sideloader
+                .map(one ->
+                        new Sideloading(this, state, queue, one, settings.sideloaders(), settings.sideloadedBytesMin()))
+                .orElse(null);
+        sideloader.ifPresent(one -> one.attach(requireNonNull(sideloading)));
     }
 
-    /** Loads the member's own files, which the caller has verified. */
-    synchronized void load(long stateIndex, Consumer<LogEntryProto> reader) throws IOException {
-        List<Slot> found = new ArrayList<>();
-        files.scan((entry, location) -> {
-            Slot slot = new Slot(entry);
-            slot.own = location;
-            found.add(slot);
-            reader.accept(entry);
-        });
-        slots.dropBefore(found.isEmpty() ? stateIndex + 1 : found.get(0).index);
-        found.forEach(slots::add);
-        ownEnd = slots.end();
-        if (slots.end() <= stateIndex) {
-            dropBefore(stateIndex + 1);
-        }
-        durableIndex = slots.end() - 1;
-    }
-
-    /** Returns the index of the first entry, -1 if there is none. */
-    public synchronized long firstIndex() {
-        return slots.start() == slots.end() ? -1 : slots.start();
-    }
-
-    public long durableIndex() {
-        return durableIndex;
-    }
-
-    public synchronized @Nullable UncachedTermIndex termIndexAt(long index) {
-        Slot slot = slots.at(index);
-        return slot == null ? null : new UncachedTermIndex(slot.term, index);
-    }
-
-    public synchronized @Nullable UncachedTermIndex last() {
-        return termIndexAt(slots.end() - 1);
-    }
-
-    /** Returns the headers of the entries in {@code [from, to)} that the log has. */
-    public synchronized LogEntryHeader[] headers(long from, long to) {
-        List<Slot> some = slots.between(from, to);
-        LogEntryHeader[] headers = new LogEntryHeader[some.size()];
-        for (int i = 0; i < headers.length; i++) {
-            Slot slot = some.get(i);
-            headers[i] = LogEntryHeader.valueOf(new UncachedTermIndex(slot.term, slot.index), slot.kind);
-        }
-        return headers;
-    }
-
-    /** Describes the entries by the files that hold them, without the newest file. */
-    public synchronized List<LogFile> parts() {
-        return slots.parts(files.directory());
-    }
-
-    /** Returns an entry, or null if the log does not have it. One that cannot be read fails the log. */
-    public @Nullable LogEntryProto read(long index) throws IOException {
-        Slot slot = slotAt(index);
-        LogEntryProto entry = slot == null ? null : slot.onHeap;
-        if (slot == null || entry != null) {
-            return entry;
-        }
-        synchronized (files) {
-            try {
-                return left || slotAt(index) != slot ? null : LogEntryProto.parseFrom(fromDisk(slot));
-            } catch (IOException unreadable) {
-                fail(unreadable);
-                throw unreadable;
-            }
-        }
-    }
-
-    private synchronized @Nullable Slot slotAt(long index) {
-        return slots.at(index);
-    }
-
-    private ByteBuffer fromDisk(Slot slot) throws IOException {
-        return slot.own != null
-                ? files.read(slot.own)
-                : requireNonNull(slot.shared).read(slot.sharedPosition, slot.bytes);
+    private GroupId group() {
+        return state.hardState().group();
     }
 
     /**
-     * Appends the next entry.
+     * Checks that the log continues from the state machine's durable position.
      *
-     * @return completes with its index when it is durable, on the thread that writes for all members
+     * @throws DamagedState if entries after it are missing that a snapshot can replace, because they are committed
+     * @throws DamagedMember if others are missing
      */
-    public synchronized CompletableFuture<Long> append(LogEntryProto entry) {
+    public void continueFrom(LogPosition durable) throws IOException {
+        state.needAfter(durable.index());
+        long missing = state.firstReadable() - 1;
+        if (missing > durable.index()) {
+            throw damage(missing, new IOException("its state machine is durable only up to index " + durable.index()));
+        }
+        state.checkpointed(missing);
+        state.purge(missing);
+    }
+
+    /** Starts to report events, after passing the configurations in the log to a reader. */
+    public void start(Owner listener, Consumer<LogEntryProto> reader) throws IOException {
+        for (Entry entry : state.select(0, Long.MAX_VALUE, slot -> slot.kind == Kind.CONFIGURATION)) {
+            LogEntryProto configuration = read(entry.index());
+            if (configuration != null) {
+                reader.accept(configuration);
+            }
+        }
+        owner = listener;
+    }
+
+    @Override
+    public long firstIndex() {
+        synchronized (state) {
+            long first = previous().index() + 1;
+            return first == 0 && end() == 0 ? -1 : first;
+        }
+    }
+
+    private LogPosition previous() {
+        LogPosition durable = state.previous();
+        return skipped.index() > durable.index() ? skipped : durable;
+    }
+
+    private long end() {
+        return tailStart + tail.size();
+    }
+
+    @Override
+    public long durableIndex() {
+        return Math.max(tailStart - 1, skipped.index());
+    }
+
+    @Override
+    public long commitIndex() {
+        return state.committed();
+    }
+
+    @Override
+    public void committed(long index) {
+        if (state.commit(index)) {
+            queue.committed(state);
+        }
+    }
+
+    @Override
+    public @Nullable UncachedTermIndex termIndexAt(long index) {
+        synchronized (state) {
+            LogPosition previous = previous();
+            if (index < Math.max(0, previous.index()) || index >= end()) {
+                return null;
+            }
+            long term = index == previous.index()
+                    ? previous.term()
+                    : index < tailStart
+                            ? state.termAt(index)
+                            : pending(index).record().term();
+            return new UncachedTermIndex(term, index);
+        }
+    }
+
+    private Write pending(long index) {
+        return tail.get((int) (index - tailStart));
+    }
+
+    @Override
+    public @Nullable UncachedTermIndex last() {
+        synchronized (state) {
+            return termIndexAt(end() - 1);
+        }
+    }
+
+    @Override
+    public LogEntryHeader[] headers(long from, long to) {
+        List<LogEntryHeader> headers = new ArrayList<>();
+        synchronized (state) {
+            for (long index = Math.max(from, previous().index() + 1); index < Math.min(to, end()); index++) {
+                Kind kind = index < tailStart
+                        ? requireNonNull(state.at(index)).kind
+                        : pending(index).record().kind();
+                headers.add(LogEntryHeader.valueOf(
+                        termIndexAt(index),
+                        kind == Kind.CONFIGURATION
+                                ? LogEntryBodyCase.CONFIGURATIONENTRY
+                                : LogEntryBodyCase.STATEMACHINELOGENTRY));
+            }
+        }
+        return headers.toArray(LogEntryHeader[]::new);
+    }
+
+    @Override
+    public @Nullable LogEntryProto read(long index) throws IOException {
+        while (true) { // repeats only if the entry has moved during the read
+            Slot slot;
+            synchronized (state) {
+                if (index <= previous().index() || index >= end()) {
+                    return null;
+                }
+                if (index >= tailStart) {
+                    return pending(index).entry;
+                }
+                slot = requireNonNull(state.at(index));
+            }
+            LogEntryProto cached = slot.cached;
+            Optional<LogEntryProto> entry = cached != null ? Optional.of(cached) : load(index, slot);
+            if (entry.isPresent()) {
+                return entry.get();
+            }
+        }
+    }
+
+    /** Returns empty if the slot is no longer that of the entry. */
+    private Optional<LogEntryProto> load(long index, Slot slot) throws IOException {
+        try {
+            if (slot.isLost()) {
+                throw new IOException("the entry was damaged in the write-ahead log");
+            }
+            return Optional.of(
+                    slot.pointer == null
+                            ? LogEntryProto.parseFrom(files.read(slot.position, slot.bytes, slot.crc))
+                            : requireNonNull(sideloading).resolve(slot.pointer));
+        } catch (IOException cause) {
+            if (closed) {
+                throw cause;
+            }
+            if (state.at(index) == slot) {
+                slot.unreadable = true;
+                Optional<IOException> damage = unreadable(index, cause);
+                if (damage.isPresent()) {
+                    throw damage.get();
+                }
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** Drops the log up to an unreadable entry if it is not needed. Otherwise it stops the member and returns why. */
+    Optional<IOException> unreadable(long index, IOException cause) {
+        if (index <= state.checkpointed()) {
+            LOG.info(
+                    "dropped the Raft log up to a checkpointed entry group={} index={}: {}",
+                    group(),
+                    index,
+                    cause + "");
+            state.purge(index);
+            return Optional.empty();
+        }
+        IOException damage = damage(index, cause);
+        if (owner != null) {
+            fail(damage);
+        }
+        return Optional.of(damage);
+    }
+
+    private IOException damage(long index, IOException cause) {
+        String found = "entry " + index + " of group " + group() + " cannot be read: " + cause.getMessage();
+        return index <= state.committed()
+                ? new DamagedState(
+                        found + ". It is committed, so another replica's files replace it",
+                        new LogPosition(0, state.checkpointed()),
+                        cause)
+                : new DamagedMember(found + ". This member may have acknowledged it, so it must rejoin", cause);
+    }
+
+    /** Reads every needed entry that is not sideloaded. One that cannot be read fails the log. */
+    public void verify() throws IOException {
+        for (Entry entry : state.select(state.checkpointed() + 1, tailStart, slot -> slot.pointer == null)) {
+            var unused = load(entry.index(), entry.slot());
+        }
+    }
+
+    /** Returns an entry before a pending one from the heap; empty if it is not there, or the pending one is truncated. */
+    Optional<Sideloader.Stored> preceding(Write later, long index) {
+        synchronized (state) {
+            long laterIndex = later.record().index();
+            if (laterIndex < tailStart || laterIndex >= end() || pending(laterIndex) != later) {
+                return Optional.empty();
+            }
+            Slot slot = index < tailStart && index > previous().index() ? state.at(index) : null;
+            Write write = index >= tailStart ? pending(index) : null;
+            LogEntryProto pointer = write != null ? write.pointer() : slot != null ? slot.pointer : null;
+            LogEntryProto entry = write != null ? write.entry : slot != null ? slot.cached : null;
+            return Optional.ofNullable(pointer != null ? pointer : entry)
+                    .map(stored -> new Sideloader.Stored(Sideloading.dataOf(stored), pointer != null));
+        }
+    }
+
+    @Override
+    public CompletableFuture<Long> append(LogEntryProto entry) {
+        synchronized (state) {
+            if (entry.getIndex() != end()) {
+                throw new IllegalArgumentException("entry " + entry.getIndex() + " does not follow " + (end() - 1));
+            }
+            Write write = new Write(this, Action.APPEND, state.number, entry);
+            tail.add(write);
+            return submit(write);
+        }
+    }
+
+    private CompletableFuture<Long> submit(Write write) {
         if (closed) {
-            return CompletableFuture.failedFuture(new IOException("the log in " + files.directory() + " is closed"));
+            return CompletableFuture.failedFuture(new IOException("the log of group " + group() + " is closed"));
         }
-        Slot before = slots.at(slots.end() - 1);
-        Slot slot = new Slot(entry);
-        slot.onHeap = entry;
-        slots.add(slot);
-        lastWrite = writer.write(
-                this,
-                slot,
-                entry,
-                new Records.Header(
-                        slot.bytes,
-                        mark.incarnation(),
-                        slot.term,
-                        slot.index,
-                        before == null ? 0 : before.term,
-                        slots.start()));
-        return lastWrite;
+        lastWrite = write.durable;
+        if (sideloading == null) {
+            queue.submit(write);
+        } else {
+            sideloading.submit(write);
+        }
+        return write.durable;
     }
 
-    /** Drops the durable entries up to an index from the heap, because they are applied. */
-    public synchronized void release(long index) {
-        for (onHeapFrom = Math.max(onHeapFrom, slots.start());
-                onHeapFrom <= Math.min(index, durableIndex);
-                onHeapFrom++) {
-            requireNonNull(slots.at(onHeapFrom)).onHeap = null;
+    void stored(Write write) {
+        synchronized (state) {
+            if (tail.isEmpty() || tail.get(0) != write) {
+                return;
+            }
+            tail.remove(0);
+            tailStart = write.record().index() + 1;
+        }
+        Owner listener = owner;
+        if (listener != null) {
+            listener.synced();
         }
     }
 
-    /** Drops the entries from an index on. That is durable with the entry that is appended next. */
-    public synchronized void truncate(long firstRemoved) {
-        slots.dropFrom(firstRemoved);
-        untidy |= slots.end() < ownEnd;
-        ownEnd = Math.min(ownEnd, slots.end());
-        durableIndex = Math.min(durableIndex, slots.end() - 1);
+    @Override
+    public void release(long index) {
+        synchronized (state) {
+            long last = Math.min(index, tailStart - 1);
+            for (long at = Math.max(releasedUpTo + 1, state.start()); at <= last && at < state.end(); at++) {
+                requireNonNull(state.at(at)).cached = null;
+            }
+            releasedUpTo = Math.max(releasedUpTo, last);
+        }
     }
 
-    /**
-     * Drops the entries up to an index, which may be past the last one, because a durable snapshot has replaced them.
-     */
-    public synchronized void skipTo(long index) {
-        dropBefore(index + 1);
-        durableIndex = Math.max(durableIndex, index);
+    @Override
+    public void truncate(long firstRemoved) {
+        synchronized (state) {
+            if (firstRemoved <= Math.max(state.committed(), previous().index())) {
+                throw new IllegalArgumentException("entry " + firstRemoved + " of group " + group() + " is committed");
+            }
+            tail.subList((int) Math.max(0, Math.min(tail.size(), firstRemoved - tailStart)), tail.size())
+                    .clear();
+            tailStart = Math.min(tailStart, firstRemoved);
+            var unused = submit(new Write(this, WalRecord.of(Action.TRUNCATE, state.number, 0, firstRemoved, null)));
+        }
     }
 
-    @GuardedBy("this")
-    private void dropBefore(long index) {
-        untidy |= slots.start() < Math.min(index, ownEnd);
-        slots.dropBefore(index);
+    @Override
+    public void skipTo(LogPosition snapshot) {
+        synchronized (state) {
+            if (snapshot.index() <= previous().index()) {
+                return;
+            }
+            if (!has(snapshot)) {
+                tail.clear();
+                tailStart = snapshot.index() + 1;
+            }
+            skipped = snapshot;
+            var unused = submit(
+                    new Write(this, WalRecord.of(Action.SKIP, state.number, snapshot.term(), snapshot.index(), null)));
+        }
     }
 
-    /**
-     * Allows the entries up to an index to be deleted. A few are kept while that is free, so that a new member can
-     * start from the log.
-     */
-    public void purge(long index) throws IOException {
-        synchronized (this) {
-            neededFrom = Math.max(neededFrom, index + 1);
-            if (Slots.bytesOf(slots.between(slots.start(), neededFrom)) >= files.fileBytes()) {
-                dropBefore(neededFrom);
+    /** Returns whether the log has an entry or starts right after it. */
+    public boolean has(LogPosition position) {
+        UncachedTermIndex found = termIndexAt(position.index());
+        return found != null && found.term() == position.term();
+    }
+
+    /** Reports that the state machine no longer needs the entries up to an index. Peers get them while there is space. */
+    public void checkpointed(long index) {
+        synchronized (state) {
+            if (skipped.index() <= state.previous().index()) { // or the durable entries may not be the committed ones
+                state.checkpointed(Math.min(index, tailStart - 1));
             }
         }
-        moveOut(-1);
+        queue.checkpointed();
     }
 
-    void stored(Slot slot, SharedFile file, int position) {
-        synchronized (this) {
-            slot.shared = file;
-            slot.sharedPosition = position;
-            if (slots.at(slot.index) == slot) {
-                durableIndex = slot.index;
-            }
+    /** Returns the highest index from which the entries up to another one have more than so many bytes, or -1. */
+    public long lastBeyond(long bytesMax, long upTo) {
+        long[] bytes = {0};
+        return state.lastIndexOf(0, upTo + 1, slot -> {
+            bytes[0] += slot.pointer == null ? slot.bytes : settings.sideloadedBytesMin();
+            return bytes[0] > bytesMax;
+        });
+    }
+
+    @Override
+    public void purge(long index) {
+        checkpointed(index);
+        if (lastBeyond(settings.purgedBytesMin(), index) >= 0) {
+            state.purge(index);
         }
-        owner.synced();
+    }
+
+    /** Waits until everything that was appended is durable. */
+    public void sync() throws IOException {
+        Write.await(lastWrite());
+    }
+
+    /** Waits until no write of this closed log can become durable any more. */
+    void awaitWrites() {
+        Write.awaitEnd(lastWrite());
+        if (sideloading != null) {
+            sideloading.awaitWrites();
+        }
+    }
+
+    private CompletableFuture<Long> lastWrite() {
+        synchronized (state) {
+            return lastWrite;
+        }
+    }
+
+    /** Returns false if the member is not running. */
+    boolean requestCheckpoint() {
+        Owner listener = owner;
+        if (listener == null || !isOpen()) {
+            return false;
+        }
+        listener.wantsCheckpoint();
+        return true;
+    }
+
+    void pauseProposalsUntil(long committedIndex) {
+        pausedUntil = committedIndex;
+    }
+
+    /** Returns whether this member must commit its entries before it proposes more, because the log has too many. */
+    public boolean refusesProposals() {
+        return pausedUntil >= 0 && state.committed() < pausedUntil;
     }
 
     void fail(IOException reason) {
+        Owner listener = owner;
         if (failure == null) {
             failure = reason;
-            owner.logFailed(reason);
+            if (listener != null && !closed) {
+                listener.logFailed(reason);
+            }
         }
     }
 
@@ -257,114 +444,21 @@ public final class MemberLog {
         return failure;
     }
 
-    /** Requests a checkpoint if that would avoid copying much of the shared files up to the given number. */
-    synchronized void announceFreeing(long file) {
-        if (Slots.bytesOf(sharedUpTo(file, neededFrom)) >= CHECKPOINT_BYTES_MIN) {
-            owner.wantsCheckpoint();
+    boolean isOpen() {
+        return !closed && failure == null;
+    }
+
+    void requireOpen() throws IOException {
+        if (!isOpen()) {
+            throw new IOException("the log of group " + group() + " is closed", failure);
         }
     }
 
-    @GuardedBy("this")
-    private List<Slot> sharedUpTo(long file, long from) {
-        return slots.between(Math.max(from, ownEnd), durableIndex + 1).stream()
-                .takeWhile(slot -> requireNonNull(slot.shared).number() <= file)
-                .toList();
-    }
-
-    /**
-     * Makes the log independent of the shared files up to a number.
-     *
-     * @param ahead if entries have to move, those of the files up to this number go along
-     */
-    void vacate(long file, long ahead) throws IOException {
-        boolean moves;
-        synchronized (this) {
-            if (!sharedUpTo(file, 0).isEmpty()) {
-                dropBefore(neededFrom);
-            }
-            moves = !sharedUpTo(file, 0).isEmpty();
+    /** Rejects further writes. Those that are queued may still become durable. */
+    public void close() {
+        synchronized (state) {
+            closed = true;
         }
-        moveOut(moves ? ahead : file);
-    }
-
-    /** Makes the member's own files hold the log exactly up to the end of a shared file. */
-    private void moveOut(long file) throws IOException {
-        synchronized (files) {
-            try {
-                if (!left) {
-                    copy(file);
-                }
-            } catch (DamagedMember | NoSuchFileException lost) { // no later attempt would do better
-                mark.lose();
-                left = true;
-                fail(new DamagedMember("entries of the Raft log in " + files.directory() + " are lost: " + lost, lost));
-            } catch (IOException failed) {
-                synchronized (this) {
-                    untidy = true;
-                }
-                throw failed;
-            }
-        }
-    }
-
-    private void copy(long file) throws IOException {
-        List<Slot> moving;
-        Slot kept;
-        long start;
-        synchronized (this) {
-            moving = sharedUpTo(file, 0);
-            if (moving.isEmpty() && !untidy) {
-                return;
-            }
-            untidy = false;
-            kept = slots.at(ownEnd - 1);
-            start = slots.start();
-        }
-        files.deleteBefore(start);
-        moved(
-                moving,
-                files.replaceAfter(
-                        kept == null ? null : kept.own,
-                        kept == null ? start : kept.index + 1,
-                        moving.size(),
-                        number -> fromDisk(moving.get(number))));
-    }
-
-    private synchronized void moved(List<Slot> moving, List<OwnFiles.Location> locations) {
-        for (int i = 0; i < moving.size(); i++) {
-            Slot slot = moving.get(i);
-            slot.own = locations.get(i);
-            slot.shared = null;
-            if (slots.at(slot.index) == slot) {
-                ownEnd = slot.index + 1;
-            } else { // it was dropped while it moved
-                untidy = true;
-            }
-        }
-    }
-
-    /** Closes the log and moves all durable entries into the member's own files. May be repeated after a failure. */
-    void settle() throws IOException {
-        close().exceptionally(failed -> 0L).join();
-        synchronized (files) {
-            moveOut(Long.MAX_VALUE);
-            if (!left) {
-                mark.remove();
-                left = true;
-            }
-        }
-    }
-
-    /** Closes the log and never touches the member's directory again. */
-    void abandon() {
-        var unused = close();
-        synchronized (files) {
-            left = true;
-        }
-    }
-
-    private synchronized CompletableFuture<Long> close() {
-        closed = true;
-        return lastWrite;
+        owner = null;
     }
 }

@@ -1,34 +1,57 @@
 package io.flotilla.raftlog.raft.ratis.wal;
 
-import io.flotilla.raftlog.raft.ratis.files.OwnFiles;
+import io.flotilla.raftlog.raft.ratis.wal.WalRecord.Kind;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto.LogEntryBodyCase;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The location of one entry of a member's log: on the heap until it is durable and applied, in the shared log, and
- * finally perhaps in the member's own files.
+ * The location of one durable entry. An entry that moves gets a new slot.
  *
- * <p>Threading: the member's lock guards the disk locations; any thread may drop a durable entry from the heap.
+ * <p>Threading: thread-safe.
  */
 final class Slot {
+    private static final long NOWHERE = -1;
+
     final long term;
-    final long index;
-    final LogEntryBodyCase kind;
+    final Kind kind;
+    final long position;
     final int bytes;
+    final int crc;
 
-    volatile @Nullable LogEntryProto onHeap;
+    /** The payload, if it is a pointer. */
+    final @Nullable LogEntryProto pointer;
 
-    @Nullable
-    SharedFile shared;
+    /** The entry, from its write until it is applied or evicted. */
+    volatile @Nullable LogEntryProto cached;
 
-    int sharedPosition;
-    OwnFiles.@Nullable Location own;
+    /** Whether a read has failed. The error may have been temporary, so the entry is still copied if it can be. */
+    volatile boolean unreadable;
 
-    Slot(LogEntryProto entry) {
-        this.term = entry.getTerm();
-        this.index = entry.getIndex();
-        this.kind = entry.getLogEntryBodyCase();
-        this.bytes = entry.getSerializedSize();
+    Slot(WalRecord record, long position, @Nullable LogEntryProto pointer) {
+        this(record.term(), record.kind(), position, record.bytes(), record.crc(), pointer);
+    }
+
+    private Slot(long term, Kind kind, long position, int bytes, int crc, @Nullable LogEntryProto pointer) {
+        this.term = term;
+        this.kind = kind;
+        this.position = position;
+        this.bytes = bytes;
+        this.crc = crc;
+        this.pointer = pointer;
+    }
+
+    /** Returns the slot of an entry of which only the term is known. */
+    static Slot lost(long term) {
+        Slot slot = new Slot(term, Kind.PROPOSAL, NOWHERE, 0, 0, null);
+        slot.unreadable = true;
+        return slot;
+    }
+
+    boolean isLost() {
+        return position == NOWHERE;
+    }
+
+    boolean isBefore(long limit) {
+        return !isLost() && position < limit;
     }
 }

@@ -1,31 +1,27 @@
 /**
- * The write-ahead log that the members of a host share, with group commit.
- *
- * <p>A {@link io.flotilla.raftlog.raft.ratis.wal.MemberLog} knows the location of each entry of its member. The
- * {@code LogWriter} writes the queued entries to the newest {@code SharedFile} of the {@code FileRing}, in the format
- * of {@code Records}. The {@code Recycler} frees the oldest file for reuse, after moving the entries that are still
- * needed into their members' own files. A busy member has taken a checkpoint by then, so its entries are not copied. To
- * <em>settle</em> a member is to close its log and move all its entries into its own files.
- *
- * <p>Three invariants hold:
- *
- * <ul>
- *   <li>The ring holds everything written since some moment, because files are freed in order.
- *   <li>A member's log is its own files, continued by its records in the ring. A record replaces the entry at its index
- *       and all later ones.
- *   <li>A closed member has its whole log in its own files. While it is open, its directory has a {@code SharingMark},
- *       and after a crash {@code Replay} completes the files of every marked directory. Code that checks, moves or
- *       deletes a member's directory therefore need not know about the ring.
- * </ul>
- *
- * <p>The lock order is: a member's files, the member, then the writer's queue or the ring.
- *
- * <p>Partitions share this log by default (ADR 0022). With {@code raft.log.shared.bytes=0}, and at feature level 1,
- * each uses Ratis's log in its own files. The metadata's member always does.
+ * The write-ahead log that is the only Raft log of a host's members, with their hard state (ADR 0032).
  *
  * <pre>{@code
- * GroupLog > MemberLog > LogWriter: group commit > FileRing > Recycler, a stop or Replay > OwnFiles, in Ratis's format
+ * MemberLog > Sideloading (large entries) > WriteQueue > RoundWriter > WalFiles
+ *                                                        Reclaimer   > ManifestFiles
  * }</pre>
+ *
+ * <p>{@link io.flotilla.raftlog.raft.ratis.wal.WriteAheadLog} creates, opens and removes members. One thread writes
+ * everything that is queued as a {@code Round} and syncs once. {@code Members} holds the durable state, which changes by
+ * the same rules after a sync and during {@code Recovery}. A {@link io.flotilla.raftlog.raft.ratis.wal.MemberLog} adds
+ * the entries that are not durable yet.
+ *
+ * <ul>
+ *   <li>A round is synced before the next begins, so only the last one can be torn.
+ *   <li>The {@code Manifest} has the durable state as of one round, without the locations of the entries. Earlier rounds
+ *       supply those locations, and later rounds are replayed.
+ *   <li>Rounds that are missing after the manifest are detected by the next round, or by the {@code WatermarkFile}.
+ *   <li>A file is reused only after a manifest has given it up. By then its entries are behind checkpoints or copied.
+ *   <li>A pointer is logged only after its bytes are synced, and they are kept until the log durably stops pointing to
+ *       them.
+ * </ul>
+ *
+ * <p>The lock order is: a member's sideloading, its state, then the queue.
  */
 @NullMarked
 package io.flotilla.raftlog.raft.ratis.wal;

@@ -1,6 +1,7 @@
-package io.flotilla.raftlog.raft.ratis;
+package io.flotilla.raftlog.raft.ratis.store;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.flotilla.raftlog.background.DaemonThreads;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.PeerId;
 import io.flotilla.raftlog.raft.RaftObserver;
@@ -8,11 +9,13 @@ import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.raft.ratis.files.LogFile;
 import io.flotilla.raftlog.raft.ratis.files.OwnFiles;
 import io.flotilla.raftlog.raft.ratis.mapping.RatisProfile;
+import io.flotilla.raftlog.raft.ratis.shared.MemberLog;
+import io.flotilla.raftlog.raft.ratis.shared.SharedLog;
 import io.flotilla.raftlog.raft.ratis.storage.GroupDirectories;
-import io.flotilla.raftlog.raft.ratis.wal.MemberLog;
-import io.flotilla.raftlog.raft.ratis.wal.SharedLog;
+import io.flotilla.raftlog.raft.ratis.wal.EntryLog;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +39,10 @@ final class HostLog implements Closeable {
     /** The shared log uses at most 1/16 of the disk. */
     private static final int DISK_PARTS = 16;
 
+    private static final long CLOSE_SECONDS = 10;
+
     private final RaftSettings settings;
+    private final boolean enabled;
     private final GroupDirectories directories;
     private final Path walDirectory;
     private final RaftObserver observer;
@@ -46,8 +52,10 @@ final class HostLog implements Closeable {
     @GuardedBy("this")
     private Optional<SharedLog> shared = Optional.empty();
 
-    HostLog(RaftSettings settings, PeerId self, GroupDirectories directories, RaftObserver observer) {
+    /** @param enabled false if it only replays what an earlier process has left */
+    HostLog(RaftSettings settings, boolean enabled, PeerId self, GroupDirectories directories, RaftObserver observer) {
         this.settings = settings;
+        this.enabled = enabled;
         this.directories = directories;
         this.walDirectory = directories.directory().resolve("shared");
         this.observer = observer;
@@ -55,8 +63,9 @@ final class HostLog implements Closeable {
         this.recycler = thread(self + "-raft-recycler");
     }
 
-    private static ThreadPoolExecutor thread(String name) {
-        return new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), HostThreads.named(name));
+    static ThreadPoolExecutor thread(String name) {
+        return new ThreadPoolExecutor(
+                1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), DaemonThreads.named(name));
     }
 
     /** Replays the shared log into the members' own files after a crash, even if sharing is now disabled. */
@@ -74,7 +83,7 @@ final class HostLog implements Closeable {
         }
     }
 
-    private OwnFiles filesOf(GroupId group) {
+    OwnFiles filesOf(GroupId group) {
         return new OwnFiles(
                 group,
                 GroupDirectories.current(directories.of(group)),
@@ -84,30 +93,34 @@ final class HostLog implements Closeable {
 
     /** Returns whether a member that opens now uses the shared log. */
     boolean isFor(GroupId group) {
-        return settings.log().sharing().includes(group);
+        return enabled && settings.log().sharing().includes(group);
     }
 
     /** Opens a member's log; see {@link SharedLog#open}. */
-    MemberLog open(GroupId group, long stateIndex, Consumer<LogEntryProto> reader, MemberLog.Owner owner)
+    MemberLog open(GroupId group, long stateIndex, Consumer<LogEntryProto> reader, EntryLog.Owner owner)
             throws IOException {
         return getOrCreate().open(group, filesOf(group), stateIndex, reader, owner);
     }
 
-    private synchronized SharedLog getOrCreate() {
+    private synchronized SharedLog getOrCreate() throws IOException {
         if (shared.isEmpty()) {
             writer.prestartCoreThread();
             recycler.prestartCoreThread();
-            long bytes = Math.min(
-                    settings.log().sharing().bytes(),
-                    directories.directory().toFile().getTotalSpace() / DISK_PARTS);
             shared = Optional.of(new SharedLog(
                     walDirectory,
-                    bytes,
+                    bytesOf(settings),
                     RatisProfile.appendBytesMax(settings),
                     new SharedLog.Threads(writer, recycler),
                     observer::logFlushed));
         }
         return shared.orElseThrow();
+    }
+
+    /** Returns the size of a host's write-ahead log. */
+    static long bytesOf(RaftSettings settings) throws IOException {
+        return Math.min(
+                settings.log().sharing().bytes(),
+                Files.getFileStore(settings.directory()).getTotalSpace() / DISK_PARTS);
     }
 
     private synchronized Optional<SharedLog> shared() {
@@ -153,8 +166,8 @@ final class HostLog implements Closeable {
 
     @Override
     public void close() throws IOException {
-        HostThreads.stop(writer, "log");
-        HostThreads.stop(recycler, "recycler");
+        stop(writer);
+        stop(recycler);
         Optional<SharedLog> log = shared();
         if (log.isPresent() && !(writer.isTerminated() && recycler.isTerminated())) {
             throw new IOException(
@@ -162,6 +175,19 @@ final class HostLog implements Closeable {
         }
         if (log.isPresent()) {
             log.get().close();
+        }
+    }
+
+    /** Waits for the queued work, unless the disk hangs. */
+    private static void stop(ThreadPoolExecutor thread) {
+        thread.shutdown();
+        try {
+            if (!thread.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
+                thread.shutdownNow();
+            }
+        } catch (InterruptedException interrupted) {
+            thread.shutdownNow();
+            Thread.currentThread().interrupt();
         }
     }
 }

@@ -1,4 +1,4 @@
-package io.flotilla.raftlog.raft.ratis.wal;
+package io.flotilla.raftlog.raft.ratis.shared;
 
 import io.flotilla.raftlog.io.DurableFiles;
 import java.io.IOException;

@@ -1,6 +1,6 @@
-package io.flotilla.raftlog.raft.ratis.wal;
+package io.flotilla.raftlog.raft.ratis.shared;
 
-import static io.flotilla.raftlog.raft.ratis.wal.SteppedLog.entry;
+import static io.flotilla.raftlog.raft.ratis.shared.SteppedLog.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

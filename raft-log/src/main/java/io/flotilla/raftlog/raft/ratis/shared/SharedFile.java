@@ -1,4 +1,4 @@
-package io.flotilla.raftlog.raft.ratis.wal;
+package io.flotilla.raftlog.raft.ratis.shared;
 
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;

@@ -1,7 +1,8 @@
-package io.flotilla.raftlog.raft.ratis.wal;
+package io.flotilla.raftlog.raft.ratis.shared;
 
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.ratis.files.OwnFiles;
+import io.flotilla.raftlog.raft.ratis.wal.EntryLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /** The smallest shared log, on a real disk. It writes and recycles only when the test steps it. */
-final class SteppedLog implements MemberLog.Owner {
+final class SteppedLog implements EntryLog.Owner {
     private static final int ENTRY_BYTES_MAX = 64 << 10;
 
     final List<IOException> failures = new ArrayList<>();

@@ -1,10 +1,11 @@
-package io.flotilla.raftlog.raft.ratis.wal;
+package io.flotilla.raftlog.raft.ratis.shared;
 
 import io.flotilla.raftlog.background.BackgroundTask;
 import io.flotilla.raftlog.io.DurableFiles;
 import io.flotilla.raftlog.raft.DamagedMember;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.ratis.files.OwnFiles;
+import io.flotilla.raftlog.raft.ratis.wal.EntryLog;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -79,7 +80,7 @@ public final class SharedLog implements Closeable {
      * @param reader     sees every entry that is there
      */
     public MemberLog open(
-            GroupId group, OwnFiles files, long stateIndex, Consumer<LogEntryProto> reader, MemberLog.Owner owner)
+            GroupId group, OwnFiles files, long stateIndex, Consumer<LogEntryProto> reader, EntryLog.Owner owner)
             throws IOException {
         synchronized (this) {
             DurableFiles.createDirectory(directory);

@@ -1,4 +1,4 @@
-package io.flotilla.raftlog.raft.ratis.wal;
+package io.flotilla.raftlog.raft.ratis.shared;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
