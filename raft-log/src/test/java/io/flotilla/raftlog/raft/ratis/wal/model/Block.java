@@ -17,6 +17,9 @@ sealed interface Block {
     /** One block of a round. It has the whole round, because the round's checksums tell blocks of other rounds apart. */
     record RoundPart(Round round) implements Block {}
 
-    /** @param firstFile the oldest file of the write-ahead log that is in use, counted from the first use of the log */
-    record Manifest(int firstFile, List<ReplicaIndex> replicas) implements Block {}
+    /**
+     * @param firstFile the oldest file of the write-ahead log that is in use, counted from the first use of the log
+     * @param end the position after the last round that it includes
+     */
+    record Manifest(int firstFile, int end, List<ReplicaIndex> replicas) implements Block {}
 }

@@ -63,9 +63,9 @@ final class Checkpointer {
                 }
             }
             logged = next.bug == Bug.MANIFEST_WITHOUT_HARD_STATE ? logged.withTerm(ReplicaLog.EMPTY.term()) : logged;
-            saved.add(logged.withoutWalEntries());
+            saved.add(logged.withoutLocations());
         }
-        Block.Manifest manifest = new Block.Manifest(next.firstFile + 1, List.copyOf(saved));
+        Block.Manifest manifest = new Block.Manifest(next.firstFile + 1, next.head, List.copyOf(saved));
         if (next.bug == Bug.FILE_REUSED_BEFORE_MANIFEST_IS_DURABLE) {
             steps.add(new Step.Free(manifest));
         }

@@ -35,11 +35,14 @@ final class Invariants {
         }
     }
 
-    /** Consumers read the committed entries from the segment, and followers the others too. */
+    /** Consumers read the committed entries from the segment, and followers the sideloaded ones too. */
     private static void checkSegment(State state, int replica) {
         List<Integer> entries = state.requested.get(replica).entries();
         int end = state.isTruncating(replica) ? entries.size() : state.scope.requests();
         for (int index = state.logStart(replica); index < end; index++) {
+            if (index < entries.size() && index >= state.commits.get(replica) && !isPointer(state, replica, index)) {
+                continue;
+            }
             Block expected = index < entries.size() ? new Block.Batch(entries.get(index)) : Block.Blank.EMPTY;
             Block found = state.disk.read(state.scope.segmentAddress(replica, index));
             if (!found.equals(expected)) {
@@ -47,5 +50,10 @@ final class Invariants {
                         "segment " + replica + " has " + found + " at " + index + " instead of " + expected);
             }
         }
+    }
+
+    private static boolean isPointer(State state, int replica, int index) {
+        List<ReplicaIndex.Slot> slots = state.indexes.get(replica).slots();
+        return index < slots.size() && slots.get(index).pointer();
     }
 }

@@ -99,28 +99,14 @@ final class Recovery {
         for (Optional<Round> round = nextWholeRound(); round.isPresent(); round = nextWholeRound()) {
             rounds.add(round.get());
         }
-        if (!rounds.isEmpty() && hasWrongPointer(rounds.get(rounds.size() - 1))) {
-            rounds.remove(rounds.size() - 1);
-        }
-    }
-
-    /** The bytes of a truncated or checkpointed entry may be gone, so its pointer proves nothing. */
-    private boolean hasWrongPointer(Round round) {
-        List<ReplicaIndex> indexes = replay();
-        return round.recordsOf(WalRecord.Append.class).stream()
-                .filter(WalRecord.Append::pointer)
-                .filter(append -> bug == Bug.RECOVERY_VERIFIES_OBSOLETE_POINTERS
-                        || indexes.get(append.replica())
-                                .entriesBefore(round.end())
-                                .anyMatch(index -> index == append.index()))
-                .anyMatch(append -> !disk.read(scope.segmentAddress(append.replica(), append.index()))
-                        .equals(new Block.Batch(append.term())));
     }
 
     private List<ReplicaIndex> replay() {
         List<ReplicaIndex> indexes = manifest.replicas();
         for (Round round : rounds) {
-            indexes = ReplicaIndex.replay(indexes, round, bug);
+            indexes = round.position() < manifest.end()
+                    ? ReplicaIndex.locate(indexes, round)
+                    : ReplicaIndex.replay(indexes, round, bug);
         }
         return indexes;
     }
@@ -135,18 +121,10 @@ final class Recovery {
         } else if (bug != Bug.RECOVERY_KEEPS_STALE_MANIFEST) {
             steps.addAll(Checkpointer.overwrite(scope.manifest(otherCopy), manifest));
         }
-        if (!rounds.isEmpty()) {
-            Round last = rounds.get(rounds.size() - 1);
-            if (bug != Bug.RECOVERY_WITHOUT_WAL_SYNC) {
-                steps.add(new Step.Sync(scope.walFile(last.position())));
-            }
-            if (bug != Bug.RECOVERY_WITHOUT_SEGMENT_SYNC) {
-                steps.addAll(Writer.segmentSyncsOf(last, scope));
-            }
+        if (!rounds.isEmpty() && bug != Bug.RECOVERY_WITHOUT_WAL_SYNC) {
+            steps.add(new Step.Sync(scope.walFile(rounds.get(rounds.size() - 1).position())));
         }
-        if (bug != Bug.RECOVERY_KEEPS_TORN_ROUND) {
-            nextPositions().forEach(position -> steps.addAll(erasure(position)));
-        }
+        nextPositions().forEach(position -> steps.addAll(erasure(position)));
         for (int replica = 0; replica < indexes.size(); replica++) {
             steps.addAll(segmentRepairs(replica, indexes.get(replica)));
         }
@@ -161,16 +139,20 @@ final class Recovery {
                 : List.of(sync);
     }
 
+    /** Cuts the segment after the checkpoint and the pointers, and applies the committed entries again. */
     private List<Step> segmentRepairs(int replica, ReplicaIndex logged) {
         List<Step> steps = new ArrayList<>();
+        int kept = logged.checkpoint();
         for (int index = logged.checkpoint(); index < logged.slots().size(); index++) {
             ReplicaIndex.Slot slot = logged.slots().get(index);
-            if (!slot.pointer() && bug != Bug.RECOVERY_WITHOUT_REWRITE) {
+            if (slot.pointer() && bug != Bug.RECOVERY_CUTS_POINTERS) {
+                kept = index + 1;
+            } else if (!slot.pointer() && index < logged.committed() && bug != Bug.RECOVERY_WITHOUT_REWRITE) {
                 steps.add(new Step.Write(scope.segmentAddress(replica, index), new Block.Batch(slot.term())));
             }
         }
         if (bug != Bug.RECOVERY_WITHOUT_CUT) {
-            steps.add(new Step.Cut(replica, logged.slots().size()));
+            steps.add(0, new Step.Cut(replica, kept));
         }
         return steps;
     }

@@ -69,8 +69,24 @@ record ReplicaIndex(int term, int committed, int checkpoint, List<Slot> slots) {
     }
 
     /** Returns what the manifest holds. */
-    ReplicaIndex withoutWalEntries() {
-        return withSlots(Lists.first(slots, checkpoint));
+    ReplicaIndex withoutLocations() {
+        return withSlots(
+                slots.stream().map(slot -> new Slot(slot.term(), false, -1)).toList());
+    }
+
+    /** Takes only the locations of entries from a round that the manifest includes. */
+    static List<ReplicaIndex> locate(List<ReplicaIndex> replicas, Round round) {
+        List<ReplicaIndex> next = new ArrayList<>(replicas);
+        for (WalRecord.Append append : round.recordsOf(WalRecord.Append.class)) {
+            ReplicaIndex replica = next.get(append.replica());
+            int index = append.index();
+            if (index >= replica.checkpoint
+                    && index < replica.slots.size()
+                    && replica.slots.get(index).term() == append.term()) {
+                next.set(append.replica(), replica.appending(append, round.position(), Bug.NONE));
+            }
+        }
+        return List.copyOf(next);
     }
 
     /** Returns the indexes of the entries that are in the write-ahead log before a position. */
@@ -79,7 +95,16 @@ record ReplicaIndex(int term, int committed, int checkpoint, List<Slot> slots) {
                 .filter(index -> slots.get(index).position() < position);
     }
 
+    /** A needed entry without a location counts as missing. */
     ReplicaLog log() {
-        return new ReplicaLog(term, slots.stream().map(Slot::term).toList());
+        return new ReplicaLog(
+                term,
+                IntStream.range(0, slots.size())
+                        .mapToObj(
+                                index -> index < checkpoint || slots.get(index).position() >= 0
+                                        ? slots.get(index)
+                                        : Slot.MISSING)
+                        .map(Slot::term)
+                        .toList());
     }
 }

@@ -34,10 +34,18 @@ final class Requests {
 
     private static Action append(WalRecord.Append append, ReplicaLog log) {
         return new Action(append, next -> {
-            int address = next.scope.segmentAddress(append.replica(), append.index());
-            next.disk = next.disk.write(address, new Block.Batch(append.term()));
+            if (append.pointer()) {
+                writeToSegment(next, append.replica(), append.index(), append.term());
+                if (next.bug != Bug.POINTER_ACKNOWLEDGED_BEFORE_SEGMENT_SYNC) {
+                    next.disk = next.disk.sync(next.scope.segment(append.replica()));
+                }
+            }
             enqueue(next, append, new ReplicaLog(log.term(), Lists.plus(log.entries(), append.term())));
         });
+    }
+
+    private static void writeToSegment(State next, int replica, int index, int term) {
+        next.disk = next.disk.write(next.scope.segmentAddress(replica, index), new Block.Batch(term));
     }
 
     private static Action truncate(WalRecord.Truncation truncation, ReplicaLog log) {
@@ -59,6 +67,10 @@ final class Requests {
     }
 
     private static void commit(State next, int replica, int count) {
+        ReplicaIndex.Slot slot = next.indexes.get(replica).slots().get(count - 1);
+        if (!slot.pointer()) {
+            writeToSegment(next, replica, count - 1, slot.term());
+        }
         next.commits = Lists.with(next.commits, replica, count);
         next.committed = Lists.with(next.committed, replica, Math.max(count, next.committed.get(replica)));
     }

@@ -53,7 +53,7 @@ final class State {
         disk = Disk.empty(scope.diskBlocks());
         for (int copy = 0; copy < Scope.MANIFEST_COPIES; copy++) {
             Scope.File file = scope.manifest(copy);
-            disk = disk.write(file.first(), new Block.Manifest(0, indexes)).sync(file);
+            disk = disk.write(file.first(), new Block.Manifest(0, 0, indexes)).sync(file);
         }
     }
 

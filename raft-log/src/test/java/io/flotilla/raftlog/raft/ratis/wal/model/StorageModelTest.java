@@ -48,9 +48,8 @@ class StorageModelTest {
     void shouldFindACounterexampleIfARuleIsBroken(Bug bug) {
         Scope scope =
                 switch (bug) {
-                    case COPY_REPLACES_LATER_ENTRIES -> COPIES;
-                    case SEGMENT_CUT_BEFORE_ROUND_IS_COMPLETE, COMMIT_INDEX_NOT_LOGGED -> SHARED_ROUNDS;
-                    case RECOVERY_VERIFIES_OBSOLETE_POINTERS -> RETENTION;
+                    case COPY_REPLACES_LATER_ENTRIES, RECOVERY_WITHOUT_REWRITE -> COPIES;
+                    case COMMIT_INDEX_NOT_LOGGED -> SHARED_ROUNDS;
                     default -> REUSE;
                 };
 

@@ -49,32 +49,15 @@ final class Writer {
         return Optional.of(new Round(position, records, commits));
     }
 
-    /** The syncs may run concurrently. Their order here adds no crash state to those before the first one. */
     private static List<Step> stepsOf(Round round, State state) {
         List<Step> steps = new ArrayList<>();
         for (int position = round.position(); position < round.end(); position++) {
             steps.add(new Step.Write(state.scope.walAddress(position), new Block.RoundPart(round)));
         }
         steps.add(new Step.Sync(state.scope.walFile(round.position())));
-        List<Step.Cut> cuts = round.recordsOf(WalRecord.Truncation.class).stream()
-                .map(truncation -> new Step.Cut(truncation.replica(), truncation.index()))
-                .toList();
-        if (state.bug == Bug.SEGMENT_CUT_BEFORE_ROUND_IS_COMPLETE) {
-            steps.addAll(cuts);
-        }
-        if (state.bug != Bug.POINTER_ACKNOWLEDGED_BEFORE_SEGMENT_SYNC) {
-            steps.addAll(segmentSyncsOf(round, state.scope));
-        }
-        steps.addAll(cuts);
+        round.recordsOf(WalRecord.Truncation.class)
+                .forEach(truncation -> steps.add(new Step.Cut(truncation.replica(), truncation.index())));
         steps.add(new Step.Acknowledge(round));
         return List.copyOf(steps);
-    }
-
-    static List<Step.Sync> segmentSyncsOf(Round round, Scope scope) {
-        return round.recordsOf(WalRecord.Append.class).stream()
-                .filter(WalRecord.Append::pointer)
-                .map(append -> new Step.Sync(scope.segment(append.replica())))
-                .distinct()
-                .toList();
     }
 }

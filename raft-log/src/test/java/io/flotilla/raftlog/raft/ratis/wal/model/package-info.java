@@ -10,7 +10,8 @@
  * rule is needed and that the checker notices.
  *
  * <p>An entry is identified by its index and term, and occupies one block of its segment and one of the write-ahead
- * log. A block is written atomically. The model has no damage, I/O errors, segment rolls or snapshots from peers.
+ * log. A block is written atomically. The model has no damage, I/O errors, segment rolls, duplicates or snapshots
+ * from peers; {@code WalSimulation} runs the real code with rolls and duplicates.
  */
 @NullMarked
 package io.flotilla.raftlog.raft.ratis.wal.model;
