@@ -1,13 +1,16 @@
 package io.flotilla.raftlog.catchup;
 
+import io.flotilla.raftlog.catchup.plan.KnownPrefix;
 import io.flotilla.raftlog.raft.GroupId;
 import java.io.IOException;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * A request to fetch the files of a replica.
  *
  * @param minIndex the Raft index that the fetched checkpoint must include
+ * @param known returns the local bytes that need no comparison, for each attempt
  * @param staged the destination
  * @param check validates a manifest before anything is fetched
  * @param compacted returns whether compaction may replace the local files during the fetch
@@ -17,6 +20,7 @@ import java.util.function.Predicate;
 public record FetchRequest(
         GroupId group,
         long minIndex,
+        Supplier<KnownPrefix> known,
         StagedReplica staged,
         ManifestCheck check,
         Predicate<ReplicaManifest> compacted,

@@ -50,7 +50,7 @@ final class ReplicaFetch {
                     + manifest.position().index() + " where " + group + " at " + request.minIndex() + " was asked for");
         }
         long endOffset = request.check().endOffsetOf(manifest);
-        CatchUpPlan plan = CatchUpPlan.of(manifest.segments(), localSegments(manifest));
+        CatchUpPlan plan = CatchUpPlan.of(manifest.segments(), localSegments(manifest), manifest.known());
         log.info(
                 "fetching a replica group={} from={} index={} segments={} bytes={} bytesToFetch={}",
                 group,
@@ -73,7 +73,10 @@ final class ReplicaFetch {
             Path file = directory.resolve(SegmentVerifier.nameOf(base));
             int bytes = Math.toIntExact(Files.size(file));
             SegmentSummary there = wanted.get(base);
-            int crc = there != null && bytes >= there.bytes() ? SegmentVerifier.crcOf(file, there.bytes()) : 0;
+            int crc =
+                    there != null && bytes >= there.bytes() && manifest.known().isNone()
+                            ? SegmentVerifier.crcOf(file, there.bytes())
+                            : 0;
             local.add(new LocalSegment(base, bytes, crc));
         }
         return local;
@@ -83,11 +86,11 @@ final class ReplicaFetch {
         List<SegmentStep> wanted = plan.steps().stream()
                 .filter(step -> step.action() != Action.DELETE)
                 .toList();
-        Set<Long> fetched = wanted.stream()
-                .filter(step -> step.action() != Action.KEEP)
-                .map(SegmentStep::baseOffset)
-                .collect(Collectors.toSet());
         StagedReplica staged = request.staged();
+        Set<Path> fetched = wanted.stream()
+                .filter(step -> step.action() != Action.KEEP)
+                .map(step -> staged.incoming(step.baseOffset(), offer.manifest().known()))
+                .collect(Collectors.toSet());
         staged.begin();
         staged.retainOnly(fetched);
         for (int i = 0; i < wanted.size(); i++) {
@@ -102,6 +105,6 @@ final class ReplicaFetch {
                         + end + ", but the next record has offset " + expected);
             }
         }
-        DurableFiles.syncDirectory(staged.incoming(0).resolveSibling("."));
+        DurableFiles.syncDirectory(staged.incoming());
     }
 }

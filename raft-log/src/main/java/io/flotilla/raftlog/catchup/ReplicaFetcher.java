@@ -123,7 +123,8 @@ public final class ReplicaFetcher implements AutoCloseable {
         private void attempt() {
             progress = false;
             try {
-                ReplicaSource.Offer offer = source.requestOffer(request.group(), request.minIndex());
+                ReplicaSource.Offer offer = source.requestOffer(
+                        request.group(), request.minIndex(), request.known().get());
                 LogPosition position = new ReplicaFetch(request, offer, settings.chunkBytes(), this).run();
                 log.info(
                         "fetched a replica group={} index={} receivedBytes={}",

@@ -1,5 +1,6 @@
 package io.flotilla.raftlog.catchup;
 
+import io.flotilla.raftlog.catchup.plan.KnownPrefix;
 import io.flotilla.raftlog.catchup.plan.SegmentSummary;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.LogPosition;
@@ -15,10 +16,10 @@ import java.util.zip.CRC32C;
  * Describes a replica at one checkpoint: the checkpoint itself and the segment bytes up to it.
  *
  * <table>
- * <caption>Manifest, version 1; integers big-endian</caption>
+ * <caption>Manifest, version 1 or 2; integers big-endian</caption>
  * <tr><th>Bytes</th><th>Field</th></tr>
  * <tr><td>4</td><td>magic, "FLRM"</td></tr>
- * <tr><td>4</td><td>version, 1</td></tr>
+ * <tr><td>4</td><td>version: 2 if it has a known prefix, which only a broker that reads it requests; else 1</td></tr>
  * <tr><td>4</td><td>bytes of the body</td></tr>
  * <tr><td colspan="2">body:</td></tr>
  * <tr><td>16</td><td>Raft group of the replica</td></tr>
@@ -27,16 +28,20 @@ import java.util.zip.CRC32C;
  * <tr><td>4</td>
  *     <td>number of segments, then for each by base offset: base offset (8), bytes (4), CRC-32C of those bytes
  *     (4)</td></tr>
+ * <tr><td>8, 4, 8</td><td>in version 2: the components of the {@link KnownPrefix}</td></tr>
  * <tr><td colspan="2">after the body:</td></tr>
  * <tr><td>4</td><td>CRC-32C of all bytes before</td></tr>
  * </table>
  *
  * @param checkpoint the bytes of the checkpoint file, read-only
+ * @param known the segments' checksums leave out these bytes, and are 0 for the segments that it covers
  */
 public record ReplicaManifest(
-        GroupId group, LogPosition position, ByteBuffer checkpoint, List<SegmentSummary> segments) {
+        GroupId group, LogPosition position, ByteBuffer checkpoint, List<SegmentSummary> segments, KnownPrefix known) {
     private static final int MAGIC = 0x464C524D;
     private static final int VERSION = 1;
+    private static final int VERSION_WITH_PREFIX = 2;
+    private static final int PREFIX_BYTES = 20;
     private static final int HEADER_BYTES = 12;
     private static final int CRC_BYTES = 4;
     private static final int FIXED_BODY_BYTES = 16 + 16 + 4 + 4;
@@ -53,6 +58,11 @@ public record ReplicaManifest(
         }
     }
 
+    /** Creates a manifest whose checksums cover all bytes. */
+    public ReplicaManifest(GroupId group, LogPosition position, ByteBuffer checkpoint, List<SegmentSummary> segments) {
+        this(group, position, checkpoint, segments, KnownPrefix.NONE);
+    }
+
     @Override
     public ByteBuffer checkpoint() {
         return checkpoint.duplicate();
@@ -63,9 +73,14 @@ public record ReplicaManifest(
     }
 
     public ByteBuffer encode() {
-        int bodyBytes = FIXED_BODY_BYTES + checkpoint.remaining() + segments.size() * SEGMENT_BYTES;
+        int bodyBytes = FIXED_BODY_BYTES
+                + checkpoint.remaining()
+                + segments.size() * SEGMENT_BYTES
+                + (known.isNone() ? 0 : PREFIX_BYTES);
         ByteBuffer bytes = ByteBuffer.allocate(HEADER_BYTES + bodyBytes + CRC_BYTES);
-        bytes.putInt(MAGIC).putInt(VERSION).putInt(bodyBytes);
+        bytes.putInt(MAGIC)
+                .putInt(known.isNone() ? VERSION : VERSION_WITH_PREFIX)
+                .putInt(bodyBytes);
         bytes.putLong(group.value().getMostSignificantBits());
         bytes.putLong(group.value().getLeastSignificantBits());
         bytes.putLong(position.term()).putLong(position.index());
@@ -73,6 +88,9 @@ public record ReplicaManifest(
         bytes.putInt(segments.size());
         for (SegmentSummary segment : segments) {
             bytes.putLong(segment.baseOffset()).putInt(segment.bytes()).putInt(segment.crc());
+        }
+        if (!known.isNone()) {
+            bytes.putLong(known.segmentBase()).putInt(known.bytes()).putLong(known.endOffset());
         }
         return bytes.putInt(crcOf(bytes)).flip();
     }
@@ -84,7 +102,7 @@ public record ReplicaManifest(
     public static ReplicaManifest decode(ByteBuffer bytes) throws IOException {
         try {
             ByteBuffer rest = bytes.slice();
-            checkFrame(rest);
+            int version = checkFrame(rest);
             GroupId group = new GroupId(new UUID(rest.getLong(), rest.getLong()));
             LogPosition position = new LogPosition(rest.getLong(), rest.getLong());
             int checkpointBytes = rest.getInt();
@@ -94,19 +112,23 @@ public record ReplicaManifest(
             for (int left = rest.getInt(); left > 0; left--) {
                 segments.add(new SegmentSummary(rest.getLong(), rest.getInt(), rest.getInt()));
             }
-            return new ReplicaManifest(group, position, checkpoint, segments);
+            KnownPrefix known = version == VERSION
+                    ? KnownPrefix.NONE
+                    : new KnownPrefix(rest.getLong(), rest.getInt(), rest.getLong());
+            return new ReplicaManifest(group, position, checkpoint, segments, known);
         } catch (IllegalArgumentException | IndexOutOfBoundsException | BufferUnderflowException corrupt) {
             throw new IOException("manifest of a replica is corrupt: " + corrupt.getMessage(), corrupt);
         }
     }
 
-    private static void checkFrame(ByteBuffer bytes) {
+    /** Returns the version. */
+    private static int checkFrame(ByteBuffer bytes) {
         int magic = bytes.getInt();
         int version = bytes.getInt();
         int bodyBytes = bytes.getInt();
-        if (magic != MAGIC || version != VERSION) {
+        if (magic != MAGIC || version < VERSION || version > VERSION_WITH_PREFIX) {
             throw new IllegalArgumentException("magic " + Integer.toHexString(magic) + " and version " + version
-                    + "; this release knows magic 464c524d and version 1");
+                    + "; this release knows magic 464c524d and versions 1 and 2");
         }
         if (bodyBytes != bytes.remaining() - CRC_BYTES) {
             throw new IllegalArgumentException(
@@ -116,6 +138,7 @@ public record ReplicaManifest(
         if (crc != bytes.getInt(bytes.limit() - CRC_BYTES)) {
             throw new IllegalArgumentException("its bytes do not agree with its CRC-32C");
         }
+        return version;
     }
 
     /** Checksum of all bytes before the buffer's position. */

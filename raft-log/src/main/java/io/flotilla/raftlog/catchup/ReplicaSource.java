@@ -1,5 +1,6 @@
 package io.flotilla.raftlog.catchup;
 
+import io.flotilla.raftlog.catchup.plan.KnownPrefix;
 import io.flotilla.raftlog.raft.GroupId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -12,7 +13,7 @@ import java.util.Map;
  */
 public interface ReplicaSource {
     /** No source. Groups then retain as much Raft log as a lagging member needs. */
-    ReplicaSource NONE = (group, minIndex) -> {
+    ReplicaSource NONE = (group, minIndex, known) -> {
         throw new IOException("no other broker is known to have group " + group);
     };
 
@@ -20,9 +21,10 @@ public interface ReplicaSource {
      * Requests a checkpoint from the other members of the group, the leader first.
      *
      * @param minIndex the Raft index that the offered checkpoint must include
+     * @param known what this broker has; the manifest says whether the member has made use of it
      * @throws IOException if no member offers one; a later retry may succeed
      */
-    Offer requestOffer(GroupId group, long minIndex) throws IOException;
+    Offer requestOffer(GroupId group, long minIndex, KnownPrefix known) throws IOException;
 
     /**
      * Returns the cached checksums that the other members have of their closed segments.

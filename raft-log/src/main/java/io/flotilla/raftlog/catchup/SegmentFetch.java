@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.flotilla.raftlog.catchup.plan.KnownPrefix;
 import io.flotilla.raftlog.catchup.plan.SegmentStep;
 import io.flotilla.raftlog.io.DiskFile;
 import io.flotilla.raftlog.segment.SegmentVerifier;
@@ -37,37 +38,40 @@ final class SegmentFetch {
     }
 
     /**
-     * Makes the whole segment durable in the staging directory and verifies every batch.
+     * Makes the segment, without a known prefix, durable in the staging directory and verifies every batch.
      *
      * @return the offset after its last record
      * @throws IOException if the source fails, or if its bytes do not match its manifest
      */
     long run(SegmentStep step) throws IOException {
-        Path file = staged.incoming(step.baseOffset());
-        boolean begun = Files.exists(file) || step.reusedBytes() > 0;
-        download(step, file);
+        KnownPrefix known = offer.manifest().known();
+        Path file = staged.incoming(step.baseOffset(), known);
+        int from = known.endIn(step.baseOffset()); // the staged file starts at this byte of the segment
+        long firstOffset = from > 0 ? known.endOffset() : step.baseOffset();
+        boolean begun = Files.exists(file) || step.reusedBytes() > from;
+        download(step, from, file);
         try {
-            return check(step, file);
+            return check(step, from, firstOffset, file);
         } catch (IOException otherContent) {
             if (!begun) {
                 throw otherContent;
             }
             // The local prefix, or what a power loss left of an earlier fetch, differs from the source's bytes.
             Files.delete(file);
-            download(step.asFullFetch(), file);
-            return check(step, file);
+            download(step.asFullFetch(), from, file);
+            return check(step, from, firstOffset, file);
         }
     }
 
-    private void download(SegmentStep step, Path file) throws IOException {
+    private void download(SegmentStep step, int from, Path file) throws IOException {
         try (DiskFile target = DiskFile.open(file, CREATE, READ, WRITE)) {
-            if (target.size() > step.bytes()) {
-                target.truncate(step.bytes());
+            if (from + target.size() > step.bytes()) {
+                target.truncate((long) step.bytes() - from);
             }
-            if (target.size() < step.reusedBytes()) {
+            if (from + target.size() < step.reusedBytes()) {
                 reuse(step, target);
             }
-            for (int at = (int) target.size(); at < step.bytes(); ) {
+            for (int at = from + (int) target.size(); at < step.bytes(); ) {
                 int length = Math.min(chunkBytes, step.bytes() - at);
                 meter.before(length);
                 ByteBuffer chunk = offer.read(step.baseOffset(), at, length);
@@ -76,7 +80,7 @@ final class SegmentFetch {
                     throw new IOException(
                             offer.origin() + " answered with " + count + " bytes where " + length + " were asked for");
                 }
-                target.write(chunk, at);
+                target.write(chunk, (long) at - from);
                 at += count;
                 meter.received(count);
             }
@@ -114,8 +118,8 @@ final class SegmentFetch {
         }
     }
 
-    private long check(SegmentStep step, Path file) throws IOException {
-        SegmentVerifier.Checked checked = SegmentVerifier.check(file, step.baseOffset(), step.bytes());
+    private long check(SegmentStep step, int from, long firstOffset, Path file) throws IOException {
+        SegmentVerifier.Checked checked = SegmentVerifier.check(file, firstOffset, step.bytes() - from);
         if (checked.crc() != step.crc()) {
             throw new IOException("segment " + file + " has CRC-32C " + Integer.toHexString(checked.crc())
                     + ", the manifest of " + offer.origin() + " says " + Integer.toHexString(step.crc()));

@@ -1,8 +1,12 @@
 package io.flotilla.raftlog.catchup;
 
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.flotilla.raftlog.catchup.plan.KnownPrefix;
 import io.flotilla.raftlog.catchup.plan.SegmentSummary;
+import io.flotilla.raftlog.io.DiskFile;
 import io.flotilla.raftlog.io.DurableFiles;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.segment.CorruptLog;
@@ -35,6 +39,7 @@ public final class StagedReplica {
     private static final String FETCHED = "fetched";
     private static final String MANIFEST = "manifest";
     private static final String REPAIR = "repair";
+    private static final int COPY_BYTES = 256 << 10;
 
     private final Path directory;
     private final Path incoming;
@@ -67,9 +72,18 @@ public final class StagedReplica {
         return directory;
     }
 
-    /** Returns the path at which a segment is staged. */
-    Path incoming(long baseOffset) {
-        return incoming.resolve(SegmentVerifier.nameOf(baseOffset));
+    Path incoming() {
+        return incoming;
+    }
+
+    /** Returns the path at which a segment, or its part after a known prefix, is staged. */
+    Path incoming(long baseOffset, KnownPrefix known) {
+        return incoming.resolve(nameOf(baseOffset, known));
+    }
+
+    private static String nameOf(long baseOffset, KnownPrefix known) {
+        int from = known.endIn(baseOffset);
+        return SegmentVerifier.nameOf(baseOffset) + (from > 0 ? ".from-" + from : "");
     }
 
     /** Starts a fetch, reusing whatever earlier fetches left. */
@@ -88,11 +102,13 @@ public final class StagedReplica {
     }
 
     /** Deletes the staged segments that are no longer wanted. */
-    void retainOnly(Set<Long> baseOffsets) throws IOException {
-        for (long base : segmentsIn(incoming)) {
-            if (!baseOffsets.contains(base)) {
-                Files.delete(incoming(base));
-            }
+    void retainOnly(Set<Path> wanted) throws IOException {
+        List<Path> unwanted;
+        try (Stream<Path> files = Files.list(incoming)) {
+            unwanted = files.filter(file -> !wanted.contains(file)).toList();
+        }
+        for (Path file : unwanted) {
+            Files.delete(file);
         }
     }
 
@@ -149,7 +165,11 @@ public final class StagedReplica {
             quarantineCheckpoint(quarantine.get());
         }
         for (SegmentSummary segment : manifest.segments()) {
-            moveIn(segment, quarantine);
+            if (manifest.known().endIn(segment.baseOffset()) > 0) {
+                extend(segment, manifest.known());
+            } else {
+                moveIn(segment, quarantine);
+            }
         }
         Set<Long> wanted =
                 manifest.segments().stream().map(SegmentSummary::baseOffset).collect(Collectors.toSet());
@@ -194,6 +214,24 @@ public final class StagedReplica {
                     + (Files.exists(target) ? "it has " + Files.size(target) : "it is gone"));
         } else { // the replica may have written it a moment ago
             DurableFiles.syncFile(target);
+        }
+    }
+
+    /** Writes the staged part of a segment after its known prefix. Repeating that is harmless. */
+    private void extend(SegmentSummary segment, KnownPrefix known) throws IOException {
+        Path target = directory.resolve(SegmentVerifier.nameOf(segment.baseOffset()));
+        try (DiskFile from = DiskFile.open(fetched.resolve(nameOf(segment.baseOffset(), known)), READ);
+                DiskFile to = DiskFile.open(target, WRITE)) {
+            if (to.size() < known.bytes()) {
+                throw new CorruptLog("segment " + target + " has " + to.size() + " bytes instead of " + known.bytes());
+            }
+            ByteBuffer buffer = ByteBuffer.allocate(COPY_BYTES);
+            for (long at = known.bytes(); at < segment.bytes(); at += buffer.limit()) {
+                from.read(buffer.clear().limit((int) Math.min(COPY_BYTES, segment.bytes() - at)), at - known.bytes());
+                to.write(buffer.flip(), at);
+            }
+            to.truncate(segment.bytes());
+            to.force();
         }
     }
 

@@ -9,8 +9,8 @@ import java.util.Optional;
  * atomic snapshot.
  *
  * @param failure the cause, if the replica has failed
- * @param highWatermark the first uncommitted offset; also the log end offset, since segments hold only committed
- *     records
+ * @param highWatermark the first uncommitted offset; also the log end offset, since records get their offsets
+ *     when they are committed
  * @param logBytes the size of its segments
  * @param logSegments the number of segments; 0, like the size, while the replica is not open
  * @param pendingBytes the size of the batches that wait for a result

@@ -11,7 +11,7 @@ import java.util.function.LongFunction;
  * to each and their bytes are written once. The pointer's format is the state machine's.
  *
  * <p>Threading: {@link #write}, {@link #sync} and {@link #discard} are called by one thread at a time, in log order and
- * concurrently with {@link ReplicatedState#apply}. Any thread may call {@link #read}.
+ * concurrently with {@link ReplicatedState#apply}. Any thread may call {@link #read} and {@link #bytesOf}.
  */
 public interface Sideloader {
     /** What the log holds for an entry: its bytes, which are empty for Raft's own entries, or a pointer. */
@@ -56,6 +56,9 @@ public interface Sideloader {
      * @throws IOException if its bytes are damaged or have been deleted
      */
     ByteBuffer read(ByteBuffer pointer) throws IOException;
+
+    /** Returns how many bytes a pointer stands for. */
+    int bytesOf(ByteBuffer pointer);
 
     /** Deletes the bytes of an entry and of all later ones, to which the durable log no longer points. */
     void discard(long index, ByteBuffer pointer) throws IOException;

@@ -79,8 +79,14 @@ public final class SegmentVerifier {
 
     /** CRC-32C of a file's first bytes, whatever they are. */
     public static int crcOf(Path path, int bytes) throws IOException {
+        return crcOf(path, 0, bytes);
+    }
+
+    /** CRC-32C of a file's bytes from a position up to a size. */
+    public static int crcOf(Path path, int from, int bytes) throws IOException {
         try (DiskFile file = DiskFile.open(path, READ)) {
             SegmentVerifier check = new SegmentVerifier(path, file, bytes, unpaced -> {});
+            check.readBytes = from;
             while (check.readBytes < bytes) {
                 check.window.position(check.window.limit());
                 check.fill(1);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.protocol.record.RecordBatch;
+import io.flotilla.raftlog.catchup.plan.KnownPrefix;
 import io.flotilla.raftlog.catchup.plan.SegmentSummary;
 import io.flotilla.raftlog.partition.TestBatches;
 import io.flotilla.raftlog.raft.GroupId;
@@ -113,7 +114,8 @@ class StagedReplicaTest {
             @Override
             public void received(int bytes) {}
         };
-        FetchRequest request = new FetchRequest(GROUP, 50, staged, checked -> endOffset, checked -> false, repair);
+        FetchRequest request = new FetchRequest(
+                GROUP, 50, () -> KnownPrefix.NONE, staged, checked -> endOffset, checked -> false, repair);
         assertThat(new ReplicaFetch(request, offer, 64, meter).run()).isEqualTo(POSITION);
     }
 
@@ -189,9 +191,9 @@ class StagedReplicaTest {
     @Test
     void shouldGoOnWithWhatAnEarlierFetchGathered() throws IOException {
         Files.createDirectory(directory.resolve("incoming"));
-        Files.write(staged.incoming(0), FIRST);
-        Files.write(staged.incoming(10), Arrays.copyOf(SECOND, 30));
-        Files.write(staged.incoming(99), THIRD);
+        Files.write(staged.incoming(0, KnownPrefix.NONE), FIRST);
+        Files.write(staged.incoming(10, KnownPrefix.NONE), Arrays.copyOf(SECOND, 30));
+        Files.write(staged.incoming(99, KnownPrefix.NONE), THIRD);
 
         fetch();
         install();

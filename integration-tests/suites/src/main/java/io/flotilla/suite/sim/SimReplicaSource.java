@@ -2,6 +2,7 @@ package io.flotilla.suite.sim;
 
 import io.flotilla.raftlog.catchup.ReplicaManifest;
 import io.flotilla.raftlog.catchup.ReplicaSource;
+import io.flotilla.raftlog.catchup.plan.KnownPrefix;
 import io.flotilla.raftlog.partition.replica.PartitionHost;
 import io.flotilla.raftlog.raft.GroupId;
 import java.io.IOException;
@@ -25,7 +26,7 @@ final class SimReplicaSource implements ReplicaSource {
     }
 
     @Override
-    public Offer requestOffer(GroupId group, long minIndex) throws IOException {
+    public Offer requestOffer(GroupId group, long minIndex, KnownPrefix known) throws IOException {
         List<SimNode> others = new ArrayList<>(cluster.nodes());
         others.removeIf(node -> node.number() == self);
         others.sort(Comparator.comparing(node -> !node.replica()
@@ -34,7 +35,7 @@ final class SimReplicaSource implements ReplicaSource {
         IOException refused = new IOException("nobody is there");
         for (SimNode other : others) {
             try {
-                ReplicaManifest manifest = exportsOf(other).exports().manifest(group, minIndex);
+                ReplicaManifest manifest = exportsOf(other).exports().manifest(group, minIndex, known);
                 return new NodesOffer(other, group, ReplicaManifest.decode(manifest.encode()));
             } catch (IOException refusal) {
                 refused = refusal;

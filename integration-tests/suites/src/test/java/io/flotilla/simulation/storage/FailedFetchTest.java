@@ -11,6 +11,7 @@ import io.flotilla.raftlog.catchup.ReplicaFetcher;
 import io.flotilla.raftlog.catchup.ReplicaManifest;
 import io.flotilla.raftlog.catchup.ReplicaSource;
 import io.flotilla.raftlog.catchup.StagedReplica;
+import io.flotilla.raftlog.catchup.plan.KnownPrefix;
 import io.flotilla.raftlog.catchup.plan.SegmentSummary;
 import io.flotilla.raftlog.io.DurableFiles;
 import io.flotilla.raftlog.raft.GroupId;
@@ -75,11 +76,11 @@ class FailedFetchTest {
         Path directory = disk.fileSystem().getPath("/replica");
         DurableFiles.createDirectory(directory);
         Offer offer = Offer.ofOneBatch();
-        try (ReplicaFetcher fetcher = new ReplicaFetcher((group, minIndex) -> offer, CatchUpSettings.DEFAULT)) {
+        try (ReplicaFetcher fetcher = new ReplicaFetcher((group, minIndex, known) -> offer, CatchUpSettings.DEFAULT)) {
             StagedReplica staged = new StagedReplica(directory, "checkpoint");
 
-            LogPosition fetched = fetcher.fetch(
-                            new FetchRequest(GROUP, 0, staged, manifest -> 1, manifest -> false, false))
+            LogPosition fetched = fetcher.fetch(new FetchRequest(
+                            GROUP, 0, () -> KnownPrefix.NONE, staged, manifest -> 1, manifest -> false, false))
                     .join();
 
             assertThat(fetched).isEqualTo(POSITION);

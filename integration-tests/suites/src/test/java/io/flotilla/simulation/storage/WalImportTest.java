@@ -1,5 +1,6 @@
 package io.flotilla.simulation.storage;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -113,7 +114,9 @@ class WalImportTest {
             EntryLog log = storage.openLog(CHECKPOINT.index(), configuration -> {}, new Silent());
             assertThat(log.durableIndex()).isEqualTo(PROPOSALS);
             for (long index = CHECKPOINT.index() + 1; index <= PROPOSALS; index++) {
-                assertThat(log.read(index).getStateMachineLogEntry().getLogData())
+                assertThat(requireNonNull(log.read(index))
+                                .getStateMachineLogEntry()
+                                .getLogData())
                         .hasSize(PROPOSAL_BYTES + (int) index);
             }
             assertThat(raft.resolve(GROUP.toString())).doesNotExist();

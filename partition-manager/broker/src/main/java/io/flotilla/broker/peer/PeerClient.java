@@ -50,6 +50,7 @@ import io.flotilla.protocol.address.HostPort;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.Refused;
+import io.flotilla.raftlog.catchup.plan.KnownPrefix;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.GroupProgress;
@@ -190,11 +191,14 @@ public final class PeerClient implements AutoCloseable {
 
     /** Asks a broker for the manifest of its replica of a group, in the form of {@code ReplicaManifest}. */
     public CompletableFuture<ByteBuffer> describeReplica(
-            int brokerId, MetadataImage image, GroupId group, long minIndex) {
+            int brokerId, MetadataImage image, GroupId group, long minIndex, KnownPrefix known) {
         DescribeReplicaRequest request = DescribeReplicaRequest.newBuilder()
                 .setClusterId(image.clusterId())
                 .setGroupId(group.toString())
                 .setMinIndex(minIndex)
+                .setKnownSegmentBase(known.segmentBase())
+                .setKnownSegmentBytes(known.bytes())
+                .setKnownEndOffset(known.endOffset())
                 .build();
         return this.<DescribeReplicaResponse>call(
                         brokerId,

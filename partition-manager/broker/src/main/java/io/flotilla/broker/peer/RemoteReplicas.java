@@ -5,6 +5,7 @@ import io.flotilla.metadata.MetadataImage;
 import io.flotilla.raftlog.catchup.ReplicaDigests;
 import io.flotilla.raftlog.catchup.ReplicaManifest;
 import io.flotilla.raftlog.catchup.ReplicaSource;
+import io.flotilla.raftlog.catchup.plan.KnownPrefix;
 import io.flotilla.raftlog.raft.GroupId;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -41,14 +42,14 @@ public final class RemoteReplicas implements ReplicaSource {
     }
 
     @Override
-    public Offer requestOffer(GroupId group, long minIndex) throws IOException {
+    public Offer requestOffer(GroupId group, long minIndex, KnownPrefix prefix) throws IOException {
         IOException refusal = new IOException("no other broker is known to have group " + group);
         for (int broker : brokers.of(group)) {
             try {
                 MetadataImage known = brokers.image();
                 ByteBuffer manifest = isThrottled(group)
-                        ? currentManifest(broker, known, group, minIndex)
-                        : BlockingCalls.await(peerClient.describeReplica(broker, known, group, minIndex));
+                        ? currentManifest(broker, known, group, minIndex, prefix)
+                        : BlockingCalls.await(peerClient.describeReplica(broker, known, group, minIndex, prefix));
                 return new RemoteOffer(broker, known, group, ReplicaManifest.decode(manifest));
             } catch (IOException unavailable) {
                 unavailable.addSuppressed(refusal);
@@ -59,15 +60,15 @@ public final class RemoteReplicas implements ReplicaSource {
     }
 
     /** Waits for a checkpoint of all that the source has now, because the entries after it are not throttled. */
-    private ByteBuffer currentManifest(int broker, MetadataImage known, GroupId group, long minIndex)
-            throws IOException {
+    private ByteBuffer currentManifest(
+            int broker, MetadataImage known, GroupId group, long minIndex, KnownPrefix prefix) throws IOException {
         long index = Math.max(
                 minIndex,
                 BlockingCalls.await(peerClient.describeMember(broker, known, group))
                         .getLastIndex());
         for (int poll = 1; ; poll++) {
             try {
-                return BlockingCalls.await(peerClient.describeReplica(broker, known, group, index));
+                return BlockingCalls.await(peerClient.describeReplica(broker, known, group, index, prefix));
             } catch (IOException notYet) {
                 if (poll == CHECKPOINT_POLLS_MAX) {
                     throw notYet;

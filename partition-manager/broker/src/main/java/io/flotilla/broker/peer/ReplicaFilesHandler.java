@@ -11,6 +11,7 @@ import io.flotilla.broker.throttle.ReplicationThrottle;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.raftlog.catchup.ReplicaSource;
+import io.flotilla.raftlog.catchup.plan.KnownPrefix;
 import io.flotilla.raftlog.partition.replica.ReplicaExports;
 import io.flotilla.raftlog.raft.GroupId;
 import java.io.IOException;
@@ -56,10 +57,21 @@ public final class ReplicaFilesHandler implements AutoCloseable {
     CompletableFuture<DescribeReplicaResponse> describe(DescribeReplicaRequest request) {
         InternalRequests.requireCluster(clusterId, request.getClusterId());
         GroupId group = InternalRequests.groupOf(request.getGroupId());
+        KnownPrefix known = prefixOf(request);
         return run(() -> DescribeReplicaResponse.newBuilder()
                 .setManifest(UnsafeByteOperations.unsafeWrap(
-                        exports.manifest(group, request.getMinIndex()).encode()))
+                        exports.manifest(group, request.getMinIndex(), known).encode()))
                 .build());
+    }
+
+    private static KnownPrefix prefixOf(DescribeReplicaRequest request) {
+        try {
+            return new KnownPrefix(
+                    request.getKnownSegmentBase(), request.getKnownSegmentBytes(), request.getKnownEndOffset());
+        } catch (IllegalArgumentException malformed) {
+            throw new Refused(
+                    ErrorCode.INVALID_REQUEST, "the known prefix is malformed: " + malformed, Map.of(), malformed);
+        }
     }
 
     CompletableFuture<ReadSegmentResponse> read(ReadSegmentRequest request) {

@@ -10,11 +10,11 @@ import java.util.stream.Collectors;
 /**
  * The steps that make a replica's segments equal to those of another replica.
  *
- * <p>Segments hold only committed batches and roll by their content, so a lagging replica's file is normally a byte
+ * <p>Only committed batches are copied, and segments roll by their content, so a lagging replica's file is normally a byte
  * prefix of the other's. That can be confirmed only by the checksum of the complete file; if it differs,
  * {@link SegmentStep#asFullFetch} is the fallback.
  *
- * @param steps one for each wanted and each local segment, by base offset
+ * @param steps one for each wanted segment and, unless a prefix is known, each local one, by base offset
  */
 public record CatchUpPlan(List<SegmentStep> steps) {
     public CatchUpPlan {
@@ -36,6 +36,34 @@ public record CatchUpPlan(List<SegmentStep> steps) {
         byBase.values().forEach(unwanted -> steps.add(SegmentStep.delete(unwanted)));
         steps.sort(Comparator.comparingLong(SegmentStep::baseOffset));
         return new CatchUpPlan(steps);
+    }
+
+    /**
+     * Like {@link #of(List, List)}, but trusts a prefix instead of comparing checksums, unless it is empty.
+     *
+     * @throws IllegalArgumentException if the segments on both sides do not have that prefix
+     */
+    public static CatchUpPlan of(List<SegmentSummary> wanted, List<LocalSegment> local, KnownPrefix known) {
+        if (known.isNone()) {
+            return of(wanted, local);
+        }
+        Map<Long, Integer> sizes =
+                local.stream().collect(Collectors.toMap(LocalSegment::baseOffset, LocalSegment::bytes));
+        return new CatchUpPlan(wanted.stream()
+                .map(segment -> step(segment, sizes.getOrDefault(segment.baseOffset(), 0), known))
+                .toList());
+    }
+
+    private static SegmentStep step(SegmentSummary wanted, int localBytes, KnownPrefix known) {
+        int reused = known.endIn(wanted.baseOffset());
+        boolean covered = known.covers(wanted.baseOffset());
+        if (covered ? localBytes != wanted.bytes() : Math.min(localBytes, wanted.bytes()) < reused) {
+            throw new IllegalArgumentException("segment " + wanted.baseOffset() + " has " + localBytes
+                    + " bytes here and " + wanted.bytes() + " at the source, though both should have " + known);
+        }
+        return covered
+                ? SegmentStep.keep(wanted)
+                : reused > 0 ? SegmentStep.extend(wanted, reused) : SegmentStep.fetch(wanted);
     }
 
     private static SegmentStep step(SegmentSummary wanted, LocalSegment here) {

@@ -48,6 +48,7 @@ import org.slf4j.LoggerFactory;
 final class PartitionReplica implements Partition, PartitionStateMachine.Owner, AppliedLog.Owner {
     private static final Logger log = LoggerFactory.getLogger(PartitionReplica.class);
 
+    private final CompactionHold compactionHold = new CompactionHold();
     private final PartitionId id;
     private final int incarnation;
     private final GroupId groupId;
@@ -379,6 +380,15 @@ final class PartitionReplica implements Partition, PartitionStateMachine.Owner, 
     @Override
     public boolean hasFailed() {
         return group.failure().isPresent();
+    }
+
+    CompactionHold compactionHold() {
+        return compactionHold;
+    }
+
+    @Override
+    public boolean isBeingCopied() {
+        return compactionHold.isHeld(System.nanoTime());
     }
 
     /** Makes the state machine close without a final checkpoint, as if the process had been killed. */

@@ -43,9 +43,10 @@ record RepairableReplica(
 
     @Override
     public CompletableFuture<LogPosition> fetch(long minIndex) {
-        PartitionCatchUp catchUp = new PartitionCatchUp(id(), groupId(), directories.of(id()), fetcher, () -> {
-            throw new IllegalStateException("a damaged replica is not open");
-        });
+        PartitionCatchUp catchUp =
+                new PartitionCatchUp(id(), groupId(), directories.of(id()), fetcher, () -> false, () -> {
+                    throw new IllegalStateException("a damaged replica is not open");
+                });
         return catchUp.fetchForRepair(minIndex);
     }
 

@@ -3,6 +3,7 @@ package io.flotilla.raftlog.partition.replica;
 import io.flotilla.raftlog.catchup.ReplicaDigests;
 import io.flotilla.raftlog.catchup.ReplicaManifest;
 import io.flotilla.raftlog.catchup.ReplicaSource;
+import io.flotilla.raftlog.catchup.plan.KnownPrefix;
 import io.flotilla.raftlog.catchup.plan.SegmentSummary;
 import io.flotilla.raftlog.compaction.RecordsDigest;
 import io.flotilla.raftlog.partition.PartitionId;
@@ -53,10 +54,11 @@ public final class ReplicaExports implements AutoCloseable {
      * the first call for a large replica is slow.
      *
      * @param minIndex the Raft index that the checkpoint must include
+     * @param requested what the other broker has, which is not read unless this replica is compacted or shorter
      * @throws ReplicaSource.Gone if this broker has no such replica, or it has failed
      * @throws IOException if the checkpoint is older (a new one is then requested), or if the disk fails
      */
-    public ReplicaManifest manifest(GroupId group, long minIndex) throws IOException {
+    public ReplicaManifest manifest(GroupId group, long minIndex, KnownPrefix requested) throws IOException {
         PartitionReplica replica = replicaOf(group);
         Path directory = directories.apply(replica.id());
         Checkpoint checkpoint = CheckpointFile.read(directory, replica.id());
@@ -69,9 +71,13 @@ public final class ReplicaExports implements AutoCloseable {
         if (checkpoint.isCompacted()) {
             files.closeIn(directory); // other files may have their names now
         }
-        List<SegmentSummary> segments = summaries(directory, checkpoint, replica);
+        boolean hasPrefix = !checkpoint.isCompacted()
+                && requested.endOffset() <= checkpoint.end().endOffset();
+        KnownPrefix known = hasPrefix ? requested : KnownPrefix.NONE;
+        replica.compactionHold().offered(checkpoint.cleaned().number(), System.nanoTime());
+        List<SegmentSummary> segments = summaries(directory, checkpoint, replica, known);
         requireFilesOf(checkpoint, replica);
-        return new ReplicaManifest(group, checkpoint.position(), CheckpointFile.encode(checkpoint), segments);
+        return new ReplicaManifest(group, checkpoint.position(), CheckpointFile.encode(checkpoint), segments, known);
     }
 
     private static void requireFilesOf(Checkpoint checkpoint, PartitionReplica replica) throws IOException {
@@ -88,8 +94,8 @@ public final class ReplicaExports implements AutoCloseable {
         return replica;
     }
 
-    private List<SegmentSummary> summaries(Path directory, Checkpoint checkpoint, PartitionReplica replica)
-            throws IOException {
+    private List<SegmentSummary> summaries(
+            Path directory, Checkpoint checkpoint, PartitionReplica replica, KnownPrefix known) throws IOException {
         List<Long> bases = basesUpTo(directory, checkpoint.end().activeBase());
         List<SegmentSummary> segments = new ArrayList<>();
         for (int i = 0; i < bases.size(); i++) {
@@ -99,11 +105,16 @@ public final class ReplicaExports implements AutoCloseable {
             if (beforeStart) {
                 continue;
             }
-            if (base < checkpoint.end().activeBase()) {
+            boolean closed = base < checkpoint.end().activeBase();
+            int bytes = closed
+                    ? Math.toIntExact(Files.size(file))
+                    : checkpoint.end().activeBytes();
+            if (known.covers(base)) {
+                segments.add(new SegmentSummary(base, bytes, 0));
+            } else if (closed && known.endIn(base) == 0) {
                 segments.add(full(file, base, checkpoint, replica));
-            } else if (checkpoint.end().activeBytes() > 0) {
-                int bytes = checkpoint.end().activeBytes();
-                segments.add(new SegmentSummary(base, bytes, SegmentVerifier.crcOf(file, bytes)));
+            } else if (bytes > 0) {
+                segments.add(new SegmentSummary(base, bytes, SegmentVerifier.crcOf(file, known.endIn(base), bytes)));
             }
         }
         return segments;
@@ -180,7 +191,9 @@ public final class ReplicaExports implements AutoCloseable {
      * @throws ReplicaSource.Gone if the replica or the segment no longer exists
      */
     public ByteBuffer read(GroupId group, long baseOffset, int position, int length) throws IOException {
-        Path directory = directories.apply(replicaOf(group).id());
+        PartitionReplica replica = replicaOf(group);
+        replica.compactionHold().read(System.nanoTime());
+        Path directory = directories.apply(replica.id());
         return files.read(directory.resolve(SegmentVerifier.nameOf(baseOffset)), position, length);
     }
 

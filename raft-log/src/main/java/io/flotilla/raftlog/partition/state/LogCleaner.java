@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -44,6 +45,7 @@ public final class LogCleaner {
     private final IntSupplier featureLevel;
     private final SegmentedLog log;
     private final Supplier<Compaction> newest;
+    private final BooleanSupplier held;
     private final Checkpointer checkpointer;
     private final FlushScheduler flushScheduler;
     private final LongSupplier nanoTime;
@@ -53,12 +55,14 @@ public final class LogCleaner {
     private volatile long notBeforeNanos;
     private volatile boolean stopped;
 
+    /** @param held whether the files must stay as they are for now, because a catch-up compares them */
     LogCleaner(
             Path directory,
             PartitionSettings settings,
             IntSupplier featureLevel,
             SegmentedLog log,
             Supplier<Compaction> newest,
+            BooleanSupplier held,
             Checkpointer checkpointer,
             FlushScheduler flushScheduler,
             LongSupplier nanoTime,
@@ -68,6 +72,7 @@ public final class LogCleaner {
         this.featureLevel = featureLevel;
         this.log = log;
         this.newest = newest;
+        this.held = held;
         this.checkpointer = checkpointer;
         this.flushScheduler = flushScheduler;
         this.nanoTime = nanoTime;
@@ -85,6 +90,7 @@ public final class LogCleaner {
         if (compaction.number() > done
                 && featureLevel.getAsInt() >= LEVEL_COMPACTING
                 && nanoTime.getAsLong() - notBeforeNanos >= 0
+                && !held.getAsBoolean()
                 && busy.compareAndSet(false, true)) {
             flushScheduler.executeLongRunning(() -> prepare(compaction));
         }

@@ -4,6 +4,7 @@ import io.flotilla.raftlog.catchup.FetchRequest;
 import io.flotilla.raftlog.catchup.ReplicaFetcher;
 import io.flotilla.raftlog.catchup.ReplicaManifest;
 import io.flotilla.raftlog.catchup.StagedReplica;
+import io.flotilla.raftlog.catchup.plan.KnownPrefix;
 import io.flotilla.raftlog.catchup.plan.SegmentSummary;
 import io.flotilla.raftlog.index.LogIndex;
 import io.flotilla.raftlog.partition.PartitionId;
@@ -14,6 +15,7 @@ import io.flotilla.raftlog.segment.CleanedFiles;
 import io.flotilla.raftlog.segment.LogEnd;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -22,6 +24,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +38,9 @@ import org.slf4j.LoggerFactory;
 public final class PartitionCatchUp implements CatchUp {
     private static final Logger log = LoggerFactory.getLogger(PartitionCatchUp.class);
 
+    /** If the leader's log has moved on during a fetch, the leader requests the next within this time. */
+    private static final Duration NEXT_FETCH_WITHIN = Duration.ofSeconds(5);
+
     /** Closes the replica's files and opens them again. */
     public interface Reopening {
         LogPosition reopen() throws IOException;
@@ -45,11 +52,23 @@ public final class PartitionCatchUp implements CatchUp {
     private final StagedReplica staged;
     private final ReplicaFetcher fetcher;
     private final Reopening replica;
+    private final BooleanSupplier bySuffix;
     private final AtomicInteger fetching = new AtomicInteger();
+    private final AtomicInteger fetches = new AtomicInteger();
+    private volatile long fetchedNanos;
 
-    /** @param group the group of this replica and of the replicas that it fetches from */
+    /**
+     * @param group the group of this replica and of the replicas that it fetches from
+     * @param bySuffix whether to fetch only what follows the local checkpoint, which earlier releases cannot install
+     */
     public PartitionCatchUp(
-            PartitionId partition, GroupId group, Path directory, ReplicaFetcher fetcher, Reopening replica) {
+            PartitionId partition,
+            GroupId group,
+            Path directory,
+            ReplicaFetcher fetcher,
+            BooleanSupplier bySuffix,
+            Reopening replica) {
+        this.bySuffix = bySuffix;
         this.partition = partition;
         this.group = group;
         this.directory = directory;
@@ -74,10 +93,40 @@ public final class PartitionCatchUp implements CatchUp {
     }
 
     private CompletableFuture<LogPosition> fetch(long minIndex, boolean repair) {
+        if (!isRecent()) {
+            fetches.set(0);
+        }
+        fetches.incrementAndGet();
         fetching.incrementAndGet();
+        Supplier<KnownPrefix> known = () -> repair || !bySuffix.getAsBoolean() ? KnownPrefix.NONE : ownPrefix();
         return fetcher.fetch(new FetchRequest(
-                        group, minIndex, staged, this::endOffsetOf, PartitionCatchUp::isCompacted, repair))
-                .whenComplete((position, failure) -> fetching.decrementAndGet());
+                        group, minIndex, known, staged, this::endOffsetOf, PartitionCatchUp::isCompacted, repair))
+                .whenComplete((position, failure) -> {
+                    fetchedNanos = System.nanoTime();
+                    fetching.decrementAndGet();
+                });
+    }
+
+    private boolean isRecent() {
+        return fetching.get() > 0
+                || (fetches.get() > 0 && System.nanoTime() - fetchedNanos < NEXT_FETCH_WITHIN.toNanos());
+    }
+
+    /** Returns whether one fetch has not been enough. A compaction would then make the next copy everything again. */
+    boolean isRepeating() {
+        return fetches.get() > 1 && isRecent();
+    }
+
+    private KnownPrefix ownPrefix() {
+        try {
+            Checkpoint own = CheckpointFile.read(directory, partition);
+            LogEnd end = own.end();
+            return own.isCompacted()
+                    ? KnownPrefix.NONE
+                    : new KnownPrefix(end.activeBase(), end.activeBytes(), end.endOffset());
+        } catch (IOException unreadable) {
+            return KnownPrefix.NONE;
+        }
     }
 
     private long endOffsetOf(ReplicaManifest manifest) throws IOException {

@@ -82,6 +82,11 @@ public final class PartitionStateMachine implements ReplicatedState {
             return false;
         }
 
+        /** Returns whether compactions must wait, because another broker is copying the files. */
+        default boolean isBeingCopied() {
+            return false;
+        }
+
         /** The log is closed now. */
         void closed();
     }
@@ -131,9 +136,9 @@ public final class PartitionStateMachine implements ReplicatedState {
         this.featureLevel = featureLevel;
         this.beforeOpen = beforeOpen;
         this.owner = owner;
-        this.catchUp = new PartitionCatchUp(partition, group, directory, fetcher, this::reopen);
         this.canCatchUp = fetcher.hasSource();
         this.sideloader = new SegmentSideloader(directory, partition.entries());
+        this.catchUp = new PartitionCatchUp(partition, group, directory, fetcher, sideloader::isAttached, this::reopen);
     }
 
     /** Creates a state machine that cannot fetch files and relies on its Raft log alone. */
@@ -194,6 +199,7 @@ public final class PartitionStateMachine implements ReplicatedState {
                     featureLevel,
                     log,
                     () -> applier.compactions().newest(),
+                    () -> owner.isBeingCopied() || catchUp.isRepeating(),
                     checkpointer,
                     flushScheduler,
                     nanoTime,

@@ -126,6 +126,11 @@ final class SegmentSideloader implements Sideloader {
     }
 
     @Override
+    public int bytesOf(ByteBuffer pointer) {
+        return EntryPointer.decode(pointer).extent().bytes();
+    }
+
+    @Override
     public synchronized void discard(long index, ByteBuffer pointer) throws IOException {
         End known = applied;
         Extent extent = EntryPointer.decode(pointer).extent();

@@ -29,8 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Presents a member's part of the shared write-ahead log to Ratis as a Raft log. The module {@code ratis-server}
- * relocates Ratis's {@code MemoryRaftLog} to this class, so its name, package and constructor must not change. The host
- * moves the entries to the member's own files after Ratis has closed the log.
+ * relocates Ratis's {@code MemoryRaftLog} to this class, so its name, package and constructor must not change.
  *
  * <p>Threading: thread-safe; Ratis appends on one thread at a time.
  */

@@ -12,9 +12,8 @@
  * log, and the {@code Checkpointer} takes checkpoints and purges the log. A lagging peer catches up from the log, or
  * from a snapshot if it lacks too much.
  *
- * <p>A member's log is either Ratis's own, in its directory (package {@code files}), or a
- * {@link io.flotilla.raftlog.raft.ratis.GroupLog} in the write-ahead log that the members of a host share (package
- * {@code wal}), which {@code HostLog} manages.
+ * <p>A member's log is either Ratis's own, or a {@link io.flotilla.raftlog.raft.ratis.GroupLog} in a write-ahead log that
+ * the members of a host share. The package {@code store} decides that.
  *
  * <p>A member without any entry, such as one of a topic that was just created, does not count in an election, because
  * Ratis treats it as one whose disk was wiped. If the leader dies at that moment, the partition waits for the leader or

@@ -5,6 +5,7 @@ import io.flotilla.raftlog.catchup.CatchUpSettings;
 import io.flotilla.raftlog.catchup.ReplicaDigests;
 import io.flotilla.raftlog.catchup.ReplicaManifest;
 import io.flotilla.raftlog.catchup.ReplicaSource;
+import io.flotilla.raftlog.catchup.plan.KnownPrefix;
 import io.flotilla.raftlog.partition.Partition;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.PartitionSettings;
@@ -356,7 +357,7 @@ final class StorageCluster implements AutoCloseable {
         }
 
         @Override
-        public Offer requestOffer(GroupId group, long minIndex) throws IOException {
+        public Offer requestOffer(GroupId group, long minIndex, KnownPrefix known) throws IOException {
             List<Map.Entry<Integer, Broker>> others = new ArrayList<>(brokers.entrySet());
             others.removeIf(broker -> broker.getKey() == self);
             others.sort(Comparator.comparing(
@@ -366,7 +367,7 @@ final class StorageCluster implements AutoCloseable {
             for (Map.Entry<Integer, Broker> other : others) {
                 try {
                     ReplicaManifest manifest =
-                            other.getValue().storage().exports().manifest(group, minIndex);
+                            other.getValue().storage().exports().manifest(group, minIndex, known);
                     return offer(other.getKey(), group, ReplicaManifest.decode(manifest.encode()));
                 } catch (IOException refusal) {
                     refused = refusal;

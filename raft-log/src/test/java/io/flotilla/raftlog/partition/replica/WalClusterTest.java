@@ -4,17 +4,26 @@ import static io.flotilla.raftlog.partition.replica.StorageCluster.ID;
 import static io.flotilla.raftlog.partition.replica.StorageCluster.waiting;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.protocol.record.BatchBuilder;
+import io.flotilla.protocol.record.Compression;
 import io.flotilla.raftlog.io.DurableFiles;
 import io.flotilla.raftlog.partition.Partition;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.PartitionSettings;
+import io.flotilla.raftlog.partition.ValidBatch;
+import io.flotilla.raftlog.partition.rules.CleanupSettings;
 import io.flotilla.raftlog.raft.LogSharing;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -24,12 +33,13 @@ import org.junit.jupiter.api.io.TempDir;
 class WalClusterTest {
     private static final int RECORDS = 20;
     private static final List<Integer> NODES = List.of(1, 2, 3);
+    private static final Duration ELECTION_TIMEOUT_MAX = Duration.ofSeconds(2);
 
-    private final StorageCluster cluster;
+    private StorageCluster cluster;
 
     WalClusterTest(@TempDir Path directory) throws IOException {
         cluster = new StorageCluster(
-                directory, Duration.ofSeconds(2), LogSharing.ofAll(1).exclusively(4_000));
+                directory, ELECTION_TIMEOUT_MAX, LogSharing.ofAll(1).exclusively(4_000));
     }
 
     @AfterEach
@@ -98,6 +108,24 @@ class WalClusterTest {
     }
 
     @Test
+    void shouldCountSideloadedBytesAgainstWhatIsKeptForAnAbsentPeer(@TempDir Path other) throws IOException {
+        cluster.close();
+        cluster = new StorageCluster(
+                other, ELECTION_TIMEOUT_MAX, LogSharing.ofAll(1).exclusively(100));
+        appendLarge(0);
+        cluster.awaitEqual(1);
+        int away = cluster.follower();
+        long applied = cluster.broker(away).partition().appliedIndex();
+        cluster.stop(away);
+
+        for (int sequence = 1; sequence < 40; sequence++) {
+            appendLarge(sequence);
+        }
+
+        waiting().until(() -> cluster.broker(cluster.leader()).raft().logStart(ID.groupId()) > applied + 1);
+    }
+
+    @Test
     void shouldCatchUpFromAnIdleLeaderWhoseLogIsEmpty() throws IOException {
         int away = cluster.follower();
         cluster.stop(away);
@@ -117,6 +145,75 @@ class WalClusterTest {
         cluster.start(away);
 
         assertEqualSegments(RECORDS);
+    }
+
+    @Test
+    void shouldFetchOnlyTheMissingSuffixAndLeaveItsOwnFilesInPlace() throws IOException {
+        cluster.append(0, 2 * RECORDS); // more than a segment
+        cluster.awaitEqual(2 * RECORDS);
+        int away = cluster.follower();
+        long applied = cluster.broker(away).partition().appliedIndex();
+        cluster.stop(away);
+        Map<String, Object> before = fileKeys(away);
+        cluster.append(2 * RECORDS, 5 * RECORDS);
+        waiting().until(() -> cluster.broker(cluster.leader()).raft().logStart(ID.groupId()) > applied + 1);
+        AtomicInteger reads = new AtomicInteger();
+        cluster.beforeRead((node, read) -> {
+            if (reads.incrementAndGet() == 3) {
+                throw new IOException("the fetch must resume within the suffix");
+            }
+        });
+
+        cluster.start(away);
+
+        assertEqualSegments(7 * RECORDS);
+        assertThat(reads).hasValueGreaterThan(3);
+        assertThat(fileKeys(away)).containsAllEntriesOf(before);
+    }
+
+    /** Returns the inodes of a replica's segments by name. */
+    private Map<String, Object> fileKeys(int node) throws IOException {
+        Map<String, Object> keys = new TreeMap<>();
+        for (String name : cluster.segmentsOf(node).keySet()) {
+            keys.put(name, Files.getAttribute(cluster.replica(node).resolve(name), "fileKey"));
+        }
+        return keys;
+    }
+
+    @Test
+    void shouldCatchUpWithAPartitionThatIsCompactedMoreOftenThanItCanBeCopied() throws Exception {
+        int away = cluster.follower();
+        cluster.stop(away);
+        AtomicInteger sequence = new AtomicInteger();
+        List<AutoCloseable> cleanups = new ArrayList<>();
+        CleanupSettings atOnce = new CleanupSettings(1, true, 0, 0, Long.MAX_VALUE, Long.MAX_VALUE);
+        for (int node : NODES) {
+            if (node != away) {
+                cluster.broker(node).storage().setFeatureLevel(5);
+                cleanups.add(
+                        cluster.broker(node).storage().startCleanup(id -> Optional.of(atOnce), Duration.ofMillis(5)));
+            }
+        }
+        while (sequence.get() < 80 || cluster.broker(cluster.leader()).raft().logStart(ID.groupId()) < 2) {
+            appendKeyed(sequence.getAndIncrement());
+        }
+        // Each chunk that is read gives the source a reason to compact, and so to change its first file.
+        cluster.beforeRead((node, read) -> appendKeyed(sequence.getAndIncrement()));
+
+        cluster.start(away);
+        cluster.broker(away).storage().setFeatureLevel(5);
+
+        waiting().until(() -> cluster.broker(away).partition().highWatermark() >= sequence.get());
+        for (AutoCloseable cleanup : cleanups) {
+            cleanup.close();
+        }
+    }
+
+    private void appendKeyed(int sequence) {
+        BatchBuilder batch = new BatchBuilder(Compression.NONE, 1 << 20);
+        assertThat(batch.tryAppend(1_000, new byte[] {(byte) (sequence % 80)}, new byte[3_000], List.of()))
+                .isTrue();
+        cluster.append(ValidBatch.check(batch.build(79, (short) 0, sequence), 1 << 20, true));
     }
 
     @Test

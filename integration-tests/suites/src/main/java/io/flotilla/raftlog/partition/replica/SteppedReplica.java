@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SteppedReplica implements AutoCloseable {
     private static final ReplicaFetcher UNREACHABLE_PEERS = new ReplicaFetcher(
-            (group, minIndex) -> {
+            (group, minIndex, known) -> {
                 throw new IOException("no peer is simulated");
             },
             CatchUpSettings.DEFAULT);

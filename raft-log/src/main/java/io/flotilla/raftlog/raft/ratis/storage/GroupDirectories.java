@@ -33,6 +33,7 @@ import org.slf4j.LoggerFactory;
  * &lt;directory&gt;/&lt;group id&gt;/current/log_inprogress_&lt;first&gt;
  * &lt;directory&gt;/&lt;group id&gt;/current/shared-&lt;incarnation&gt; while the log continues in the write-ahead log
  * &lt;directory&gt;/shared                                  the write-ahead log that the members share
+ * &lt;directory&gt;/wal                                     the write-ahead log of members without a directory
  * &lt;directory&gt;/quarantine/&lt;group id&gt;                   never opened; kept for an operator
  * &lt;directory&gt;/&lt;group id&gt;.founding                     see {@link QuorumLossRecovery}
  * &lt;directory&gt;/&lt;group id&gt;.gone                         being deleted

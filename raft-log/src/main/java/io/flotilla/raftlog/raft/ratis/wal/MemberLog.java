@@ -378,7 +378,7 @@ public final class MemberLog implements EntryLog {
     public long lastBeyond(long bytesMax, long upTo) {
         long[] bytes = {0};
         return state.lastIndexOf(0, upTo + 1, slot -> {
-            bytes[0] += slot.pointer == null ? slot.bytes : settings.sideloadedBytesMin();
+            bytes[0] += slot.pointer == null || sideloading == null ? slot.bytes : sideloading.bytesOf(slot.pointer);
             return bytes[0] > bytesMax;
         });
     }

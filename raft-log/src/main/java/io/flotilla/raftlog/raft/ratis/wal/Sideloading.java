@@ -180,6 +180,10 @@ final class Sideloading implements Sideloader.Log {
         return withData(pointer, UnsafeByteOperations.unsafeWrap(sideloader.read(dataOf(pointer))));
     }
 
+    int bytesOf(LogEntryProto pointer) {
+        return sideloader.bytesOf(dataOf(pointer));
+    }
+
     static ByteBuffer dataOf(LogEntryProto entry) {
         return entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer();
     }

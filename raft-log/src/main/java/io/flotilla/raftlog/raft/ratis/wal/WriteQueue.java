@@ -6,6 +6,7 @@ import io.flotilla.raftlog.raft.StoppedMember;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Iterator;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -259,8 +260,9 @@ final class WriteQueue {
     }
 
     private void writeRound() throws IOException {
-        for (MemberState member : newlyCommitted) {
-            newlyCommitted.remove(member);
+        for (Iterator<MemberState> members = newlyCommitted.iterator(); members.hasNext(); ) {
+            MemberState member = members.next();
+            members.remove();
             WalRecord commit = WalRecord.of(WalRecord.Action.COMMIT, member.number, 0, member.committed(), null);
             if (!rounds.fits(commit)) {
                 newlyCommitted.add(member);

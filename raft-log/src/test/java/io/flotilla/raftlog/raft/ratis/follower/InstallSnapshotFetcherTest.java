@@ -57,7 +57,7 @@ class InstallSnapshotFetcherTest {
     void shouldLeaveNoSuccessBehindWhichRatisCouldWaitForInVain() {
         CompletableFuture<?> first = notices.onInstallSnapshot(100, 5);
         assertThat(first).isNotDone();
-        assertThat(asked).containsExactly(100L);
+        assertThat(asked).containsExactly(99L);
 
         complete(0, 120);
 
@@ -76,7 +76,7 @@ class InstallSnapshotFetcherTest {
         assertThat(first).isCompletedExceptionally();
         CompletableFuture<?> second = notices.onInstallSnapshot(90, 5);
         assertThat(second).isNotDone();
-        assertThat(asked).containsExactly(100L);
+        assertThat(asked).containsExactly(99L);
         complete(0, 120);
         assertThat(second).failsWithin(PATIENCE);
         assertThat(notices.onInstallSnapshot(90, 5)).isCompletedWithValue(TermIndex.valueOf(3, 120));
@@ -90,7 +90,7 @@ class InstallSnapshotFetcherTest {
         CompletableFuture<?> answer = notices.onInstallSnapshot(150, 5);
 
         assertThat(answer).isNotDone();
-        assertThat(asked).containsExactly(100L, 150L);
+        assertThat(asked).containsExactly(99L, 149L);
         complete(1, 160);
         assertThat(notices.onInstallSnapshot(150, 5)).isCompletedWithValue(TermIndex.valueOf(3, 160));
     }
@@ -103,6 +103,6 @@ class InstallSnapshotFetcherTest {
 
         assertThat(first).failsWithin(PATIENCE);
         assertThat(notices.onInstallSnapshot(100, 5)).isNotDone();
-        assertThat(asked).containsExactly(100L, 100L);
+        assertThat(asked).containsExactly(99L, 99L);
     }
 }
