@@ -28,9 +28,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +40,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Restarts one of three brokers with damaged files in every round. A round damages either one file of each partition
  * replica, or the broker-wide files. The other two brokers keep serving, and all records are read back, from the victim
- * too. The run stops after the first round that leaves the victim unhealthy, so that its files remain for inspection.
+ * too. Brokers with {@code raft.log.wal.only} are also restarted together, each with a damaged write-ahead log. The run
+ * stops after the first round that leaves the victim unhealthy, so that its files remain for inspection.
  */
 final class BitRotScenario implements SuiteScenario {
     private static final Topic TOPIC = new Topic("bit-rot", 40, 3, Map.of("segment.bytes", "65536"));
@@ -157,7 +160,9 @@ final class BitRotScenario implements SuiteScenario {
             RepairWatcher undamaged = new RepairWatcher(cluster, VICTIM, replicaComparison);
             undamaged.await(List.of());
             recordUnhealthy(undamaged);
-            List<StorageUnit> all = StorageUnits.of(cluster.dataDirectory(VICTIM));
+            List<StorageUnit> all = new ArrayList<>(StorageUnits.of(cluster.dataDirectory(VICTIM)));
+            Optional<StorageUnit> writeAheadLog = StorageUnits.writeAheadLogOf(cluster.dataDirectory(VICTIM));
+            writeAheadLog.ifPresent(all::add);
             for (int round = 0;
                     outcomeCounts.places() < places
                             && outcomeCounts.healthy() == outcomeCounts.places()
@@ -169,6 +174,13 @@ final class BitRotScenario implements SuiteScenario {
                         .toList();
                 int number = round;
                 context.during("BIT_ROT", List.of(VICTIM), () -> round(number, units, ofReplicas));
+                if (writeAheadLog.isPresent()
+                        && !ofReplicas
+                        && unhealthyReplicas == 0
+                        && places - outcomeCounts.places()
+                                >= cluster.brokerIds().size()) {
+                    context.during("BIT_ROT", cluster.brokerIds(), () -> damageAllWriteAheadLogs(number));
+                }
                 FullScan.all(context.workloadContext(), TOPIC.partitionNames());
             }
         }
@@ -197,6 +209,30 @@ final class BitRotScenario implements SuiteScenario {
             }
             recordUnhealthy(repairWatcher);
             return done;
+        }
+
+        /** Stops all brokers, and flips a different bit in the write-ahead log of each. */
+        private String damageAllWriteAheadLogs(int round) throws IOException {
+            RepairWatcher repairWatcher = new RepairWatcher(cluster, VICTIM, replicaComparison);
+            cluster.brokerIds().forEach(cluster::stop);
+            List<Damage> damages = new ArrayList<>();
+            for (int id : cluster.brokerIds()) {
+                StorageUnit log =
+                        StorageUnits.writeAheadLogOf(cluster.dataDirectory(id)).orElseThrow();
+                damages.addAll(new DamagePlan(seed + id, List.of(Corruption.FLIP), UnaryOperator.identity())
+                        .draw(round, List.of(log), 1));
+            }
+            for (Damage damage : damages) {
+                damage.apply();
+            }
+            cluster.startAll();
+            burstProducer.send(TOPIC.partitionNames(), 1);
+            repairWatcher.await(damages);
+            for (Damage damage : damages) {
+                report(round, damage, repairWatcher.outcomeOf(damage), repairWatcher);
+            }
+            recordUnhealthy(repairWatcher);
+            return "round " + round + ": the write-ahead logs of all brokers";
         }
 
         /**

@@ -250,6 +250,8 @@ public final class Damage {
      * Returns whether a correct broker may ignore the damage. That holds for padding after the last entry of a Raft
      * log, for a comment, and for a file that RocksDB writes only for people.
      *
+     * <p>Damage to the write-ahead log may stay until its file is reused, so only the state of the replicas counts.
+     *
      * <p>It also holds for a missing file whose absence would be noticed if it mattered. RocksDB does not open without
      * a table or a manifest that it needs. If the index loses a log, it also loses its newest mark, and is rebuilt as
      * after any crash. A member whose Raft log ends before its checkpoint does not start without its own marker of the
@@ -261,7 +263,9 @@ public final class Damage {
      */
     public boolean isHarmless() {
         String name = StorageUnit.nameOf(file);
-        if (name.startsWith("OPTIONS-") || name.equals("IDENTITY")) {
+        if (name.startsWith("OPTIONS-")
+                || name.equals("IDENTITY")
+                || storageUnit.name().equals(StorageUnit.WRITE_AHEAD_LOG)) {
             return true;
         }
         byte[] damaged = after;

@@ -19,6 +19,8 @@ import java.util.stream.Stream;
  * @param names     how the broker's log and its quarantine name it
  */
 public record StorageUnit(String name, OptionalInt partition, List<Path> roots, List<String> names) {
+    static final String WRITE_AHEAD_LOG = "write-ahead log";
+
     private static final List<String> LOCKS = List.of("in_use.lock", "lock", "LOCK");
     /** RocksDB's informational log, which no program reads. */
     private static final String ROCKSDB_INFO_LOG = "LOG";
@@ -70,7 +72,7 @@ public record StorageUnit(String name, OptionalInt partition, List<Path> roots, 
             return owner + "raft log, open";
         }
         if (name.startsWith("log_")) {
-            return owner + "raft log, closed";
+            return owner + (this.name.equals(WRITE_AHEAD_LOG) ? "file" : "raft log, closed");
         }
         if (isSegment(name)) {
             boolean last = files().stream()

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
@@ -50,6 +51,17 @@ public final class StorageUnits {
         units.add(ownUnit(
                 "metadata", metadata, metadata.stream().map(StorageUnit::nameOf).toList()));
         return units;
+    }
+
+    /**
+     * Returns the write-ahead log of a broker whose partitions have no other Raft log. It is not among {@link #of},
+     * because it overlaps with every replica.
+     */
+    public static Optional<StorageUnit> writeAheadLogOf(Path data) {
+        return Optional.of(data.resolve("raft").resolve("wal"))
+                .filter(Files::isDirectory)
+                .map(directory -> ownUnit(
+                        StorageUnit.WRITE_AHEAD_LOG, List.of(directory), List.of("write-ahead log", "raft/wal")));
     }
 
     private static StorageUnit ownUnit(String name, List<Path> roots, List<String> names) {
