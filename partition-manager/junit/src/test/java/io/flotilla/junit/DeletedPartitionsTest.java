@@ -31,7 +31,7 @@ class DeletedPartitionsTest {
     private static final Pattern HISTOGRAM_LINE = Pattern.compile("(?m)^ *\\d+: +(\\d+) +\\d+ +(\\S+)");
 
     /** These go with the next 32 MiB of the write-ahead log, and with later writes to a map of weak keys. */
-    private static final Pattern BOUNDED = Pattern.compile(".*(wal.Slot|HardStateSync.MemberState)");
+    private static final Pattern BOUNDED = Pattern.compile(".*(shared.Slot|HardStateSync.MemberState)");
 
     @Test
     void shouldKeepNoRaftObjectsOfDeletedPartitions() throws IOException, JMException {
