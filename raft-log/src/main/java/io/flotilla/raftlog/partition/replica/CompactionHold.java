@@ -26,6 +26,7 @@ final class CompactionHold {
 
     /** Reports that another broker has read from the offered files. */
     synchronized void read(long nowNanos) {
+        holding = isHeld(nowNanos);
         usedNanos = nowNanos;
     }
 

@@ -31,4 +31,14 @@ class CompactionHoldTest {
 
         assertThat(hold.isHeld(11 * LEASE)).isFalse();
     }
+
+    @Test
+    void shouldNotRenewAHoldThatHasExpired() {
+        hold.offered(3, 0);
+        hold.offered(4, 1);
+
+        hold.read(1 + LEASE);
+
+        assertThat(hold.isHeld(2 + LEASE)).isFalse();
+    }
 }
