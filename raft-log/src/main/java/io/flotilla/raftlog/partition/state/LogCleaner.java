@@ -50,6 +50,7 @@ public final class LogCleaner {
     private final FlushScheduler flushScheduler;
     private final LongSupplier nanoTime;
     private final PartitionStateMachine.Owner owner;
+    private final CompactionDelay delay = new CompactionDelay();
     private final AtomicBoolean busy = new AtomicBoolean();
     private volatile long done;
     private volatile long notBeforeNanos;
@@ -90,7 +91,8 @@ public final class LogCleaner {
         if (compaction.number() > done
                 && featureLevel.getAsInt() >= LEVEL_COMPACTING
                 && nanoTime.getAsLong() - notBeforeNanos >= 0
-                && !held.getAsBoolean()
+                && !busy.get()
+                && !delay.mustWait(held.getAsBoolean(), nanoTime.getAsLong())
                 && busy.compareAndSet(false, true)) {
             flushScheduler.executeLongRunning(() -> prepare(compaction));
         }
