@@ -30,6 +30,15 @@ class AbsentPeerFilterTest {
     }
 
     @Test
+    void shouldDropTheErrorWithWhichRatisReportsTheEndOfAFetch() {
+        LoggingEvent event =
+                event("org.apache.ratis.server.impl.SnapshotInstallationHandler", Level.ERROR, new IOException());
+        event.setMessage("{}: Failed to notify StateMachine to InstallSnapshot. Exception: {}");
+
+        assertThat(filter.decide(event)).isEqualTo(FilterReply.DENY);
+    }
+
+    @Test
     void shouldKeepEveryOtherErrorOfTheLibrary() {
         var damage = new IOException("checksum");
 

@@ -94,6 +94,9 @@ public final class InstallSnapshotFetcher {
                 fetched = position;
             }
         }
+        if (failure != null) {
+            LOG.warn("could not fetch files; the leader's next request repeats it group={}: {}", group, failure + "");
+        }
         failPending(
                 position != null
                         ? "the state at index " + position.index() + " is here and is installed at the next notice"
