@@ -23,8 +23,14 @@ public record GroupProgress(
      *
      * @param matchIndex the last index that it has acknowledged, -1 for none
      * @param silence the time since its last response
+     * @param needsSnapshot whether the leader's log no longer has its next entry
      */
-    public record Follower(PeerId peer, long matchIndex, Duration silence) {}
+    public record Follower(PeerId peer, long matchIndex, Duration silence, boolean needsSnapshot) {
+        /** Creates the view of a follower that can catch up from the log. */
+        public Follower(PeerId peer, long matchIndex, Duration silence) {
+            this(peer, matchIndex, silence, false);
+        }
+    }
 
     /** Returns the number of committed entries that this member has not applied, at least 0. */
     public long applyLag() {

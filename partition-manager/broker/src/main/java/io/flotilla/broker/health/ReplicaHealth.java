@@ -56,10 +56,11 @@ public final class ReplicaHealth {
                         .isPresent();
     }
 
-    /** Returns the followers that respond to the leader and have nearly all of its log. */
+    /** Returns the followers that respond to the leader, have nearly all of its log, and can get the rest from it. */
     public static List<PeerId> caughtUp(GroupProgress leader) {
         return leader.followers().stream()
                 .filter(follower -> follower.matchIndex() >= 0
+                        && !follower.needsSnapshot()
                         && follower.silence().compareTo(SILENCE_MAX) <= 0
                         && leader.lagOf(follower) <= LAG_ENTRIES_MAX)
                 .map(GroupProgress.Follower::peer)

@@ -67,6 +67,13 @@ class ReplicaHealthTest {
     }
 
     @Test
+    void shouldNotCountAFollowerThatFetchesFilesAsCaughtUpHoweverFewEntriesItLacks() {
+        Follower fetching = new Follower(TWO, 4_990, JUST_NOW, true);
+
+        assertThat(ReplicaHealth.isUnderReplicated(LEADS, followedBy(fetching))).isTrue();
+    }
+
+    @Test
     void shouldLeaveThatToTheLeader() {
         Follower silent = new Follower(TWO, 0, Duration.ofHours(1));
 

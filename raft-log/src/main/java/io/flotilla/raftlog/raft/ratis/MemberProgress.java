@@ -3,6 +3,7 @@ package io.flotilla.raftlog.raft.ratis;
 import io.flotilla.raftlog.raft.GroupProgress;
 import io.flotilla.raftlog.raft.GroupProgress.Follower;
 import io.flotilla.raftlog.raft.PeerId;
+import io.flotilla.raftlog.raft.ratis.replication.FollowerProgress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,10 +43,10 @@ final class MemberProgress {
                 last == null ? RaftLog.INVALID_LOG_INDEX : last.getIndex(),
                 committed,
                 info.getLastAppliedIndex(),
-                followers(info)));
+                followers(info, log)));
     }
 
-    private static List<Follower> followers(DivisionInfo info) {
+    private static List<Follower> followers(DivisionInfo info, RaftLog log) {
         long @Nullable [] matched = info.getFollowerMatchIndices(); // null where this member does not lead
         List<ServerRpcProto> heard = info.getRoleInfoProto().getLeaderInfo().getFollowerInfoList();
         if (matched == null || matched.length != heard.size()) {
@@ -57,7 +58,8 @@ final class MemberProgress {
             followers.add(new Follower(
                     new PeerId(follower.getId().getId().toStringUtf8()),
                     matched[i],
-                    Duration.ofMillis(follower.getLastRpcElapsedTimeMs())));
+                    Duration.ofMillis(follower.getLastRpcElapsedTimeMs()),
+                    FollowerProgress.needsSnapshot(log, matched[i])));
         }
         return followers;
     }

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -145,6 +146,34 @@ class WalClusterTest {
         cluster.start(away);
 
         assertEqualSegments(RECORDS);
+    }
+
+    @Test
+    void shouldNotCountAFollowerAsCaughtUpWhileItFetchesFiles() throws IOException {
+        appendLarge(0);
+        cluster.awaitEqual(1);
+        int away = cluster.follower();
+        Partition leader = cluster.broker(cluster.leader()).partition();
+        long applied = cluster.broker(away).partition().appliedIndex();
+        cluster.stop(away);
+        for (int sequence = 1; sequence < 50; sequence++) { // fewer entries than a caught-up follower may lack
+            appendLarge(sequence);
+        }
+        waiting().until(() -> cluster.broker(cluster.leader()).raft().logStart(ID.groupId()) > applied + 1);
+        List<Integer> caughtUp = new CopyOnWriteArrayList<>();
+        cluster.beforeRead(
+                (node, read) -> caughtUp.add(leader.caughtUpFollowers().size()));
+
+        cluster.start(away);
+
+        assertEqualSegments(50);
+        assertThat(caughtUp).isNotEmpty().doesNotContain(2);
+        waiting()
+                .until(() -> cluster.broker(cluster.leader())
+                                .partition()
+                                .caughtUpFollowers()
+                                .size()
+                        == 2);
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
 
 /** Finds the responsive and the caught-up followers of a leader, from their response times and {@code matchIndex}. */
 public final class FollowerProgress {
@@ -44,11 +45,17 @@ public final class FollowerProgress {
             PeerId follower = peerOf(followers.get(i));
             if (isResponsive(followers.get(i), silentAfter)
                     && known.isConnected(RaftPeerId.valueOf(follower.value()))
-                    && committed - matches[i] <= LAG_MAX) {
+                    && committed - matches[i] <= LAG_MAX
+                    && !needsSnapshot(leader.getRaftLog(), matches[i])) {
                 inStep.add(follower);
             }
         }
         return inStep;
+    }
+
+    /** Returns whether the leader's log no longer has a follower's next entry. Even a few entries can be many bytes. */
+    public static boolean needsSnapshot(RaftLog leaderLog, long matchIndex) {
+        return matchIndex + 1 < leaderLog.getStartIndex();
     }
 
     private static List<ServerRpcProto> followers(RaftServer.Division leader) {
