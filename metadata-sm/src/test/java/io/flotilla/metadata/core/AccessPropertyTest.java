@@ -22,6 +22,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Properties of every history of user, ACL and quota changes. The seed is the parameter. */
 class AccessPropertyTest {
     private static final int COMMANDS = 200;
+    private static final int CHANGES = 100;
+    private static final int MAX_COMMANDS = 100 * CHANGES;
 
     static LongStream seeds() {
         return LongStream.concat(LongStream.range(0, 5), LongStream.of(new Random().nextLong()));
@@ -32,7 +34,7 @@ class AccessPropertyTest {
     void everyChangeSurvivesItsFormatsAndTwiceDoesNoHarm(long seed) throws IOException {
         Random random = new Random(seed);
         MetadataImage image = AccessFixtures.READY;
-        for (int n = 0; n < COMMANDS; n++) {
+        for (int n = 0; n < MAX_COMMANDS && image.version() < AccessFixtures.READY.version() + CHANGES; n++) {
             MetadataCommand command = new MetadataCommand.ChangeAccess(AccessFixtures.change(random));
             MetadataImage before = image;
             image = Transition.apply(before, command).image();
@@ -43,7 +45,7 @@ class AccessPropertyTest {
             assertThat(SnapshotFile.decode(SnapshotFile.encode(snapshot))).isEqualTo(snapshot);
             assertThat(sent(before, image).applyTo(before)).isEqualTo(image);
         }
-        assertThat(image.version()).isGreaterThan(COMMANDS / 5);
+        assertThat(image.version()).isEqualTo(AccessFixtures.READY.version() + CHANGES);
     }
 
     /** Streams keep their answers while the image has the same rules, also at a broker that is led on by deltas. */

@@ -15,7 +15,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A broker that follows deltas has the same image as the one that applied the commands, for any commands. */
 class DeltaPropertyTest {
-    private static final int COMMANDS = 400;
+    /** The length of a history. Most random commands are refused, and how many depends on the seed. */
+    private static final int CHANGES = 80;
+
+    private static final int MAX_COMMANDS = 100 * CHANGES;
 
     static LongStream seeds() {
         return LongStream.concat(LongStream.range(0, 10), LongStream.of(new Random().nextLong()));
@@ -28,7 +31,7 @@ class DeltaPropertyTest {
         MetadataImage image = MetadataImage.empty(Fixtures.CLUSTER);
         MetadataImage followed = image;
         MetadataImage sent = image;
-        for (int n = 0; n < COMMANDS; n++) {
+        for (int n = 0; n < MAX_COMMANDS && image.version() < CHANGES; n++) {
             MetadataImage before = image;
             image = Transition.apply(
                             before,
@@ -48,7 +51,7 @@ class DeltaPropertyTest {
                 assertFindsTopicsById(followed);
             }
         }
-        assertThat(image.version()).isGreaterThan(COMMANDS / 10);
+        assertThat(image.version()).isEqualTo(CHANGES);
     }
 
     private static void assertFindsTopicsById(MetadataImage followed) {
