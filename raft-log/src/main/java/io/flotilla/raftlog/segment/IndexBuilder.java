@@ -14,11 +14,18 @@ final class IndexBuilder {
 
     private final LogIndex index;
     private final List<IndexEntry> entries = new ArrayList<>();
-    private long maxTimestamp = IndexEntry.NONE_BEFORE;
+    private long maxTimestamp;
     private int lastEntryAt;
 
     IndexBuilder(LogIndex index) {
+        this(index, IndexEntry.NONE_BEFORE, 0);
+    }
+
+    /** Continues an index, after batches with this largest timestamp and an entry at this position. */
+    IndexBuilder(LogIndex index, long maxTimestamp, int lastEntryAt) {
         this.index = index;
+        this.maxTimestamp = maxTimestamp;
+        this.lastEntryAt = lastEntryAt;
     }
 
     /**
@@ -33,22 +40,22 @@ final class IndexBuilder {
             if (!shouldContinue.getAsBoolean()) {
                 return false;
             }
-            Segment segment = view.segments().get(number);
-            segment.file().retain();
-            try {
-                entries.addAll(segment, view.bytesOf(number));
-            } finally {
-                segment.file().release();
-            }
+            entries.addAll(view.segments().get(number), 0, view.bytesOf(number));
         }
         entries.write();
         return true;
     }
 
-    private void addAll(Segment segment, int bytes) throws IOException {
-        BatchCursor batches = new BatchCursor(segment, 0, bytes);
-        for (StoredBatch batch = batches.next(); batch != null; batch = batches.next()) {
-            add(segment, batch);
+    /** Processes the batches between two positions of a segment. */
+    void addAll(Segment segment, int from, int to) throws IOException {
+        segment.file().retain();
+        try {
+            BatchCursor batches = new BatchCursor(segment, from, to);
+            for (StoredBatch batch = batches.next(); batch != null; batch = batches.next()) {
+                add(segment, batch);
+            }
+        } finally {
+            segment.file().release();
         }
     }
 

@@ -12,7 +12,9 @@ import io.flotilla.raftlog.raft.CatchUp;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.segment.CleanedFiles;
+import io.flotilla.raftlog.segment.IndexExtension;
 import io.flotilla.raftlog.segment.LogEnd;
+import io.flotilla.raftlog.segment.SegmentFileCache;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -120,13 +122,14 @@ public final class PartitionCatchUp implements CatchUp {
     private KnownPrefix ownPrefix() {
         try {
             Checkpoint own = CheckpointFile.read(directory, partition);
-            LogEnd end = own.end();
-            return own.isCompacted()
-                    ? KnownPrefix.NONE
-                    : new KnownPrefix(end.activeBase(), end.activeBytes(), end.endOffset());
+            return own.isCompacted() ? KnownPrefix.NONE : prefixUpTo(own.end());
         } catch (IOException unreadable) {
             return KnownPrefix.NONE;
         }
+    }
+
+    private static KnownPrefix prefixUpTo(LogEnd end) {
+        return new KnownPrefix(end.activeBase(), end.activeBytes(), end.endOffset());
     }
 
     private long endOffsetOf(ReplicaManifest manifest) throws IOException {
@@ -175,7 +178,7 @@ public final class PartitionCatchUp implements CatchUp {
     }
 
     /** Installs the staged files in the closed replica if they are complete and either newer or a repair. */
-    void finish(LogIndex index, SegmentSideloader sideloader) throws IOException {
+    void finish(LogIndex index, SegmentFileCache files, SegmentSideloader sideloader) throws IOException {
         Optional<ReplicaManifest> complete = complete();
         if (complete.isEmpty()) {
             return;
@@ -191,9 +194,23 @@ public final class PartitionCatchUp implements CatchUp {
         } else if (own.isEmpty() || fetchedIndex > own.get().index()) {
             sideloader.inlineAfter(fetchedIndex);
             discardCompactions(complete.get(), index);
+            LogEnd before =
+                    own.isPresent() ? CheckpointFile.read(directory, partition).end() : LogEnd.EMPTY;
             staged.install(own.isPresent(), Optional.empty());
+            extendIndex(before, complete.get(), index, files);
         } else {
             staged.discard();
+        }
+    }
+
+    /** Keeps the index if only what follows the previous end was fetched. */
+    private void extendIndex(LogEnd before, ReplicaManifest fetched, LogIndex index, SegmentFileCache files)
+            throws IOException {
+        if (!fetched.known().isNone() && fetched.known().equals(prefixUpTo(before))) {
+            List<Long> baseOffsets =
+                    fetched.segments().stream().map(SegmentSummary::baseOffset).toList();
+            LogEnd end = CheckpointFile.decode(fetched.checkpoint()).end();
+            IndexExtension.extend(directory, baseOffsets, before, end, index, files);
         }
     }
 

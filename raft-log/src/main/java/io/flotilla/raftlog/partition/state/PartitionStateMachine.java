@@ -176,7 +176,7 @@ public final class PartitionStateMachine implements ReplicatedState {
     @Override
     public LogPosition open() throws IOException {
         try {
-            catchUp.finish(index, sideloader);
+            catchUp.finish(index, segmentFileCache, sideloader);
             beforeOpen.run();
             Checkpoint base = CheckpointFile.read(directory, partition);
             int segmentBytesMax = base.settings().segmentBytesMax();
