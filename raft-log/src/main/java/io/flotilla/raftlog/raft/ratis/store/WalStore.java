@@ -164,8 +164,9 @@ final class WalStore implements GroupStore {
         mark(id, Mark.REMOVING, false);
         MemberLog log = wal().open(id, state.sideloader());
         LogPosition durable = state.open();
+        LogPosition fetched = fetchedPosition(state); // also if it is not needed, so that its damage is reported
         if (durable.index() >= Math.max(0, log.firstIndex()) && !log.has(durable)) {
-            requireFetched(id, state, durable);
+            requireFetched(id, fetched, durable);
             log.skipTo(durable);
             log.sync();
         }
@@ -173,10 +174,14 @@ final class WalStore implements GroupStore {
         return storage(id, state, log, durable);
     }
 
-    /** An entry is applied only after it is durable here, so only a snapshot can be ahead of the log. */
-    private static void requireFetched(GroupId id, ReplicatedState state, LogPosition durable) throws IOException {
+    private static LogPosition fetchedPosition(ReplicatedState state) throws IOException {
         Optional<CatchUp> catchUp = state.catchUp();
-        if (catchUp.isEmpty() || !catchUp.get().fetchedPosition().equals(durable)) {
+        return catchUp.isPresent() ? catchUp.get().fetchedPosition() : LogPosition.NONE;
+    }
+
+    /** An entry is applied only after it is durable here, so only a snapshot can be ahead of the log. */
+    private static void requireFetched(GroupId id, LogPosition fetched, LogPosition durable) throws IOException {
+        if (!fetched.equals(durable)) {
             throw new DamagedMember("the Raft log of group " + id + " lacks entry " + durable.index() + " of term "
                     + durable.term() + ", up to which its state is durable: entries were lost, or the files do not"
                     + " belong together. This member stays closed, since it could vote for a history without"

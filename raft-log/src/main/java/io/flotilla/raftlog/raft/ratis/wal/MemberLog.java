@@ -11,6 +11,8 @@ import io.flotilla.raftlog.raft.ratis.wal.MemberState.Entry;
 import io.flotilla.raftlog.raft.ratis.wal.WalRecord.Action;
 import io.flotilla.raftlog.raft.ratis.wal.WalRecord.Kind;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -90,6 +92,11 @@ public final class MemberLog implements EntryLog {
         }
         state.checkpointed(missing);
         state.purge(missing);
+        // Committed entries are read when they are applied. The others could be acknowledged without ever being read.
+        long uncommitted = Math.max(durable.index(), state.committed()) + 1;
+        for (Entry entry : state.select(uncommitted, tailStart, slot -> slot.pointer != null)) {
+            var unused = load(entry.index(), entry.slot());
+        }
     }
 
     /** Starts to report events, after passing the configurations in the log to a reader. */
@@ -214,7 +221,7 @@ public final class MemberLog implements EntryLog {
                             ? LogEntryProto.parseFrom(files.read(slot.position, slot.bytes, slot.crc))
                             : requireNonNull(sideloading).resolve(slot.pointer));
         } catch (IOException cause) {
-            if (closed) {
+            if (closed || isFailureToOpen(cause)) {
                 throw cause;
             }
             if (state.at(index) == slot) {
@@ -226,6 +233,11 @@ public final class MemberLog implements EntryLog {
             }
             return Optional.empty();
         }
+    }
+
+    /** A segment that exists but cannot be opened, as when the process has too many open files, is not damaged. */
+    private static boolean isFailureToOpen(IOException failure) {
+        return failure instanceof FileSystemException && !(failure instanceof NoSuchFileException);
     }
 
     /** Drops the log up to an unreadable entry if it is not needed. Otherwise it stops the member and returns why. */

@@ -147,7 +147,7 @@ final class Sideloading implements Sideloader.Log {
         pass(truncation);
         if (!pointers.isEmpty()) {
             truncation.await();
-            discard(pointers.get(0));
+            discard(pointers);
         }
     }
 
@@ -163,7 +163,8 @@ final class Sideloading implements Sideloader.Log {
         return state.select(index, Long.MAX_VALUE, slot -> slot.pointer != null);
     }
 
-    private void discard(Entry first) throws IOException {
+    private void discard(List<Entry> pointers) throws IOException {
+        Entry first = pointers.get(0);
         sideloader.discard(first.index(), dataOf(requireNonNull(first.slot().pointer)));
     }
 
@@ -217,7 +218,7 @@ final class Sideloading implements Sideloader.Log {
             copy.await();
         }
         if (!pointers.isEmpty()) {
-            discard(pointers.get(0));
+            discard(pointers);
         }
     }
 
