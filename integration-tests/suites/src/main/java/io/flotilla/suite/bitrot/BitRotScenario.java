@@ -2,6 +2,7 @@ package io.flotilla.suite.bitrot;
 
 import io.flotilla.chaos.backend.local.LocalBackend;
 import io.flotilla.chaos.backend.local.LocalSettings;
+import io.flotilla.chaos.fault.FaultId;
 import io.flotilla.chaos.fault.data.Corruption;
 import io.flotilla.chaos.fault.data.Damage;
 import io.flotilla.chaos.fault.data.DamagePlan;
@@ -30,9 +31,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Restarts one of three brokers with damaged files in every round. A round damages either one file of each partition
  * replica, or the broker-wide files. The other two brokers keep serving, and all records are read back, from the victim
- * too. Brokers with {@code raft.log.wal.only} are also restarted together, each with a damaged write-ahead log. The run
+ * too. Brokers with {@code raft.log.wal.only} are also damaged together, by a {@link WalRound}. The run
  * stops after the first round that leaves the victim unhealthy, so that its files remain for inspection.
  */
 final class BitRotScenario implements SuiteScenario {
@@ -80,7 +83,7 @@ final class BitRotScenario implements SuiteScenario {
 
     @Override
     public LocalBackend open(LocalSettings usual) throws IOException {
-        backend = LocalBackend.open(usual.with(SETTINGS));
+        backend = LocalBackend.open(usual.with(SETTINGS).enabling(Set.of(FaultId.IO_ERROR)));
         return backend;
     }
 
@@ -146,6 +149,7 @@ final class BitRotScenario implements SuiteScenario {
         private final Path copies;
         private final BurstProducer burstProducer;
         private final ReplicaComparison replicaComparison;
+        private final WalRound walRound;
 
         Rounds(ScenarioContext context, LocalBackend backend, BurstProducer burstProducer) {
             this.context = context;
@@ -153,6 +157,7 @@ final class BitRotScenario implements SuiteScenario {
             this.copies = backend.site().directory().resolve("copies");
             this.burstProducer = burstProducer;
             this.replicaComparison = new ReplicaComparison(cluster, VICTIM, TOPIC.name());
+            this.walRound = new WalRound(backend, TOPIC.name(), seed);
         }
 
         /** Damages replicas in even rounds and broker-wide files in odd rounds. */
@@ -163,23 +168,17 @@ final class BitRotScenario implements SuiteScenario {
             List<StorageUnit> all = new ArrayList<>(StorageUnits.of(cluster.dataDirectory(VICTIM)));
             Optional<StorageUnit> writeAheadLog = StorageUnits.writeAheadLogOf(cluster.dataDirectory(VICTIM));
             writeAheadLog.ifPresent(all::add);
-            for (int round = 0;
-                    outcomeCounts.places() < places
-                            && outcomeCounts.healthy() == outcomeCounts.places()
-                            && unhealthyReplicas == 0;
-                    round++) {
+            for (int round = 0; outcomeCounts.places() < places && isHealthy(); round++) {
                 boolean ofReplicas = round % 2 == 0;
                 List<StorageUnit> units = all.stream()
                         .filter(storageUnit -> storageUnit.partition().isPresent() == ofReplicas)
                         .toList();
                 int number = round;
                 context.during("BIT_ROT", List.of(VICTIM), () -> round(number, units, ofReplicas));
-                if (writeAheadLog.isPresent()
-                        && !ofReplicas
-                        && unhealthyReplicas == 0
-                        && places - outcomeCounts.places()
-                                >= cluster.brokerIds().size()) {
-                    context.during("BIT_ROT", cluster.brokerIds(), () -> damageAllWriteAheadLogs(number));
+                if (writeAheadLog.isPresent() && !ofReplicas) {
+                    for (WalRound.Mutation mutation : WalRound.Mutation.values()) {
+                        damageAllWriteAheadLogs(mutation);
+                    }
                 }
                 FullScan.all(context.workloadContext(), TOPIC.partitionNames());
             }
@@ -211,28 +210,24 @@ final class BitRotScenario implements SuiteScenario {
             return done;
         }
 
-        /** Stops all brokers, and flips a different bit in the write-ahead log of each. */
-        private String damageAllWriteAheadLogs(int round) throws IOException {
-            RepairWatcher repairWatcher = new RepairWatcher(cluster, VICTIM, replicaComparison);
-            cluster.brokerIds().forEach(cluster::stop);
-            List<Damage> damages = new ArrayList<>();
-            for (int id : cluster.brokerIds()) {
-                StorageUnit log =
-                        StorageUnits.writeAheadLogOf(cluster.dataDirectory(id)).orElseThrow();
-                damages.addAll(new DamagePlan(seed + id, List.of(Corruption.FLIP), UnaryOperator.identity())
-                        .draw(round, List.of(log), 1));
+        private void damageAllWriteAheadLogs(WalRound.Mutation mutation) throws IOException {
+            if (!isHealthy() || places - outcomeCounts.places() < walRound.places()) {
+                return;
             }
-            for (Damage damage : damages) {
-                damage.apply();
-            }
-            cluster.startAll();
-            burstProducer.send(TOPIC.partitionNames(), 1);
-            repairWatcher.await(damages);
-            for (Damage damage : damages) {
-                report(round, damage, repairWatcher.outcomeOf(damage), repairWatcher);
-            }
-            recordUnhealthy(repairWatcher);
-            return "round " + round + ": the write-ahead logs of all brokers";
+            String name = mutation.name().toLowerCase(Locale.ROOT);
+            context.during("BIT_ROT", cluster.brokerIds(), () -> {
+                for (WalRound.Result result :
+                        walRound.play(mutation, () -> burstProducer.send(TOPIC.partitionNames(), 1))) {
+                    WalRound.Place place = result.place();
+                    outcomeCounts.add(place.unit().kindOf(place.file()), name, result.outcome());
+                    progress.accept("all brokers: " + result.outcome() + ", " + name + " at " + place);
+                }
+                return name + " in the write-ahead logs of all brokers";
+            });
+        }
+
+        private boolean isHealthy() {
+            return outcomeCounts.healthy() == outcomeCounts.places() && unhealthyReplicas == 0;
         }
 
         /**
@@ -297,7 +292,7 @@ final class BitRotScenario implements SuiteScenario {
 
         private void report(int round, Damage damage, DamageOutcome damageOutcome, RepairWatcher repairWatcher)
                 throws IOException {
-            outcomeCounts.add(damage, damageOutcome);
+            outcomeCounts.add(damage.kind(), damage.mutation().toString(), damageOutcome);
             String message = "round " + round + ": " + damageOutcome + ", " + damage;
             progress.accept(message);
             if (!damageOutcome.isHealthy()) {

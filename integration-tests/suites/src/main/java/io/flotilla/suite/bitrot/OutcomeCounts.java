@@ -1,6 +1,5 @@
 package io.flotilla.suite.bitrot;
 
-import io.flotilla.chaos.fault.data.Damage;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.SortedMap;
@@ -11,8 +10,8 @@ import java.util.stream.Collectors;
 final class OutcomeCounts {
     private final SortedMap<String, SortedMap<DamageOutcome, Integer>> rows = new TreeMap<>();
 
-    void add(Damage damage, DamageOutcome damageOutcome) {
-        String row = String.format(Locale.ROOT, "%-32s %-9s", damage.kind(), damage.mutation());
+    void add(String kind, String mutation, DamageOutcome damageOutcome) {
+        String row = String.format(Locale.ROOT, "%-32s %-9s", kind, mutation);
         rows.computeIfAbsent(row, none -> new TreeMap<>()).merge(damageOutcome, 1, Integer::sum);
     }
 

@@ -80,14 +80,20 @@ final class RepairWatcher {
 
     /** Returns the outcome of a damage as of the last check. */
     DamageOutcome outcomeOf(Damage damage) throws IOException {
-        OptionalInt partition = damage.unit().partition();
+        DamageOutcome outcome = outcomeIn(damage.unit());
+        return outcome.isHealthy() ? outcomeOfHealthy(damage) : outcome;
+    }
+
+    /** Returns the outcome of a damage that may remain on disk, as of the last check. */
+    DamageOutcome outcomeIn(StorageUnit storageUnit) throws IOException {
+        OptionalInt partition = storageUnit.partition();
         State state = partition.isPresent()
                 ? states.getOrDefault(partition.getAsInt(), State.CLOSED)
                 : states.values().stream().max(State::compareTo).orElse(State.CLOSED);
         return switch (state) {
             case CLOSED -> DamageOutcome.STOPPED;
             case DIFFERENT -> DamageOutcome.UNNOTICED;
-            case SOUND -> outcomeOfHealthy(damage);
+            case SOUND -> evidence(storageUnit).isEmpty() ? DamageOutcome.PADDING : DamageOutcome.REPAIRED;
         };
     }
 

@@ -9,6 +9,7 @@ import io.flotilla.chaos.fault.FaultRegistry;
 import io.flotilla.chaos.fault.FaultSpec;
 import io.flotilla.chaos.fault.RoleResolver;
 import io.flotilla.chaos.fault.journal.Journal;
+import io.flotilla.chaos.fault.shim.Shim;
 import io.flotilla.chaos.inject.Failpoints;
 import io.flotilla.cluster.ClusterSettings;
 import io.flotilla.cluster.ProcessCluster;
@@ -167,6 +168,11 @@ public final class LocalBackend implements Backend {
     /** Returns the context that additional faults need. */
     public FaultContext site() {
         return faultContext;
+    }
+
+    /** @throws FaultException if the brokers run without it */
+    public Shim shim() {
+        return shim.require();
     }
 
     /** The processes themselves. */

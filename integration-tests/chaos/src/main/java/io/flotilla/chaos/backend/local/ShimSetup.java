@@ -1,6 +1,7 @@
 package io.flotilla.chaos.backend.local;
 
 import io.flotilla.chaos.fault.FaultContext;
+import io.flotilla.chaos.fault.FaultException;
 import io.flotilla.chaos.fault.FaultId;
 import io.flotilla.chaos.fault.FaultRegistry;
 import io.flotilla.chaos.fault.shim.Shim;
@@ -43,6 +44,10 @@ final class ShimSetup implements AutoCloseable {
         } catch (IOException impossible) {
             return new ShimSetup(Optional.empty(), String.valueOf(impossible.getMessage()));
         }
+    }
+
+    Shim require() {
+        return shim.orElseThrow(() -> new FaultException("reads and writes cannot be made to fail: " + reason));
     }
 
     void register(FaultRegistry registry, FaultContext faultContext) {

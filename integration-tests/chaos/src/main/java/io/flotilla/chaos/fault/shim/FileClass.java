@@ -43,6 +43,6 @@ enum FileClass {
 
     /** Returns the pattern for full paths under a data directory. */
     String pattern(Path data) {
-        return data.toString().replaceAll("([\\\\*?\\[])", "\\\\$1") + "/" + below;
+        return ShimRule.patternOf(data) + "/" + below;
     }
 }

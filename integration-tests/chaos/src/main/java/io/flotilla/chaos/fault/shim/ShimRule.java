@@ -1,5 +1,6 @@
 package io.flotilla.chaos.fault.shim;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 
@@ -48,7 +49,9 @@ record ShimRule(
         /** The wall clock is ahead by the value, in milliseconds; with a delay, only in every other such period. */
         JUMP,
         /** The wall clock has run at so many percent of its speed since the time that stands in the pattern's place. */
-        RATE
+        RATE,
+        /** A read fails with EIO if it touches the block that starts at the value. */
+        BLOCK
     }
 
     ShimRule {
@@ -63,6 +66,11 @@ record ShimRule(
     /** Creates a rule that affects every call of the kind. */
     static ShimRule always(Call call, Action action, long value, String pattern) {
         return new ShimRule(call, action, value, 1, Duration.ZERO, 0, pattern);
+    }
+
+    /** Returns the pattern that matches only this path. */
+    static String patternOf(Path path) {
+        return path.toString().replaceAll("([\\\\*?\\[])", "\\\\$1");
     }
 
     /** As the library reads it. */

@@ -14,7 +14,7 @@
 #include <unistd.h>
 
 static long fail(const struct rule *rule) {
-    errno = (int)rule->value;
+    errno = rule->action == BLOCK ? EIO : (int)rule->value;
     return -1;
 }
 
@@ -113,19 +113,19 @@ ssize_t pwritev(int fd, const struct iovec *parts, int count, off_t offset) {
 /* Reads. */
 
 ssize_t read(int fd, void *bytes, size_t count) {
-    const struct rule *rule = strike(READ, fd, NULL);
+    const struct rule *rule = strike_read(fd, -1, count);
     return rule ? fail(rule) : syscall(SYS_read, fd, bytes, count);
 }
 
 ssize_t pread64(int fd, void *bytes, size_t count, off64_t offset) {
-    const struct rule *rule = strike(READ, fd, NULL);
+    const struct rule *rule = strike_read(fd, offset, count);
     return rule ? fail(rule) : syscall(SYS_pread64, fd, bytes, count, offset);
 }
 
 ssize_t pread(int fd, void *bytes, size_t count, off_t offset) { return pread64(fd, bytes, count, offset); }
 
 ssize_t readv(int fd, const struct iovec *parts, int count) {
-    const struct rule *rule = strike(READ, fd, NULL);
+    const struct rule *rule = strike_read(fd, -1, total(parts, count));
     return rule ? fail(rule) : syscall(SYS_readv, fd, parts, count);
 }
 

@@ -18,7 +18,7 @@ enum { COUNTERS_BYTES = 4096, RULES_BYTES = 1 << 16 };
 
 static const char *const OP_NAMES[OPS] = {"sync",   "write",  "read", "open",  "create",
                                            "rename", "resize", "grow", "space", "clock"};
-static const char *const ACTION_NAMES[ACTIONS] = {"wait", "fail", "lie", "tear", "room", "jump", "rate"};
+static const char *const ACTION_NAMES[ACTIONS] = {"wait", "fail", "lie", "tear", "room", "jump", "rate", "block"};
 
 struct rules {
     uint64_t generation;
@@ -132,7 +132,13 @@ const struct rule *clock_rule(void) {
     return NULL;
 }
 
-const struct rule *strike(enum op op, int fd, const char *path) {
+static int touches(const struct rule *rule, int fd, int64_t offset, uint64_t bytes) {
+    if (rule->action != BLOCK) return 1;
+    if (offset < 0) offset = syscall(SYS_lseek, fd, 0L, SEEK_CUR);
+    return offset < rule->value + BLOCK_BYTES && offset + (int64_t)bytes > rule->value;
+}
+
+static const struct rule *strike_at(enum op op, int fd, const char *path, int64_t offset, uint64_t bytes) {
     const struct rules *rules = rules_for(op);
     if (!rules) return NULL;
     char name[PATH_MAX];
@@ -151,7 +157,7 @@ const struct rule *strike(enum op op, int fd, const char *path) {
     const struct rule *striking = NULL;
     for (int i = 0; i < rules->count && !striking; i++) {
         const struct rule *rule = &rules->rule[i];
-        if (rule->op == (int)op && fnmatch(rule->pattern, path, 0) == 0 &&
+        if (rule->op == (int)op && fnmatch(rule->pattern, path, 0) == 0 && touches(rule, fd, offset, bytes) &&
             (rule->probability >= 1 || draw() < rule->probability) && take_hit(rule)) {
             if (rule->delay_us) wait_us(rule->delay_us);
             if (rule->action != WAIT) striking = rule;
@@ -160,6 +166,10 @@ const struct rule *strike(enum op op, int fd, const char *path) {
     errno = saved;
     return striking;
 }
+
+const struct rule *strike(enum op op, int fd, const char *path) { return strike_at(op, fd, path, 0, 0); }
+
+const struct rule *strike_read(int fd, int64_t offset, uint64_t bytes) { return strike_at(READ, fd, NULL, offset, bytes); }
 
 __attribute__((constructor)) static void begin(void) {
     const char *folder = getenv("FLOTILLA_SHIM");

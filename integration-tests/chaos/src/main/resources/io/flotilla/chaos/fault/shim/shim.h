@@ -8,7 +8,8 @@
  *   action    wait: nothing else; fail: errno is value; lie: success and nothing done; tear: half of the bytes, down to a
  *             multiple of value, then SIGKILL; room: value KiB are free; jump: the wall clock is value ms ahead, with a
  *             delay only in every other period as long; rate: since the time in the pattern, in ms since 1970, the wall
- *             clock has run at value percent of its speed
+ *             clock has run at value percent of its speed; block: a read that touches the 4096 bytes from value fails
+ *             with EIO
  *   hits_max  0 for no limit
  *   pattern   of the whole path, as of fnmatch, where * matches slashes too
  */
@@ -19,9 +20,9 @@
 #include <limits.h>
 #include <stdint.h>
 
-enum { SLOTS = 64 };
+enum { SLOTS = 64, BLOCK_BYTES = 4096 };
 enum op { SYNC, WRITE, READ, OPEN, CREATE, RENAME, RESIZE, GROW, SPACE, CLOCK, OPS };
-enum action { WAIT, FAIL, LIE, TEAR, ROOM, JUMP, RATE, ACTIONS };
+enum action { WAIT, FAIL, LIE, TEAR, ROOM, JUMP, RATE, BLOCK, ACTIONS };
 
 struct rule {
     int slot, op, action;
@@ -34,6 +35,9 @@ struct rule {
 /* The rule that strikes a call for a file, after its delay; null if none does, or those that do only wait.
    The path is found by the descriptor if it is null. */
 const struct rule *strike(enum op op, int fd, const char *path);
+
+/* The same for a read of so many bytes; offset is -1 for the file's own. */
+const struct rule *strike_read(int fd, int64_t offset, uint64_t bytes);
 
 /* The newest rule for the clock; null if there is none. */
 const struct rule *clock_rule(void);

@@ -116,6 +116,21 @@ class ShimTest {
     }
 
     @Test
+    void shouldFailOnlyTheReadsOfAnUnreadableBlock() throws IOException {
+        assertThat(answerTo("append")).startsWith("ok");
+
+        try (var later = new UnreadableBlock(shim, ID, file, 10 * UnreadableBlock.BYTES)) {
+            assertThat(answerTo("read")).startsWith("ok");
+            assertThat(later.failedReads()).isZero();
+        }
+        try (var first = new UnreadableBlock(shim, ID, file, 0)) {
+            assertThat(answerTo("read")).contains("Input/output error");
+            assertThat(first.failedReads()).isEqualTo(1);
+        }
+        assertThat(answerTo("read")).startsWith("ok");
+    }
+
+    @Test
     void shouldDelay() throws IOException {
         int slot = control.add(new ShimRule(Call.SYNC, Action.WAIT, 0, 1, Duration.ofMillis(120), 0, logs()));
 
