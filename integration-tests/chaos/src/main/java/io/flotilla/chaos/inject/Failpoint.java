@@ -31,7 +31,9 @@ public enum Failpoint {
     /** A file was replaced, and its directory is not synced. */
     FOLDER_SYNC,
     /** An entry is applied, and its proposer has no response yet. */
-    REPLY;
+    REPLY,
+    /** Sideloaded entries are to be truncated, and that is not logged yet. */
+    SIDELOAD_TRUNCATE;
 
     /** Returns the name used in fault parameters, rules and counters, such as {@code raft-log-append}. */
     public String id() {

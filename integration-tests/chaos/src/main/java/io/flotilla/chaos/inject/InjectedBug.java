@@ -2,6 +2,7 @@ package io.flotilla.chaos.inject;
 
 import static io.flotilla.chaos.check.core.CheckId.C1;
 import static io.flotilla.chaos.check.core.CheckId.C10;
+import static io.flotilla.chaos.check.core.CheckId.C11;
 import static io.flotilla.chaos.check.core.CheckId.C12;
 import static io.flotilla.chaos.check.core.CheckId.C14;
 import static io.flotilla.chaos.check.core.CheckId.C15;
@@ -11,6 +12,7 @@ import static io.flotilla.chaos.check.core.CheckId.C19;
 import static io.flotilla.chaos.check.core.CheckId.C2;
 import static io.flotilla.chaos.check.core.CheckId.C21;
 import static io.flotilla.chaos.check.core.CheckId.C23;
+import static io.flotilla.chaos.check.core.CheckId.C3;
 import static io.flotilla.chaos.check.core.CheckId.C4;
 import static io.flotilla.chaos.check.core.CheckId.C5;
 import static io.flotilla.chaos.check.core.CheckId.C6;
@@ -46,7 +48,10 @@ public enum InjectedBug {
     P19("errors of the disk are swallowed", List.of("P19-raft-log"), Set.of(C1, C18, C21)),
     P20("a wiped broker comes back as the voter it was", List.of("P20-identity"), Set.of(C1, C23)),
     // Clean runs take the scenarios in this order, so a new bug goes last.
-    P15("compaction drops the newest record of a key", List.of("P15-newest"), Set.of(C14));
+    P15("compaction drops the newest record of a key", List.of("P15-newest"), Set.of(C14)),
+    P21("a pointer is acknowledged before its segment is synced", List.of("P21-sync"), Set.of(C1, C18, C21)),
+    P22("a segment is cut before the truncation is durable", List.of("P22-cut"), Set.of(C21)),
+    P23("records above the high watermark are served", List.of("P23-read"), Set.of(C3, C5, C11));
 
     private final String description;
 

@@ -1,8 +1,9 @@
 package io.flotilla.chaos.run;
 
+import io.flotilla.chaos.check.cluster.ProcessCheck;
 import java.util.List;
 
-/** Recognizes lines that a broker must never log, whatever fault is injected. */
+/** Recognizes lines that a broker must never log, except for those that {@link ProcessCheck} allows. */
 final class ForbiddenLogLines {
     private static final List<String> FORBIDDEN = List.of(
             "Exception in thread",
@@ -11,7 +12,8 @@ final class ForbiddenLogLines {
             "A fatal error has been detected by the Java Runtime Environment",
             "hs_err_pid",
             "gap between entries",
-            "Corruption: ");
+            "Corruption: ",
+            ProcessCheck.DAMAGED_ENTRY);
 
     private ForbiddenLogLines() {}
 

@@ -6,10 +6,12 @@ import static io.flotilla.chaos.fault.Target.Role.FOLLOWER;
 import static io.flotilla.chaos.fault.Target.Role.LEADER;
 
 import io.flotilla.chaos.fault.FaultId;
+import io.flotilla.chaos.inject.Failpoint;
 import io.flotilla.chaos.inject.InjectedBug;
 import io.flotilla.chaos.selftest.SelftestScenario.FaultTemplate;
 import io.flotilla.chaos.workload.CompactionWorkload;
 import java.time.Duration;
+import java.util.Map;
 
 /** The scenario in which each injected bug must be found. */
 final class SelftestScenarios {
@@ -23,6 +25,9 @@ final class SelftestScenarios {
 
     /** A segment holds the largest batch at least. */
     private static final String SMALL_MESSAGE = Integer.toString(48 << 10);
+
+    private static final Map<String, String> SIDELOADING_ALL =
+            Map.of("raft.log.wal.only", "true", "raft.log.sideload.bytes.min", "1");
 
     /** The recovery timeout. Members that detect their data loss stay closed, while correct ones serve much sooner. */
     private static final Duration DEAD = Duration.ofSeconds(15);
@@ -100,6 +105,24 @@ final class SelftestScenarios {
             case P20 ->
                 SelftestScenario.of(FaultTemplate.of(FaultId.WIPE, ANY, 0, 8_000))
                         .onBrokers(5);
+            case P21 ->
+                SelftestScenario.of(FaultTemplate.of(FaultId.POWER_LOSS, ALL, 0, 500))
+                        .with(SIDELOADING_ALL)
+                        .orDeadAfter(DEAD)
+                        .onDisks();
+            // A leader that was cut off returns, and crashes when it is about to truncate what it has logged alone.
+            case P22 ->
+                SelftestScenario.of(
+                                FaultTemplate.of(FaultId.PARTITION, LEADER, 0, 5_000),
+                                FaultTemplate.of(FaultId.FAILPOINT, ALL, 3_000, 6_000)
+                                        .with("point", Failpoint.SIDELOAD_TRUNCATE.id())
+                                        .with("action", "halt"))
+                        .with(SIDELOADING_ALL);
+            // Two episodes, since the producers' retries can put the same records at the same offsets.
+            case P23 ->
+                SelftestScenario.of(FaultTemplate.of(FaultId.PARTITION, LEADER, 0, 5_000))
+                        .with(SIDELOADING_ALL)
+                        .times(2);
         };
     }
 }

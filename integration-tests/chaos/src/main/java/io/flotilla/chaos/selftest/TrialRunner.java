@@ -10,6 +10,8 @@ import io.flotilla.chaos.check.Checker;
 import io.flotilla.chaos.check.core.CheckId;
 import io.flotilla.chaos.check.core.CheckerSettings;
 import io.flotilla.chaos.fault.FaultException;
+import io.flotilla.chaos.fault.FaultId;
+import io.flotilla.chaos.inject.Failpoints;
 import io.flotilla.chaos.inject.InjectedBug;
 import io.flotilla.chaos.port.ClientKind;
 import io.flotilla.chaos.run.ChaosRun;
@@ -21,6 +23,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -90,8 +93,10 @@ final class TrialRunner {
 
     private CheckReport runAndCheck() throws IOException {
         List<String> flags = new ArrayList<>(SHORT_LIVED);
+        Failpoints failpoints = new Failpoints(directory);
+        boolean usesFailpoints = scenario.faultIds().contains(FaultId.FAILPOINT);
         if (injected) {
-            flags.addAll(bug.jvmFlags(directory));
+            flags.addAll(usesFailpoints ? failpoints.jvmFlags(Optional.of(bug)) : bug.jvmFlags(directory));
         }
         LocalSettings settings = new LocalSettings(scenario.brokers(), directory, HEAP_MIB, scenario.overrides(), flags)
                 .enabling(scenario.faultIds())
@@ -100,6 +105,9 @@ final class TrialRunner {
                 ? NetnsBackend.open(new NetnsSettings(settings, LoopDisk.Kind.EXT4))
                 : LocalBackend.open(settings)) {
             SelftestFaults.register(bug, backend);
+            if (injected && usesFailpoints) { // the backend adds them only to brokers without an agent
+                failpoints.register(backend.registry(), backend.site());
+            }
             ChaosRun.run(
                     scenario.settings(Trial.name(bug, injected, seed), seed).with(client), backend, directory);
         }

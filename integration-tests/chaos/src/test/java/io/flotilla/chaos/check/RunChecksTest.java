@@ -5,6 +5,7 @@ import static io.flotilla.chaos.history.Outcome.INFO;
 import static io.flotilla.chaos.history.Outcome.OK;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.chaos.check.cluster.ProcessCheck;
 import io.flotilla.chaos.check.core.CheckId;
 import io.flotilla.chaos.check.core.CheckResult.Status;
 import io.flotilla.chaos.history.Event;
@@ -52,6 +53,16 @@ final class RunChecksTest {
                 .contains(CheckId.C21);
         assertThat(violatedWithRotOfNodeOne(
                         new Event.LogComplaint(HistoryBuilder.at(11), 1, "Exception in thread main")))
+                .contains(CheckId.C21);
+    }
+
+    @Test
+    void shouldExpectADamagedEntryOnlyWhereFilesWereDamagedBefore() {
+        String damaged = "entry 7 of group 1 cannot be read: bad CRC. " + ProcessCheck.DAMAGED_ENTRY;
+
+        assertThat(violatedWithRotOfNodeOne(new Event.LogComplaint(HistoryBuilder.at(11), 1, damaged)))
+                .doesNotContain(CheckId.C21);
+        assertThat(violatedWithRotOfNodeOne(new Event.LogComplaint(HistoryBuilder.at(11), 2, damaged)))
                 .contains(CheckId.C21);
     }
 

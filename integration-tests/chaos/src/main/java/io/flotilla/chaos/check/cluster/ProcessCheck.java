@@ -9,21 +9,36 @@ import io.flotilla.chaos.history.Event.LogComplaint;
 import io.flotilla.chaos.history.Event.NodeExited;
 import io.flotilla.chaos.history.Event.NodeStarted;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
 
 /**
  * Checks that brokers exit only when a fault explains it, and log no forbidden line (C21). After bit rot a broker may
- * log RocksDB's report of a corrupt index while it rebuilds the index.
+ * log RocksDB's report of a corrupt index while it rebuilds the index. It may report a damaged entry of its write-ahead log
+ * only after a fault that damages files; a crash or a power loss is none.
  */
 public final class ProcessCheck implements Check {
+    /** A part of the message about a damaged entry that was not committed. */
+    public static final String DAMAGED_ENTRY = "This member may have acknowledged it, so it must rejoin";
+
     private static final String BIT_ROT = "BIT_ROT";
-    private static final String CORRUPT_INDEX = "RocksDBException: Corruption: ";
+
+    /** The faults that explain a line, by a part of that line. */
+    private static final Map<String, Set<String>> EXPLANATIONS = Map.of(
+            "RocksDBException: Corruption: ",
+            Set.of(BIT_ROT),
+            DAMAGED_ENTRY,
+            Set.of(BIT_ROT, "LYING_DISK", "IO_ERROR"));
+
+    private record Report(String text, int node) {}
+
+    private record EpisodeFault(int episode, String fault) {}
 
     private final Violations violations;
-    private final Map<Integer, Long> rotNanosByEpisode = new HashMap<>();
-    private final Map<Integer, Long> rotNanosByNode = new HashMap<>();
-    private final Map<Integer, LogComplaint> firstCorruptIndex = new TreeMap<>();
+    private final Map<EpisodeFault, Long> beganNanos = new HashMap<>();
+    private final Map<Report, Long> explainedFromNanos = new HashMap<>();
+    private final Map<Report, LogComplaint> firstReports = new LinkedHashMap<>();
 
     public ProcessCheck(Violations violations) {
         this.violations = violations;
@@ -41,23 +56,34 @@ public final class ProcessCheck implements Check {
                         exited.nanos(),
                         "node " + exited.node() + " ended with code " + exited.code() + ", which nothing explains");
             }
-        } else if (event instanceof FaultStep step && step.fault().equals(BIT_ROT)) {
-            long beganNanos = rotNanosByEpisode.computeIfAbsent(step.episode(), episode -> step.nanos());
-            step.nodes().forEach(node -> rotNanosByNode.putIfAbsent(node, beganNanos));
+        } else if (event instanceof FaultStep step) {
+            EXPLANATIONS.forEach((text, faults) -> {
+                if (faults.contains(step.fault())) {
+                    explain(text, step);
+                }
+            });
         } else if (event instanceof LogComplaint complaint) {
-            if (complaint.line().contains(CORRUPT_INDEX)) {
-                firstCorruptIndex.putIfAbsent(complaint.node(), complaint); // the fault names its victim only later
-            } else {
-                report(complaint);
-            }
+            EXPLANATIONS.keySet().stream()
+                    .filter(complaint.line()::contains)
+                    .findAny()
+                    .ifPresentOrElse( // a fault names its victims only later
+                            text -> firstReports.putIfAbsent(new Report(text, complaint.node()), complaint),
+                            () -> report(complaint));
         }
+    }
+
+    private void explain(String text, FaultStep step) {
+        long began = beganNanos.computeIfAbsent(new EpisodeFault(step.episode(), step.fault()), first -> step.nanos());
+        step.nodes().forEach(node -> explainedFromNanos.merge(new Report(text, node), began, Math::min));
     }
 
     @Override
     public void end() {
-        firstCorruptIndex.values().stream()
-                .filter(complaint -> complaint.nanos() < rotNanosByNode.getOrDefault(complaint.node(), Long.MAX_VALUE))
-                .forEach(this::report);
+        firstReports.forEach((report, complaint) -> {
+            if (complaint.nanos() < explainedFromNanos.getOrDefault(report, Long.MAX_VALUE)) {
+                report(complaint);
+            }
+        });
     }
 
     private void report(LogComplaint complaint) {
