@@ -310,6 +310,28 @@ class WalClusterTest {
     }
 
     @Test
+    void shouldNotOpenWithADamagedSideloadedEntryThatItMayHaveAcknowledged() throws IOException {
+        appendLarge(0);
+        int leader = cluster.leader();
+        for (int node : NODES) {
+            if (node != leader) {
+                cluster.stop(node);
+            }
+        }
+        var unused = cluster.broker(leader).partition().append(ValidBatches.of(1_000, "alone".repeat(1_000)));
+        Path segment = cluster.replica(leader).resolve("00000000000000000000.log");
+        waiting().until(() -> textOf(segment).contains("alone"));
+        waiting().until(() -> !cluster.broker(leader).partition().leadership().isLeader());
+        cluster.stop(leader);
+        Files.writeString(segment, textOf(segment).replace("alone", "ALONE"), StandardCharsets.ISO_8859_1);
+
+        cluster.start(leader);
+
+        assertThat(cluster.broker(leader).raft().refusal(ID.groupId()))
+                .hasValueSatisfying(refusal -> assertThat(refusal).hasMessageContaining("must rejoin"));
+    }
+
+    @Test
     void shouldRecoverAPartitionFromTheSegmentsOfAReplicaWithoutALog() throws IOException {
         cluster.append(0, RECORDS);
         cluster.awaitEqual(RECORDS);
