@@ -41,7 +41,7 @@ public record HardState(GroupId group, long term, String votedFor, LogEntryProto
     }
 
     public HardState withConfiguration(LogEntryProto entry) {
-        return new HardState(group, term, votedFor, entry, marks);
+        return new HardState(group, term, votedFor, EntryCopies.of(entry), marks);
     }
 
     public HardState with(Mark mark, boolean set) {

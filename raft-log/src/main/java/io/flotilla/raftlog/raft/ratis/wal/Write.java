@@ -47,7 +47,7 @@ final class Write {
 
     /** Logs a pointer instead of the entry. */
     void pointTo(LogEntryProto pointer) {
-        payload = pointer;
+        payload = EntryCopies.of(pointer);
         record = recordOf(record.action(), record.member(), Kind.POINTER, pointer);
     }
 
