@@ -4,12 +4,14 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.flotilla.protocol.record.RecordBatch;
+import io.flotilla.raftlog.io.DirectIo;
 import io.flotilla.raftlog.io.DiskFile;
 import io.flotilla.raftlog.io.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,8 @@ public final class ExtentWriter {
     private final ByteBuffer header = ByteBuffer.allocate(StoredBatch.AFTER_LEADER_EPOCH);
     private @Nullable DiskFile unsynced;
     private long unsyncedBase;
+    private volatile boolean caching;
+    private @Nullable Boolean fitsBlocks;
 
     /** The segment whose name is known to be durable. */
     private long namedBase = -1;
@@ -32,52 +36,36 @@ public final class ExtentWriter {
         this.directory = directory;
     }
 
+    /** Sets whether the batches of later writes are likely to be read soon, and so belong in the page cache. */
+    public void setCaching(boolean caches) {
+        caching = caches;
+    }
+
     /** Writes batches into an existing segment. {@link #sync} must follow, also after a failure. */
     public Extent write(long segmentBase, int position, long baseOffset, int leaderEpoch, List<RecordBatch> batches)
             throws IOException {
-        Output output = new Output(fileOf(segmentBase), position);
-        long offset = baseOffset;
-        for (RecordBatch batch : batches) {
-            ByteBuffer bytes = batch.buffer();
-            output.put(StoredBatch.placedHeader(header, bytes, offset, leaderEpoch));
-            output.put(bytes.position(StoredBatch.AFTER_LEADER_EPOCH));
-            offset += batch.lastOffsetDelta() + 1L;
+        DiskFile file = fileOf(segmentBase);
+        try (ExtentOutput output = new ExtentOutput(file, openDirect(pathOf(segmentBase)), position)) {
+            long offset = baseOffset;
+            for (RecordBatch batch : batches) {
+                ByteBuffer bytes = batch.buffer();
+                output.put(StoredBatch.placedHeader(header, bytes, offset, leaderEpoch));
+                output.put(bytes.position(StoredBatch.AFTER_LEADER_EPOCH));
+                offset += batch.lastOffsetDelta() + 1L;
+            }
+            output.flush();
+            return new Extent(segmentBase, position, output.position() - position, baseOffset, offset, output.crc());
         }
-        output.flush();
-        StagingBuffers.release(output.staging);
-        return new Extent(
-                segmentBase, position, output.position - position, baseOffset, offset, (int) output.crc.getValue());
     }
 
-    private static final class Output {
-        final DiskFile file;
-        final ByteBuffer staging = StagingBuffers.borrow();
-        final CRC32C crc = new CRC32C();
-        int position;
-
-        Output(DiskFile file, int position) {
-            this.file = file;
-            this.position = position;
+    private Optional<DiskFile> openDirect(Path path) {
+        if (caching) {
+            return Optional.empty();
         }
-
-        void put(ByteBuffer bytes) throws IOException {
-            for (int from = bytes.position(); from < bytes.limit(); ) {
-                int count = Math.min(bytes.limit() - from, staging.remaining());
-                staging.put(bytes.slice(from, count));
-                from += count;
-                if (!staging.hasRemaining()) {
-                    flush();
-                }
-            }
+        if (fitsBlocks == null) {
+            fitsBlocks = DirectIo.fitsBlocksOf(path);
         }
-
-        void flush() throws IOException {
-            int count = staging.flip().remaining();
-            crc.update(staging.duplicate());
-            file.write(staging, position);
-            position += count;
-            staging.clear();
-        }
+        return fitsBlocks ? DirectIo.open(path) : Optional.empty();
     }
 
     private DiskFile fileOf(long segmentBase) throws IOException {

@@ -1,5 +1,6 @@
 package io.flotilla.raftlog.segment;
 
+import io.flotilla.raftlog.io.DirectIo;
 import java.nio.ByteBuffer;
 import java.util.Deque;
 import java.util.concurrent.LinkedBlockingDeque;
@@ -22,7 +23,7 @@ final class StagingBuffers {
     /** Returns an empty buffer. One that is not released, as after a failure, is garbage-collected. */
     static ByteBuffer borrow() {
         ByteBuffer free = FREE.pollFirst();
-        return free == null ? ByteBuffer.allocateDirect(BYTES) : free.clear();
+        return free == null ? DirectIo.allocate(BYTES) : free.clear();
     }
 
     static void release(ByteBuffer buffer) {

@@ -335,6 +335,7 @@ public final class PartitionStateMachine implements ReplicatedState {
 
     @Override
     public void leadershipChanged(Leadership leadership) {
+        sideloader.leadershipChanged(leadership);
         owner.leadershipChanged(leadership);
     }
 

@@ -3,6 +3,7 @@ package io.flotilla.raftlog.partition.state;
 import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.partition.entry.AppendEntry;
 import io.flotilla.raftlog.partition.entry.EntryFormat;
+import io.flotilla.raftlog.raft.Leadership;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.raft.Sideloader;
 import io.flotilla.raftlog.segment.Extent;
@@ -142,6 +143,11 @@ final class SegmentSideloader implements Sideloader {
     }
 
     // The state machine's calls.
+
+    /** Consumers mostly read from the leader, so a follower leaves the page cache to it. */
+    void leadershipChanged(Leadership leadership) {
+        writer.setCaching(leadership.isLeader());
+    }
 
     boolean isAttached() {
         return log != null;

@@ -2,6 +2,7 @@ package io.flotilla.raftlog.raft.ratis.wal;
 
 import static java.util.Objects.requireNonNull;
 
+import io.flotilla.raftlog.io.DirectIo;
 import io.flotilla.raftlog.io.DiskFullErrors;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -67,10 +68,7 @@ final class RoundWriter {
         this.last = end.summary();
         this.position = end.next();
         this.file = files.inUse().get(WalFiles.numberOf(position));
-        int bytes = geometry.roundBytesMax();
-        this.buffer = ByteBuffer.allocateDirect(bytes + WalFile.BLOCK_BYTES)
-                .alignedSlice(WalFile.BLOCK_BYTES)
-                .slice(0, bytes);
+        this.buffer = DirectIo.allocate(geometry.roundBytesMax());
     }
 
     /** Returns whether the current round and its file have space for a record. */

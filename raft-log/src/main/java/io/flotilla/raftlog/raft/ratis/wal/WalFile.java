@@ -4,7 +4,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import com.sun.nio.file.ExtendedOpenOption;
+import io.flotilla.raftlog.io.DirectIo;
 import io.flotilla.raftlog.io.DiskFile;
 import java.io.Closeable;
 import java.io.IOException;
@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * <p>Threading: one thread writes; any thread may read what is written.
  */
 final class WalFile implements Closeable {
-    static final int BLOCK_BYTES = 4096;
+    static final int BLOCK_BYTES = DirectIo.BLOCK_BYTES;
 
     private static final Logger LOG = LoggerFactory.getLogger(WalFile.class);
 
@@ -80,13 +80,7 @@ final class WalFile implements Closeable {
 
     private DiskFile direct() {
         if (direct == null) {
-            try {
-                direct = BLOCK_BYTES % Files.getFileStore(path).getBlockSize() == 0
-                        ? DiskFile.open(path, WRITE, ExtendedOpenOption.DIRECT)
-                        : file;
-            } catch (IOException | UnsupportedOperationException notHere) {
-                direct = file;
-            }
+            direct = DirectIo.fitsBlocksOf(path) ? DirectIo.open(path).orElse(file) : file;
         }
         return direct;
     }

@@ -1,0 +1,45 @@
+package io.flotilla.raftlog.io;
+
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import com.sun.nio.file.ExtendedOpenOption;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Writes that bypass the page cache, which saves allocating and filling its pages. Their position, length and memory
+ * address must be multiples of {@value #BLOCK_BYTES}. They still need a sync.
+ */
+public final class DirectIo {
+    public static final int BLOCK_BYTES = 4096;
+
+    private DirectIo() {}
+
+    /** Returns whether the blocks of a file's file system are small enough. This reads the table of mounts. */
+    public static boolean fitsBlocksOf(Path path) {
+        try {
+            return BLOCK_BYTES % Files.getFileStore(path).getBlockSize() == 0;
+        } catch (IOException | UnsupportedOperationException unknown) {
+            return false;
+        }
+    }
+
+    /** Opens an existing file for such writes; empty if that fails. The caller closes it. */
+    public static Optional<DiskFile> open(Path path) {
+        try {
+            return Optional.of(DiskFile.open(path, WRITE, ExtendedOpenOption.DIRECT));
+        } catch (IOException | UnsupportedOperationException notHere) {
+            return Optional.empty();
+        }
+    }
+
+    /** Allocates a buffer at a suitable address. */
+    public static ByteBuffer allocate(int bytes) {
+        return ByteBuffer.allocateDirect(bytes + BLOCK_BYTES)
+                .alignedSlice(BLOCK_BYTES)
+                .slice(0, bytes);
+    }
+}
