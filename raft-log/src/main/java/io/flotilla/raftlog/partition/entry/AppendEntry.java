@@ -35,7 +35,7 @@ public record AppendEntry(
         implements PartitionEntry {
     static final int ANY_SEQUENCE_BIT = Integer.MIN_VALUE;
     /** Returns views of the batches in the body, which starts at the buffer's position. */
-    static AppendEntry decode(EntryHeader header, ByteBuffer body) throws IOException {
+    static AppendEntry decode(EntryHeader header, ByteBuffer body, boolean checksCrcs) throws IOException {
         boolean hasBits = header.version() >= EntryHeader.ANY_SEQUENCE;
         BitSet anySequence = new BitSet(0);
         List<RecordBatch> batches = new ArrayList<>();
@@ -54,7 +54,9 @@ public record AppendEntry(
                     throw new IOException("entry has a batch of " + size + " bytes whose own header tells "
                             + batch.sizeInBytes() + " and last offset delta " + batch.lastOffsetDelta());
                 }
-                batch.checkCrc();
+                if (checksCrcs) {
+                    batch.checkCrc();
+                }
                 batches.add(batch);
                 body.position(body.position() + size);
             }

@@ -151,6 +151,15 @@ public final class EntryFormat {
      *     it is corrupt, or a newer release wrote it
      */
     public PartitionEntry decode(ByteBuffer entry) throws IOException {
+        return decode(entry, true);
+    }
+
+    /** Like {@link #decode}, but leaves checking the CRCs of an append's batches to whoever applies it. */
+    public PartitionEntry decodeUnchecked(ByteBuffer entry) throws IOException {
+        return decode(entry, false);
+    }
+
+    private PartitionEntry decode(ByteBuffer entry, boolean checksCrcs) throws IOException {
         ByteBuffer bytes = entry.slice();
         EntryHeader header = EntryHeader.decode(bytes);
         if (!header.topicId().equals(topicId) || header.partition() != partition) {
@@ -158,7 +167,7 @@ public final class EntryFormat {
                     + " in the log of " + topicId + "-" + partition);
         }
         return switch (header.kind()) {
-            case APPEND -> AppendEntry.decode(header, bytes);
+            case APPEND -> AppendEntry.decode(header, bytes, checksCrcs);
             case ADVANCE_LOG_START -> AdvanceLogStart.decode(header, bytes);
             case ROLL_SEGMENT -> RollSegment.decode(header, header.fieldsIn(bytes));
             case RESIZE_SEGMENTS -> ChangeSegmentSize.decode(header, header.fieldsIn(bytes));

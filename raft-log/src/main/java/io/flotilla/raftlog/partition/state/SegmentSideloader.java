@@ -60,7 +60,7 @@ final class SegmentSideloader implements Sideloader {
             LogPosition position, ByteBuffer entry, LongFunction<Optional<Stored>> preceding) throws IOException {
         End known = applied;
         Optional<End> start = known == null ? Optional.empty() : predict(known, position.index() - 1, preceding);
-        if (start.isEmpty() || !(format.decode(entry) instanceof AppendEntry append)) {
+        if (start.isEmpty() || !(format.decodeUnchecked(entry) instanceof AppendEntry append)) {
             return Optional.empty();
         }
         End at = start.get();
@@ -89,7 +89,7 @@ final class SegmentSideloader implements Sideloader {
                 from = new End(
                         index, extent.segmentBase(), extent.end(), extent.endOffset(), pointer.segmentBytesMax());
             } else if (content.hasRemaining()) {
-                if (!(format.decode(content) instanceof AppendEntry append)) {
+                if (!(format.decodeUnchecked(content) instanceof AppendEntry append)) {
                     return Optional.empty();
                 }
                 bytes += bytesOf(append);
