@@ -33,6 +33,8 @@ record BrokerHome(
         int internalPort,
         int httpPort,
         OptionalInt kafkaPort) {
+    static final String OWN_CLASS_PATH = System.getProperty("java.class.path");
+
     private static final String LOG_CONFIGURATION = "io/flotilla/cluster/broker-logback.xml";
     /** The system property with additional JVM flags for brokers, separated by spaces. */
     private static final String JVM_FLAGS = "flotilla.broker.jvm.flags";
@@ -94,11 +96,13 @@ record BrokerHome(
         Files.write(configFile(), lines, StandardCharsets.UTF_8);
     }
 
-    /** Returns the command that starts this broker as in production, with this JVM's class path. */
-    List<String> command(int heapMib) {
+    /** Returns the command that starts this broker as in production. */
+    List<String> command(int heapMib, String classPath) {
         List<String> command = new ArrayList<>(placement.launcher(id));
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(classArchive());
+        if (classPath.equals(OWN_CLASS_PATH)) {
+            command.addAll(classArchive());
+        }
         command.addAll(words(JVM_FLAGS));
         if (encrypts()) { // as in the flotilla script: only C2 uses the processor's AES instructions
             command.add("-XX:TieredStopAtLevel=4");
@@ -113,7 +117,7 @@ record BrokerHome(
                 "-Dlogback.configurationFile=" + LOG_CONFIGURATION,
                 "-D" + ELECTIONS_LEVEL + "=" + System.getProperty(ELECTIONS_LEVEL, "WARN"),
                 "-cp",
-                System.getProperty("java.class.path"),
+                classPath,
                 MAIN_CLASS,
                 "start",
                 "--config",

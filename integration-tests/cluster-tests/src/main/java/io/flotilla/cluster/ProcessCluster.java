@@ -36,6 +36,7 @@ public final class ProcessCluster implements Brokers, AutoCloseable {
     private final ClusterSettings settings;
     private final SortedMap<Integer, BrokerHome> homes;
     private final Map<Integer, BrokerProcess> processes = new ConcurrentHashMap<>();
+    private final Map<Integer, String> classPaths = new ConcurrentHashMap<>();
     private final Set<Integer> paused = ConcurrentHashMap.newKeySet();
     private final List<String> unexpectedExits = new CopyOnWriteArrayList<>();
     private final Thread killer = new Thread(this::killAll, "kill-brokers");
@@ -176,6 +177,16 @@ public final class ProcessCluster implements Brokers, AutoCloseable {
         return process(id).pid();
     }
 
+    /** Makes a broker run another release from its next start on. */
+    public void useRelease(int id, String classPath) {
+        classPaths.put(id, classPath);
+    }
+
+    /** Makes a broker run this JVM's classes from its next start on, as it does by default. */
+    public void useOwnRelease(int id) {
+        classPaths.remove(id);
+    }
+
     /** Starts all brokers that do not run, and waits until they are ready. */
     public void startAll() {
         List<Integer> stopped =
@@ -197,7 +208,8 @@ public final class ProcessCluster implements Brokers, AutoCloseable {
             throw new IllegalStateException("broker " + id + " runs already (pid " + pid(id) + ")");
         }
         noteUnexpectedExit(processes.get(id));
-        processes.put(id, BrokerProcess.start(id, home(id).command(settings.heapMib()), log(id)));
+        String classPath = classPaths.getOrDefault(id, BrokerHome.OWN_CLASS_PATH);
+        processes.put(id, BrokerProcess.start(id, home(id).command(settings.heapMib(), classPath), log(id)));
     }
 
     /**

@@ -20,7 +20,8 @@ public final class BulkProducer {
     private BulkProducer() {}
 
     /**
-     * Returns once at least so many bytes are acknowledged. Nobody else may send meanwhile.
+     * Returns once at least so many bytes are acknowledged. If others send meanwhile, a failed record may
+     * show only in the history.
      *
      * @throws IllegalStateException if a record is not acknowledged
      */

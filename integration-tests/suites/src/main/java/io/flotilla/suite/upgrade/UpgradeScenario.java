@@ -1,0 +1,138 @@
+package io.flotilla.suite.upgrade;
+
+import io.flotilla.chaos.backend.local.LocalBackend;
+import io.flotilla.chaos.backend.local.LocalSettings;
+import io.flotilla.chaos.history.PartitionName;
+import io.flotilla.chaos.run.ScenarioContext;
+import io.flotilla.chaos.workload.BulkProducer;
+import io.flotilla.chaos.workload.Topic;
+import io.flotilla.chaos.workload.WorkloadSettings;
+import io.flotilla.cluster.Awaiting;
+import io.flotilla.cluster.CatchUpWatcher;
+import io.flotilla.cluster.ProcessCluster;
+import io.flotilla.suite.scenario.LosslessScenario;
+import io.flotilla.suite.scenario.ProgressLog;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+
+/**
+ * Upgrades one broker after a graceful stop and two after a crash. While the releases are mixed, a broker of each is away
+ * until it has to fetch files from the other.
+ */
+final class UpgradeScenario extends LosslessScenario {
+    private static final Topic TOPIC = new Topic("upgrade", 3, 3, Map.of("segment.bytes", "16777216"));
+    private static final PartitionName BUSY = new PartitionName(TOPIC.name(), 0);
+
+    /** Enough for either release to purge its Raft log. */
+    private static final long OUTAGE_BYTES = 96 << 20;
+
+    /** Sent at full speed after each step, so that entries are large enough to be sideloaded. */
+    private static final long BURST_BYTES = 8 << 20;
+
+    /** Raft logs are purged early. */
+    private static final Map<String, String> SETTINGS = Map.of("raft.log.kept.bytes.max", "0");
+
+    /** The number of acknowledgements that shows that the cluster is serving. */
+    private static final int PROGRESS_RECORDS = 300;
+
+    private final String releaseClassPath;
+    private final ProgressLog progressLog = new ProgressLog("upgrade");
+    private long acknowledged;
+
+    UpgradeScenario(String releaseClassPath) {
+        this.releaseClassPath = releaseClassPath;
+    }
+
+    @Override
+    public LocalBackend open(LocalSettings usual) throws IOException {
+        LocalBackend backend = LocalBackend.open(usual.with(SETTINGS), 0);
+        try {
+            ProcessCluster cluster = backend.cluster();
+            cluster.brokerIds().forEach(id -> cluster.useRelease(id, releaseClassPath));
+            cluster.startAll();
+            return backend;
+        } catch (RuntimeException failure) {
+            backend.close();
+            throw failure;
+        }
+    }
+
+    @Override
+    public List<Topic> topics() {
+        return List.of(TOPIC);
+    }
+
+    @Override
+    public WorkloadSettings workloadSettings(long seed) {
+        return steady(seed, 200, 2, 64 << 10);
+    }
+
+    @Override
+    protected void run(ScenarioContext context, ProcessCluster cluster) throws IOException {
+        awaitInSync(context, cluster, "all brokers run the earlier release");
+        restart(context, cluster, 1, "stopped and upgraded", () -> {
+            cluster.stop(1);
+            cluster.useOwnRelease(1);
+        });
+        restart(context, cluster, 1, "back after a long outage", () -> stayAway(context, cluster, 1));
+        restart(context, cluster, 2, "killed and upgraded", () -> killAndUpgrade(cluster, 2));
+        restart(context, cluster, 3, "back after a long outage", () -> stayAway(context, cluster, 3));
+        restart(context, cluster, 3, "killed and upgraded", () -> killAndUpgrade(cluster, 3));
+        cluster.client().admin().upgradeCluster(OptionalInt.empty());
+        context.during("all killed", cluster.brokerIds(), () -> {
+            cluster.killAll9();
+            cluster.startAll();
+            return "all started again";
+        });
+        awaitInSync(context, cluster, "all brokers were killed at the newest feature level");
+        acknowledged = context.acknowledged();
+    }
+
+    private static void killAndUpgrade(ProcessCluster cluster, int broker) {
+        cluster.kill9(broker);
+        cluster.useOwnRelease(broker);
+    }
+
+    private static void stayAway(ScenarioContext context, ProcessCluster cluster, int broker) {
+        List<Integer> others =
+                cluster.brokerIds().stream().filter(id -> id != broker).toList();
+        long before = purgeNotices(cluster, others);
+        cluster.kill9(broker);
+        BulkProducer.append(context.workloadContext(), BUSY, OUTAGE_BYTES);
+        Awaiting.until(
+                TIMEOUT,
+                "a leader to purge entries that broker " + broker + " lacks",
+                () -> purgeNotices(cluster, others) > before,
+                () -> "no such line in the logs of brokers " + others);
+    }
+
+    private static long purgeNotices(ProcessCluster cluster, List<Integer> brokers) {
+        return brokers.stream()
+                .mapToLong(
+                        id -> cluster.log(id).linesWith("to catch up by files").size())
+                .sum();
+    }
+
+    private void restart(ScenarioContext context, ProcessCluster cluster, int broker, String how, Runnable stop)
+            throws IOException {
+        context.during("restart", List.of(broker), () -> {
+            stop.run();
+            cluster.start(broker);
+            return how;
+        });
+        awaitInSync(context, cluster, "broker " + broker + " is " + how);
+    }
+
+    private void awaitInSync(ScenarioContext context, ProcessCluster cluster, String event) {
+        BulkProducer.append(context.workloadContext(), BUSY, BURST_BYTES);
+        context.awaitAcknowledged(PROGRESS_RECORDS, TIMEOUT);
+        CatchUpWatcher.await(cluster, TOPIC.name(), TIMEOUT);
+        progressLog.print(event + ", " + context.acknowledged() + " records acknowledged");
+    }
+
+    long acknowledged() {
+        return acknowledged;
+    }
+}
