@@ -118,7 +118,7 @@ final class WalRound {
 
     private Optional<UnreadableBlock> damage(Place place, Mutation mutation) throws IOException {
         if (mutation == Mutation.UNREADABLE) {
-            long block = place.position() - place.position() % UnreadableBlock.BYTES;
+            int block = place.position() - place.position() % UnreadableBlock.BYTES;
             return Optional.of(new UnreadableBlock(backend.shim(), place.broker(), place.file(), block));
         }
         try (RandomAccessFile file = new RandomAccessFile(place.file().toFile(), "rwd")) {
