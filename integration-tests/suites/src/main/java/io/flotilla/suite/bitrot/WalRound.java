@@ -18,7 +18,7 @@ import java.util.TreeMap;
 
 /**
  * Restarts all brokers at once, each with damage at its own place in a file of its write-ahead log, and in one copy of its
- * manifest. Such damage may stay on disk until its file is reused, so only the state of the replicas is judged.
+ * manifest. Such damage may stay on disk until its file is reused, so only the state of the replicas counts.
  */
 final class WalRound {
     private static final List<String> PREFIXES = List.of("log_", "manifest-");
@@ -85,7 +85,7 @@ final class WalRound {
         } finally {
             blocks.forEach(UnreadableBlock::close);
         }
-        return judge(places, watchers);
+        return check(places, watchers);
     }
 
     private List<Place> draw() throws IOException {
@@ -130,7 +130,7 @@ final class WalRound {
         return Optional.empty();
     }
 
-    private static List<Result> judge(List<Place> places, Map<Integer, RepairWatcher> watchers) throws IOException {
+    private static List<Result> check(List<Place> places, Map<Integer, RepairWatcher> watchers) throws IOException {
         List<Result> results = new ArrayList<>();
         for (Map.Entry<Integer, RepairWatcher> broker : watchers.entrySet()) {
             for (Place place : places) {
