@@ -53,7 +53,7 @@ final class GroupStateMachine extends BaseStateMachine implements HostedStateMac
 
     /** Receives the group's events. It must not block or call Ratis or the state. */
     interface Observer extends EntryLog.Owner {
-        /** Ratis has created the member's division. Called before any other method. */
+        /** Ratis has created the member's division. Called before it reports anything else. */
         void opening(RaftServer.Division division);
 
         void applied(LogPosition position, int bytes);
@@ -72,6 +72,9 @@ final class GroupStateMachine extends BaseStateMachine implements HostedStateMac
         /** The member's log or vote could not be made durable, so it must stop. May be called several times. */
         @Override
         void logFailed(IOException failure);
+
+        /** Ratis could not start the member. May precede {@link #opening}. */
+        void startFailed(Exception failure);
 
         /** The state is closed. No other call follows. */
         void closed(@Nullable IOException failure);
@@ -375,15 +378,17 @@ final class GroupStateMachine extends BaseStateMachine implements HostedStateMac
         observer.closed(failed);
     }
 
-    /** Closes the files of a group that failed to start, which Ratis leaves open. */
-    void abandon() throws IOException {
-        RaftStorage opened = storage;
-        try {
+    /**
+     * Closes the files of a group that failed to start, which Ratis leaves open.
+     *
+     * @param cause why it did not start; receives a failure to close as a suppressed exception
+     */
+    void abandon(Exception cause) {
+        observer.startFailed(cause);
+        try (RaftStorage opened = storage) {
             close();
-        } finally {
-            if (opened != null) {
-                opened.close();
-            }
+        } catch (IOException | RuntimeException failure) {
+            cause.addSuppressed(failure);
         }
     }
 }

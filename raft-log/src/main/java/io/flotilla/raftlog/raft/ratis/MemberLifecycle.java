@@ -72,6 +72,11 @@ final class MemberLifecycle {
         }
     }
 
+    /** Records why the member did not start. Ratis's part of it is then incomplete, and cannot be asked. */
+    void startFailed(Exception failure) {
+        cause.compareAndSet(null, failure);
+    }
+
     boolean hasFailed() {
         return cause.get() != null;
     }
@@ -147,7 +152,9 @@ final class MemberLifecycle {
 
     /** Notifies the state machine, once, why the member has stopped unexpectedly. */
     void reportFailure() {
-        cause.compareAndSet(null, StopReasons.ofRatis(id, requireDivision()));
+        if (cause.get() == null) {
+            cause.compareAndSet(null, StopReasons.ofRatis(id, requireDivision()));
+        }
         if (failureReported.compareAndSet(false, true)) {
             Throwable reported = Objects.requireNonNull(cause.get());
             run(threads.notifications(), () -> state.failed(reported));

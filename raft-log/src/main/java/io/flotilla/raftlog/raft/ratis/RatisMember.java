@@ -206,6 +206,11 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
     }
 
     @Override
+    public void startFailed(Exception failure) {
+        lifecycle.startFailed(failure);
+    }
+
+    @Override
     public void logFailed(IOException failure) {
         lifecycle.logFailed(failure);
     }

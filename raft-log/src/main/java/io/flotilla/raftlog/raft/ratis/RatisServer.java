@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.conf.Parameters;
-import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -49,7 +48,7 @@ final class RatisServer {
 
     private final RaftServer server;
     private final ReadIndexTracker readIndexTracker;
-    private final RaftProperties properties;
+    private final HostProperties properties;
     private final Map<RaftGroupId, StateMachine> starting;
 
     /** The stops that a caller has not yet seen complete. */
@@ -57,7 +56,7 @@ final class RatisServer {
 
     private RatisServer(
             RaftServer server,
-            RaftProperties properties,
+            HostProperties properties,
             Map<RaftGroupId, StateMachine> starting,
             ReadIndexTracker tracker) {
         this.server = server;
@@ -149,10 +148,9 @@ final class RatisServer {
         }
     }
 
-    /** Sets the election timeout of members that have not seen a leader. Ratis reads it for each new timeout. */
+    /** Sets the election timeout of members that have not seen a leader. */
     void setFirstElectionTimeout(Duration min, Duration max) {
-        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, RatisProfile.time(min));
-        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, RatisProfile.time(max));
+        properties.setFirstElectionTimeout(RatisProfile.time(min), RatisProfile.time(max));
     }
 
     /**
@@ -171,7 +169,7 @@ final class RatisServer {
                 throw new IOException("group " + id + " did not start", reply.getException());
             }
         } catch (IOException | RuntimeException failure) {
-            stateMachine.abandon();
+            stateMachine.abandon(failure);
             throw failure;
         } finally {
             starting.remove(group);

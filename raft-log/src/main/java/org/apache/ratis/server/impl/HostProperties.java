@@ -11,8 +11,9 @@ import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.RaftServerConfigKeys.Rpc;
 import org.apache.ratis.statemachine.StateMachine;
+import org.apache.ratis.util.TimeDuration;
 
 /**
  * Ratis's properties, extended with the resources that a server's members share. The properties are the only object
@@ -25,6 +26,14 @@ public final class HostProperties extends RaftProperties {
     private final ElectionLimiter elections;
     private final Map<RaftGroupId, StateMachine> starting = new ConcurrentHashMap<>();
 
+    private record Range(TimeDuration min, TimeDuration max) {}
+
+    private volatile Range firstElectionTimeout;
+
+    /** The range whose minimum the thread read last. */
+    @SuppressWarnings("ThreadLocalUsage") // a process may have several hosts
+    private final ThreadLocal<Range> firstElectionTimeoutRead = ThreadLocal.withInitial(this::firstElectionTimeout);
+
     /**
      * @param threads runs the members' tasks, which may block
      * @param timer only schedules work on those threads
@@ -35,9 +44,9 @@ public final class HostProperties extends RaftProperties {
         this.executor = new SerialTaskExecutor(threads);
         this.timer = timer;
         this.elections = new ElectionLimiter(
-                RaftServerConfigKeys.Rpc.timeoutMin(settings).toLong(TimeUnit.NANOSECONDS),
-                System::nanoTime,
-                this::schedule);
+                Rpc.timeoutMin(settings).toLong(TimeUnit.NANOSECONDS), System::nanoTime, this::schedule);
+        this.firstElectionTimeout =
+                new Range(Rpc.firstElectionTimeoutMin(settings), Rpc.firstElectionTimeoutMax(settings));
     }
 
     public static HostProperties of(RaftServer server) {
@@ -53,6 +62,33 @@ public final class HostProperties extends RaftProperties {
      */
     public Map<RaftGroupId, StateMachine> starting() {
         return starting;
+    }
+
+    /** Sets the election timeout of members that have not seen a leader. Ratis reads it for each new timeout. */
+    public void setFirstElectionTimeout(TimeDuration min, TimeDuration max) {
+        firstElectionTimeout = new Range(min, max);
+    }
+
+    private Range firstElectionTimeout() {
+        return firstElectionTimeout;
+    }
+
+    /**
+     * Ratis reads the first election timeout's minimum and then its maximum, without a lock, and throws if the maximum
+     * is lower. So a thread gets the maximum that belongs to its minimum, even if the range has changed since.
+     */
+    @Override
+    public TimeDuration getTimeDuration(String name, TimeDuration defaultValue, TimeUnit defaultUnit) {
+        return switch (name) {
+            case Rpc.FIRST_ELECTION_TIMEOUT_MIN_KEY -> {
+                Range range = firstElectionTimeout;
+                firstElectionTimeoutRead.set(range);
+                yield range.min();
+            }
+            case Rpc.FIRST_ELECTION_TIMEOUT_MAX_KEY ->
+                firstElectionTimeoutRead.get().max();
+            default -> super.getTimeDuration(name, defaultValue, defaultUnit);
+        };
     }
 
     Executor threads() {

@@ -89,6 +89,29 @@ class MemberLifecycleTest {
     }
 
     @Test
+    void shouldReportWhyRatisCouldNotStartAMember() throws IOException {
+        try (Hosts hosts = Hosts.start(1, directory)) {
+            hosts.create(GROUP);
+            hosts.awaitLeader(GROUP);
+            hosts.propose(1, GROUP, "a");
+            hosts.host(1).suspend(GROUP);
+            Path lock = hosts.logDirectory(1, GROUP).resolveSibling("in_use.lock");
+            Files.deleteIfExists(lock);
+            Files.createDirectory(lock);
+
+            assertThatThrownBy(() -> hosts.host(1).resume(GROUP))
+                    .isInstanceOf(IOException.class)
+                    .hasStackTraceContaining("in_use.lock")
+                    .hasNoSuppressedExceptions();
+
+            Files.delete(lock);
+            hosts.host(1).resume(GROUP);
+            hosts.awaitLeader(GROUP);
+            assertThat(hosts.propose(1, GROUP, "b")).isEqualTo("1");
+        }
+    }
+
+    @Test
     void shouldWaitAgainForAMemberThatDidNotStopInTime() throws IOException {
         try (Hosts hosts = Hosts.start(1, directory, settings -> settings.withWork(4, Duration.ofSeconds(4)))) {
             hosts.create(GROUP);
