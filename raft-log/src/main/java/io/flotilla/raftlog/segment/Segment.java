@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
@@ -24,7 +23,8 @@ final class Segment implements AutoCloseable {
     /** Later than every timestamp, so that including another one changes nothing. */
     private static final long TIME_NOT_KNOWN = Long.MAX_VALUE;
 
-    private static final Pattern NAME = Pattern.compile("(\\d{20})\\.log");
+    private static final int NAME_DIGITS = 20;
+    private static final Pattern NAME = Pattern.compile("(\\d{" + NAME_DIGITS + "})\\.log");
 
     private final long baseOffset;
     private final Path path;
@@ -47,7 +47,8 @@ final class Segment implements AutoCloseable {
     }
 
     static String nameOf(long baseOffset) {
-        return String.format(Locale.ROOT, "%020d.log", baseOffset);
+        String digits = Long.toString(baseOffset); // String.format is too slow to call for each write
+        return "0".repeat(NAME_DIGITS - digits.length()) + digits + ".log";
     }
 
     /** The base offset in a segment's file name; empty for other files. */
