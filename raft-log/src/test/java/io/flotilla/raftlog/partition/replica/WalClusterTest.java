@@ -4,6 +4,10 @@ import static io.flotilla.raftlog.partition.replica.StorageCluster.ID;
 import static io.flotilla.raftlog.partition.replica.StorageCluster.waiting;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.flotilla.protocol.record.BatchBuilder;
 import io.flotilla.protocol.record.Compression;
 import io.flotilla.raftlog.io.DurableFiles;
@@ -29,6 +33,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** Three replicas whose only Raft log is the write-ahead log. Batches of 4 KB and more are sideloaded. */
 class WalClusterTest {
@@ -82,6 +87,25 @@ class WalClusterTest {
         for (Path file : walFiles(cluster.leader())) {
             assertThat(textOf(file)).doesNotContain("large 0", "large 2");
         }
+    }
+
+    @Test
+    void shouldStopOnlyTheReplicaThatCannotOpenItsSegmentAndReopenItLater() throws IOException {
+        appendLarge(0);
+        cluster.awaitEqual(1);
+        int follower = cluster.follower();
+        Partition failing = cluster.broker(follower).partition();
+        Path segment = cluster.replica(follower).resolve("00000000000000000000.log");
+        Path aside = Files.move(segment, cluster.data(follower).resolve("aside"));
+
+        appendLarge(1);
+
+        waiting().until(() -> failing.failure().isPresent());
+        assertThat(failing.failure().orElseThrow()).hasStackTraceContaining(segment.toString());
+        cluster.stop(follower);
+        Files.move(aside, segment);
+        cluster.start(follower);
+        assertEqualSegments(2);
     }
 
     @Test
@@ -177,7 +201,7 @@ class WalClusterTest {
     }
 
     @Test
-    void shouldFetchOnlyTheMissingSuffixAndLeaveItsOwnFilesInPlace() throws IOException {
+    void shouldFetchOnlyTheMissingSuffixAndKeepItsOwnFilesAndIndex() throws IOException {
         cluster.append(0, 2 * RECORDS); // more than a segment
         cluster.awaitEqual(2 * RECORDS);
         int away = cluster.follower();
@@ -192,10 +216,21 @@ class WalClusterTest {
                 throw new IOException("the fetch must resume within the suffix");
             }
         });
+        Logger recovery = (Logger) LoggerFactory.getLogger("io.flotilla.raftlog.segment.SegmentRecovery");
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.start();
+        recovery.setLevel(Level.INFO);
+        recovery.addAppender(lines);
 
-        cluster.start(away);
+        try {
+            cluster.start(away);
+            assertEqualSegments(7 * RECORDS);
+        } finally {
+            recovery.detachAppender(lines);
+            recovery.setLevel(null);
+        }
 
-        assertEqualSegments(7 * RECORDS);
+        assertThat(lines.list).noneMatch(line -> line.getMessage().startsWith("rebuilt index"));
         assertThat(reads).hasValueGreaterThan(3);
         assertThat(fileKeys(away)).containsAllEntriesOf(before);
     }
