@@ -1,7 +1,7 @@
 package io.flotilla.raftlog.raft.ratis.net;
 
 import io.flotilla.raftlog.background.Backoff;
-import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.PooledByteBufAllocator;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -80,7 +80,8 @@ final class PeerLane {
     }
 
     private boolean offer(Connection connection, Message message) {
-        return connection.offer(MessageCodec.encode(message, ByteBufAllocator.DEFAULT), queuedBytesMax);
+        // The default allocator does not pool frames above 1 MiB.
+        return connection.offer(MessageCodec.encode(message, PooledByteBufAllocator.DEFAULT), queuedBytesMax);
     }
 
     /** @return the connection that this one replaces, which the caller closes */
