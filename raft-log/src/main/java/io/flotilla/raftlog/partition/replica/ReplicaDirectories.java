@@ -49,7 +49,7 @@ final class ReplicaDirectories {
         DurableFiles.createDirectory(root);
         ReplicaDirectories directories = new ReplicaDirectories(root);
         for (PartitionId id : directories.replicas()) {
-            if (Files.exists(directories.of(id).resolve(DELETED_MARK)) || directories.isUnfinished(id)) {
+            if (directories.isDeleted(id) || directories.isUnfinished(id)) {
                 directories.delete(id);
                 log.info("cleared away what a crash left of a replica partition={}", id);
             }
@@ -86,8 +86,11 @@ final class ReplicaDirectories {
                 : Optional.empty();
     }
 
-    /** Creates the directory of a replica that has applied nothing. */
+    /** Creates the directory of a replica that has applied nothing, after finishing a deletion that has failed. */
     void create(PartitionId id, int incarnation, PartitionSettings settings) throws IOException {
+        if (isDeleted(id)) {
+            delete(id);
+        }
         DurableFiles.createDirectory(of(id));
         IncarnationMarker.joining(incarnation).write(of(id)); // before the checkpoint makes it a replica
         CheckpointFile.write(of(id), Checkpoint.initial(id, settings));
@@ -119,6 +122,10 @@ final class ReplicaDirectories {
         }
     }
 
+    private boolean isDeleted(PartitionId id) {
+        return Files.exists(of(id).resolve(DELETED_MARK));
+    }
+
     /** Marks the replica as deleted; its files are removed later. */
     void markDeleted(PartitionId id) throws IOException {
         DurableFiles.replace(of(id).resolve(DELETED_MARK), ByteBuffer.allocate(0));
@@ -129,7 +136,7 @@ final class ReplicaDirectories {
      * a replica.
      */
     void delete(PartitionId id) throws IOException {
-        if (!Files.exists(of(id).resolve(DELETED_MARK))) {
+        if (!isDeleted(id)) {
             markDeleted(id);
         }
         for (Path file : filesOf(id)) {

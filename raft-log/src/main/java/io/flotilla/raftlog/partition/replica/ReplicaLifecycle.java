@@ -214,6 +214,11 @@ final class ReplicaLifecycle implements AutoCloseable {
                     join(replica, host.create(replica.groupId(), peers));
                 } catch (DamagedMember forgotten) { // the replica's directory was lost, but it had joined its group
                     replica.failed(forgotten);
+                } catch (IOException | RuntimeException failure) {
+                    if (host.group(replica.groupId()).isEmpty() && !hadGroup(id)) {
+                        replicas.remove(id); // it has no member to reopen, so the next call must start over
+                    }
+                    throw failure;
                 }
             }
             return replica;
@@ -266,9 +271,9 @@ final class ReplicaLifecycle implements AutoCloseable {
             host.suspend(replica.groupId()); // closes the remains of a failed member
             replica.clearFailure();
             try {
-                replica.attach(host.resume(replica.groupId()));
+                join(replica, host.resume(replica.groupId()));
                 log.info("reopened replica partition={}", id);
-            } catch (IOException untrusted) {
+            } catch (IOException | RuntimeException untrusted) {
                 replica.failed(untrusted);
                 repairs.refused(id, untrusted);
                 throw untrusted;

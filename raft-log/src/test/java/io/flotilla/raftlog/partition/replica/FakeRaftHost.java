@@ -107,7 +107,9 @@ public final class FakeRaftHost implements RaftHost {
     @Override
     public ReplicatedGroup create(GroupId id, List<Peer> peers) throws IOException {
         if (refusing) {
-            throw new IOException("this host was told to refuse");
+            IOException failure = new IOException("this host was told to refuse");
+            factory.stateOf(id).orElseThrow().failed(failure); // as a member does that Ratis could not start
+            throw failure;
         }
         Optional<IOException> refusal = refusal(id);
         if (refusal.isPresent()) {

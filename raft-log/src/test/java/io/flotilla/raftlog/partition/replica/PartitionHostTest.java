@@ -562,6 +562,31 @@ class PartitionHostTest {
     }
 
     @Test
+    void shouldWriteTheJoinedMarkerWhenReopeningAReplicaThatFailedWithoutIt() throws IOException {
+        assertThat(host.create(ID, SETTINGS, List.of()).failure()).isEmpty();
+        Path joined = data.resolve("partitions").resolve(ID.toString()).resolve("joined");
+        Files.delete(joined);
+        host.pause(ID, new IOException("No space left on device"));
+
+        host.reopen(ID);
+
+        assertThat(joined).exists();
+    }
+
+    @Test
+    void shouldKeepAReplicaThatIsCreatedWhereADeletionHasFailed() throws IOException {
+        Path directory = Files.createDirectory(data.resolve("partitions").resolve(ID.toString()));
+        Files.createFile(directory.resolve("deleted"));
+        AppendResult unused = host.create(ID, SETTINGS, List.of())
+                .append(ValidBatches.of(1_000, "a"))
+                .join();
+
+        restart();
+
+        assertThat(valuesOf(partition(), 0)).containsExactly("a");
+    }
+
+    @Test
     void shouldNotStartEmptyAfterItHasJoinedItsGroup() throws IOException {
         assertThat(host.create(ID, SETTINGS, List.of()).highWatermark()).isZero();
         raft.remove(ID.groupId());
