@@ -16,6 +16,8 @@ import java.util.Optional;
 public final class DirectIo {
     public static final int BLOCK_BYTES = 4096;
 
+    private static final int HUGE_PAGE_BYTES = 2 << 20;
+
     private DirectIo() {}
 
     /** Returns whether the blocks of a file's file system are small enough. This reads the table of mounts. */
@@ -36,10 +38,13 @@ public final class DirectIo {
         }
     }
 
-    /** Allocates a buffer at a suitable address. */
+    /**
+     * Allocates a buffer at a suitable address. A large one starts on a huge page, because a device may take twice as
+     * long to write from scattered small pages.
+     */
     public static ByteBuffer allocate(int bytes) {
-        return ByteBuffer.allocateDirect(bytes + BLOCK_BYTES)
-                .alignedSlice(BLOCK_BYTES)
-                .slice(0, bytes);
+        int alignment = bytes >= HUGE_PAGE_BYTES ? HUGE_PAGE_BYTES : BLOCK_BYTES;
+        ByteBuffer memory = ByteBuffer.allocateDirect(bytes + alignment);
+        return memory.slice(alignment - memory.alignmentOffset(0, alignment), bytes);
     }
 }

@@ -15,6 +15,9 @@ final class StagingBuffers {
     private static final int BYTES = 512 << 10;
     private static final int KEPT_MAX = 64;
 
+    /** Buffers are allocated several at a time, so that they fill huge pages. */
+    private static final int ALLOCATED_BYTES = 4 << 20;
+
     /** Most recently used first, since that buffer is in the processor's cache. */
     private static final Deque<ByteBuffer> FREE = new LinkedBlockingDeque<>(KEPT_MAX);
 
@@ -23,7 +26,14 @@ final class StagingBuffers {
     /** Returns an empty buffer. One that is not released, as after a failure, is garbage-collected. */
     static ByteBuffer borrow() {
         ByteBuffer free = FREE.pollFirst();
-        return free == null ? DirectIo.allocate(BYTES) : free.clear();
+        if (free != null) {
+            return free.clear();
+        }
+        ByteBuffer memory = DirectIo.allocate(ALLOCATED_BYTES);
+        for (int at = BYTES; at < ALLOCATED_BYTES; at += BYTES) {
+            FREE.offerLast(memory.slice(at, BYTES));
+        }
+        return memory.slice(0, BYTES);
     }
 
     static void release(ByteBuffer buffer) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -12,6 +13,32 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated
 class StagingBuffersTest {
     private static final int KEPT_MAX = 64;
+
+    /** Fills the pool first, so that the number of its buffers is known. */
+    @BeforeEach
+    void emptyPool() {
+        for (int index = 0; index < KEPT_MAX; index++) {
+            StagingBuffers.release(ByteBuffer.allocate(0));
+        }
+        assertThat(Stream.generate(StagingBuffers::borrow).limit(KEPT_MAX)).hasSize(KEPT_MAX);
+    }
+
+    @Test
+    void shouldNeverLendTheSameMemoryTwice() {
+        List<ByteBuffer> borrowed =
+                Stream.generate(StagingBuffers::borrow).limit(KEPT_MAX).toList();
+
+        for (int index = 0; index < KEPT_MAX; index++) {
+            ByteBuffer buffer = borrowed.get(index);
+            buffer.putInt(0, index).putInt(buffer.capacity() - Integer.BYTES, index);
+        }
+
+        for (int index = 0; index < KEPT_MAX; index++) {
+            ByteBuffer buffer = borrowed.get(index);
+            assertThat(List.of(buffer.getInt(0), buffer.getInt(buffer.capacity() - Integer.BYTES)))
+                    .containsOnly(index);
+        }
+    }
 
     @Test
     void shouldKeepTheFirstOfTenTimesTheBuffersThatFit() {

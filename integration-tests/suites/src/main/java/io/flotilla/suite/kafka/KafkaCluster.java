@@ -211,6 +211,7 @@ public final class KafkaCluster implements Brokers, AutoCloseable {
     private List<String> command(String mainClass, String... arguments) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add("-Xms" + settings.heapMib() + "m"); // as in Kafka's start script
         command.add("-Xmx" + settings.heapMib() + "m");
         command.addAll(JVM_FLAGS);
         Stream.of(System.getProperty(EXTRA_JVM_FLAGS, "").split("\\s+"))
