@@ -84,6 +84,15 @@ class LocalFaultsTest {
     static void startCluster() throws IOException {
         backend = LocalBackend.open(new LocalSettings(BROKERS, directory, 192, Map.of(), List.of()).enabling(ENABLED));
         backend.cluster().client().admin().createTopic(NewTopic.of("orders", PARTITIONS, BROKERS));
+        for (int broker : backend.respondingNodes()) { // createTopic does not wait for every replica
+            Supplier<List<ReplicaDescription>> replicas =
+                    () -> backend.site().roles().replicas(broker);
+            FaultContext.await(
+                    SERVICE_TIMEOUT,
+                    "broker " + broker + " to create its replicas",
+                    () -> replicas.get().size() == PARTITIONS,
+                    () -> replicas.get().toString());
+        }
         recorder = Recorder.open(directory.resolve("history"), "run", new RunClock());
         threads = new ClientThreads(recorder);
         WorkloadContext context = new WorkloadContext(
