@@ -11,6 +11,7 @@ import static io.flotilla.protocol.error.ErrorCode.NOT_AUTHORIZED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
 
 import io.flotilla.broker.embedded.EmbeddedCluster;
 import io.flotilla.broker.embedded.EmbeddedSettings;
@@ -29,6 +30,7 @@ import io.flotilla.client.ProducerSettings;
 import io.flotilla.client.TopicPartition;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
+import io.flotilla.protocol.error.Refused;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -365,7 +367,9 @@ final class SecuredBrokerTest {
                     .listTopics());
             Files.copy(authority, trusted, StandardCopyOption.REPLACE_EXISTING);
 
-            assertThat(client.admin().describeCluster().brokers()).hasSize(1);
+            // gRPC fails a call just before it marks the channel as failed. Until then, calls get the same error.
+            await().ignoreException(Refused.class)
+                    .until(() -> client.admin().describeCluster().brokers().size() == 1);
         }
     }
 
