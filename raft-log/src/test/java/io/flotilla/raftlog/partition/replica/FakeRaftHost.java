@@ -152,7 +152,7 @@ public final class FakeRaftHost implements RaftHost {
         failingToRemove = true;
     }
 
-    /** Runs in the middle of each {@link #create}. */
+    /** Runs in the middle of each {@link #create} and {@link #resume}. */
     void whileOpening(Runnable task) {
         whileOpening = task;
     }
@@ -222,12 +222,12 @@ public final class FakeRaftHost implements RaftHost {
         calls.add("rejoined");
     }
 
-    /** What was called to have members leave their groups and join them anew. */
     /** Every group that was suspended, as often as it was. */
     public List<GroupId> suspended() {
         return suspended;
     }
 
+    /** What was called to have members leave their groups and join them anew. */
     List<String> calls() {
         return calls;
     }
@@ -237,6 +237,7 @@ public final class FakeRaftHost implements RaftHost {
         if (!logs.containsKey(id)) {
             throw new IOException("group " + id + " has no log");
         }
+        whileOpening.run();
         open(id);
         return group(id).orElseThrow(() -> new IOException("the state of group " + id + " did not open"));
     }

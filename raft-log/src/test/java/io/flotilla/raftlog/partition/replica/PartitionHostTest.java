@@ -574,6 +574,39 @@ class PartitionHostTest {
     }
 
     @Test
+    void shouldKeepAReplicaWhoseMemberStartedThoughItsMarkerCouldNotBeWritten() throws IOException {
+        Path obstacle = data.resolve("partitions").resolve(ID.toString()).resolve("joined.tmp");
+        raft.whileOpening(
+                () -> assertThat(obstacle.resolve("child").toFile().mkdirs()).isTrue());
+        assertThatThrownBy(() -> host.create(ID, SETTINGS, List.of())).isInstanceOf(IOException.class);
+        raft.whileOpening(() -> {});
+        Files.delete(obstacle.resolve("child"));
+        Files.delete(obstacle);
+
+        AppendResult unused = host.create(ID, SETTINGS, List.of())
+                .append(ValidBatches.of(1_000, "a"))
+                .join();
+
+        assertThat(valuesOf(partition(), 0)).containsExactly("a");
+    }
+
+    @Test
+    void shouldReopenAReplicaAgainAfterAnUncheckedException() throws IOException {
+        assertThat(host.create(ID, SETTINGS, List.of()).failure()).isEmpty();
+        host.pause(ID, new IOException("No space left on device"));
+        raft.whileOpening(() -> {
+            throw new IllegalStateException("the member did not start");
+        });
+
+        assertThatThrownBy(() -> host.reopen(ID)).isInstanceOf(IllegalStateException.class);
+        assertThat(partition().failure()).isPresent();
+
+        raft.whileOpening(() -> {});
+        host.reopen(ID);
+        assertThat(partition().failure()).isEmpty();
+    }
+
+    @Test
     void shouldKeepAReplicaThatIsCreatedWhereADeletionHasFailed() throws IOException {
         Path directory = Files.createDirectory(data.resolve("partitions").resolve(ID.toString()));
         Files.createFile(directory.resolve("deleted"));
