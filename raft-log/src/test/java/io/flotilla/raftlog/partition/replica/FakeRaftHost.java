@@ -227,7 +227,7 @@ public final class FakeRaftHost implements RaftHost {
         return suspended;
     }
 
-    /** What was called to have members leave their groups and join them anew. */
+    /** The calls that made members leave and rejoin their groups. */
     List<String> calls() {
         return calls;
     }
