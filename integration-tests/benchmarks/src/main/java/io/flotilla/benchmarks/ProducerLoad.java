@@ -84,7 +84,7 @@ public final class ProducerLoad implements AutoCloseable {
     }
 
     /** Sends at a fixed rate. Latency counts from the time a record was due, which avoids coordinated omission. */
-    Latencies atRate(int perSecond, Duration time) {
+    public Latencies atRate(int perSecond, Duration time) {
         Latencies latencies = new Latencies();
         long records = perSecond * time.toSeconds();
         long startNanos = System.nanoTime();
