@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.flotilla.broker.embedded.EmbeddedCluster;
 import io.flotilla.broker.embedded.EmbeddedSettings;
 import io.flotilla.raftlog.partition.PartitionId;
+import io.flotilla.raftlog.raft.GroupId;
+import io.flotilla.raftlog.raft.ratis.wal.WriteAheadLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,14 +33,14 @@ final class ClosedReplicasTest {
             operator.awaitHealthy();
             await().atMost(Operator.PATIENCE)
                     .until(() -> operator.output("broker show 2").matches("(?s).*\\nkept +0 +\\w+ +\\d+ +0 +1 .*"));
-            String kept = raftGroup(operator, "kept");
-            String emptied = raftGroup(operator, "emptied");
+            GroupId kept = raftGroup(operator, "kept");
+            GroupId emptied = raftGroup(operator, "emptied");
 
             cluster.stop(2);
             cluster.stop(1);
-            deleteVote(directory.resolve("broker-1"), kept);
-            deleteVote(directory.resolve("broker-2"), kept);
-            deleteVote(directory.resolve("broker-2"), emptied);
+            loseRaftState(directory.resolve("broker-1"), kept);
+            loseRaftState(directory.resolve("broker-2"), kept);
+            loseRaftState(directory.resolve("broker-2"), emptied);
             cluster.restart(1);
             cluster.restart(2);
 
@@ -72,14 +74,18 @@ final class ClosedReplicasTest {
         }
     }
 
-    private static String raftGroup(Operator operator, String topic) {
+    private static GroupId raftGroup(Operator operator, String topic) {
         String id = operator.output("topic show " + topic + " -o jsonl")
                 .replaceFirst("(?s).*\"id\": ?\"(\\w{32})\".*", "$1");
         UUID uuid = new UUID(HexFormat.fromHexDigitsToLong(id, 0, 16), HexFormat.fromHexDigitsToLong(id, 16, 32));
-        return new PartitionId(uuid, 0).groupId().toString();
+        return new PartitionId(uuid, 0).groupId();
     }
 
-    private static void deleteVote(Path dataDirectory, String group) throws IOException {
-        Files.delete(dataDirectory.resolve("raft").resolve(group).resolve("current/raft-meta"));
+    private static void loseRaftState(Path dataDirectory, GroupId group) throws IOException {
+        var settings = new WriteAheadLog.Settings(
+                512 << 20, 2 << 20, Integer.MAX_VALUE, 0, Runnable::run, Runnable::run, System::nanoTime, nanos -> {});
+        try (WriteAheadLog wal = WriteAheadLog.open(dataDirectory.resolve("raft/wal"), settings)) {
+            wal.remove(group);
+        }
     }
 }

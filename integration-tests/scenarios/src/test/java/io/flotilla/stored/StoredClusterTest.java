@@ -27,9 +27,9 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Current brokers read everything that an earlier release stored, and resume the operations that it started. */
@@ -37,48 +37,46 @@ final class StoredClusterTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int LINE_CHARACTERS_MAX = 2_000;
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void shouldOpenWhatTheFirstReleaseStored(boolean walOnly, @TempDir Path directory) throws IOException {
+    @Test
+    void shouldOpenWhatTheFirstReleaseStored(@TempDir Path directory) throws IOException {
         unpack("ef44f48.zip", directory);
         String stored = Files.readString(directory.resolve(StoredCluster.DESCRIPTION));
 
-        try (EmbeddedCluster cluster = StoredCluster.open(directory, settings(walOnly), Map.of());
+        try (EmbeddedCluster cluster = StoredCluster.open(directory, Map.of(), Map.of());
                 FlotillaClient client = FlotillaClient.connect(cluster.bootstrap())) {
             assertWhole(cluster, client, stored);
             StoredCluster.awaitMove(client, StoredCluster.MOVE_TO);
 
             HostPort kafka = cluster.brokers().get(0).kafka().orElseThrow();
             assertThat(servesKafkasClients(kafka)).isFalse();
-            assertThat(hasSharedLog(directory))
-                    .as("which the release would overlook after a crash")
+            assertThat(isImported(directory))
+                    .as("which would keep the release from opening it again")
                     .isFalse();
 
             client.admin().upgradeCluster(OptionalInt.empty());
             Awaiting.until(PATIENCE, "a port for Kafka's clients", () -> servesKafkasClients(kafka), kafka::toString);
             restartAll(cluster);
-            assertThat(hasSharedLog(directory)).isNotEqualTo(walOnly);
-            assertThat(isImported(directory)).isEqualTo(walOnly);
+            assertThat(isImported(directory)).isTrue();
             assertWhole(cluster, client, stored);
         }
     }
 
     /** Releases are named by their commits; {@code keep-release} adds one. */
     @ParameterizedTest
-    @CsvSource({"fe8bd5e, false", "fe8bd5e, true"})
-    void shouldOpenWhatALaterReleaseStored(String release, boolean walOnly, @TempDir Path data, @TempDir Path tls)
-            throws IOException {
+    @ValueSource(strings = "fe8bd5e")
+    void shouldOpenWhatALaterReleaseStored(String release, @TempDir Path data, @TempDir Path tls) throws IOException {
         unpack(release + ".zip", data);
         String stored = Files.readString(data.resolve(StoredCluster.DESCRIPTION));
         assertThat(hasSharedLog(data)).isTrue();
 
-        try (EmbeddedCluster cluster = StoredCluster.open(
-                        data, settings(walOnly), BrokerCertificates.issue(tls, StoredCluster.BROKERS));
+        try (EmbeddedCluster cluster =
+                        StoredCluster.open(data, Map.of(), BrokerCertificates.issue(tls, StoredCluster.BROKERS));
                 FlotillaClient client = StoredFeatures.connectAsBroker(cluster, tls)) {
             assertWhole(cluster, client, stored);
             assertThat(StoredFeatures.describeAccess(client.access()))
                     .isEqualTo(Files.readString(data.resolve(StoredFeatures.ACCESS)));
-            assertThat(isImported(data)).isEqualTo(walOnly);
+            assertThat(isImported(data)).isTrue();
+            assertThat(hasSharedLog(data)).isFalse();
             assertPasswordWorks(cluster, ClientSecurity.tls(tls.resolve("ca.pem")));
             assertNewestValues(client);
             assertClassicMemberResumes(cluster);
@@ -88,10 +86,6 @@ final class StoredClusterTest {
             restartAll(cluster);
             assertWhole(cluster, client, stored);
         }
-    }
-
-    private static Map<String, String> settings(boolean walOnly) {
-        return Map.of("raft.log.wal.only", Boolean.toString(walOnly));
     }
 
     /** Returns whether only the metadata has a Raft directory on the first broker. */

@@ -285,16 +285,15 @@ final class ClusterMember implements AutoCloseable {
                         config.capacity().raftSegmentBytes(),
                         config.catchUp().raftLogKeptBytesMax(),
                         new LogSharing(
-                                config.capacity().sharedLogBytes(),
+                                config.wal().bytes(),
                                 this::sharesLog,
-                                config.wal().only(),
                                 config.wal().sideloadBytesMin())));
     }
 
     /**
-     * Returns whether a Raft group uses the shared write-ahead log. The metadata group never does, so that it does not queue
+     * Returns whether a Raft group uses the write-ahead log. The metadata group never does, so that it does not queue
      * behind records. Partitions do once the directory's format version locks out the first release, which would miss their
-     * entries after a crash.
+     * entries.
      */
     private boolean sharesLog(GroupId group) {
         return directory.identity().formatVersion() > 1

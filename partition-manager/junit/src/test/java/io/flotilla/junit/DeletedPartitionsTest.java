@@ -30,8 +30,8 @@ class DeletedPartitionsTest {
     private static final int TOPICS = 10;
     private static final Pattern HISTOGRAM_LINE = Pattern.compile("(?m)^ *\\d+: +(\\d+) +\\d+ +(\\S+)");
 
-    /** These go with the next 32 MiB of the write-ahead log, and with later writes to a map of weak keys. */
-    private static final Pattern BOUNDED = Pattern.compile(".*(shared.Slot|HardStateSync.MemberState)");
+    /** These go with later writes to a map of weak keys. */
+    private static final Pattern BOUNDED = Pattern.compile(".*HardStateSync.MemberState");
 
     @Test
     void shouldKeepNoRaftObjectsOfDeletedPartitions() throws IOException, JMException {

@@ -22,12 +22,10 @@
  *     <td>before it is used</td></tr>
  * <tr><td>{@code clock}</td><td>the cluster time, and its past differences from the wall clock ({@code ClockFile})</td>
  *     <td>when the operating system writes it back</td></tr>
- * <tr><td>{@code raft/<group id>/}</td><td>Raft's log, term and vote</td><td>before an acknowledgement</td></tr>
- * <tr><td>{@code raft/shared/}</td>
- *     <td>the newest entries of all partitions, unless each has a log of its own; removed by a graceful shutdown</td>
+ * <tr><td>{@code raft/wal/}</td><td>the Raft log, terms, votes and configurations of all partitions</td>
  *     <td>before an acknowledgement</td></tr>
- * <tr><td>{@code raft/<group id>/current/shared-*}</td><td>marks a member whose log continues there</td>
- *     <td>before its first entry there</td></tr>
+ * <tr><td>{@code raft/<group id>/}</td><td>the same for the metadata, and for a partition at feature level 1</td>
+ *     <td>before an acknowledgement</td></tr>
  * <tr><td>{@code raft/<group id>/guard}</td>
  *     <td>hard state: a lower bound for what these files must hold at the next start</td>
  *     <td>when the operating system writes it back</td></tr>
@@ -42,8 +40,8 @@
  * <tr><td>{@code raft/<group id>.founding/}</td>
  *     <td>unfinished Raft files of a group that is recovered from another one</td>
  *     <td>renamed to {@code raft/<group id>} once complete</td></tr>
- * <tr><td>{@code partitions/<topic id>-<partition>/<base offset>.log}</td><td>committed batches</td>
- *     <td>at the next checkpoint; until then Raft replays them</td></tr>
+ * <tr><td>{@code partitions/<topic id>-<partition>/<base offset>.log}</td><td>batches; those of a large entry before it is committed</td>
+ *     <td>a large entry before it is logged; others at the next checkpoint, and until then Raft replays them</td></tr>
  * <tr><td>{@code partitions/<topic id>-<partition>/checkpoint}</td>
  *     <td>where replay starts, producer state, leader epochs</td><td>written after the segments</td></tr>
  * <tr><td>{@code partitions/<topic id>-<partition>/incoming/}, {@code fetched/}</td>

@@ -3,16 +3,14 @@ package io.flotilla.raftlog.raft;
 import java.util.function.Predicate;
 
 /**
- * Selects the members of a host that share one write-ahead log with group commit. The others write and sync their own
- * files. The choice can change each time a member opens.
+ * Selects the members of a host that keep their log and hard state in its write-ahead log. The others write and sync
+ * their own files. A member that has opened in the write-ahead log stays there.
  *
- * @param bytes the size of the shared log on disk; 0 disables it
- * @param groups evaluated whenever a member opens
- * @param exclusive whether the shared log is their only Raft log and holds their hard state. A member that has opened
- *     that way stays there
- * @param sideloadedBytesMin the size from which such a member's entries are offered to its {@link Sideloader}
+ * @param bytes the size of the write-ahead log on disk; 0 selects no member
+ * @param groups evaluated whenever a member with its own files opens
+ * @param sideloadedBytesMin the size from which an entry is offered to its member's {@link Sideloader}
  */
-public record LogSharing(long bytes, Predicate<GroupId> groups, boolean exclusive, int sideloadedBytesMin) {
+public record LogSharing(long bytes, Predicate<GroupId> groups, int sideloadedBytesMin) {
     /** From this size on, a second write of an entry costs more than a sync of its segment. */
     public static final int SIDELOADED_BYTES_MIN = 256 << 10;
 
@@ -20,16 +18,16 @@ public record LogSharing(long bytes, Predicate<GroupId> groups, boolean exclusiv
 
     public LogSharing {
         if (bytes < 0) {
-            throw new IllegalArgumentException("bytes of the shared log is " + bytes + "; allowed: 0 or more");
+            throw new IllegalArgumentException("bytes of the write-ahead log is " + bytes + "; allowed: 0 or more");
         }
     }
 
     public static LogSharing ofAll(long bytes) {
-        return new LogSharing(bytes, group -> true, false, SIDELOADED_BYTES_MIN);
+        return new LogSharing(bytes, group -> true, SIDELOADED_BYTES_MIN);
     }
 
-    public LogSharing exclusively(int sideloadedFrom) {
-        return new LogSharing(bytes, groups, true, sideloadedFrom);
+    public LogSharing sideloadingFrom(int entryBytes) {
+        return new LogSharing(bytes, groups, entryBytes);
     }
 
     public boolean includes(GroupId group) {

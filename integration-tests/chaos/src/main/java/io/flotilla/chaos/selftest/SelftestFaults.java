@@ -5,26 +5,19 @@ import io.flotilla.chaos.fault.FaultId;
 import io.flotilla.chaos.inject.InjectedBug;
 import io.flotilla.cluster.DirectoryTree;
 import io.flotilla.cluster.ProcessCluster;
-import io.flotilla.raftlog.partition.PartitionId;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The faults that only the selftest uses, including the damage that a {@link StaleQuorumFault} does. */
 final class SelftestFaults {
     /** Kept after a log's last nonzero byte, since its checksum may end with zeros. */
     private static final int CHECKSUM_BYTES = 4;
-
-    /** A log's name, {@code current}, and the name of the group's directory, counted from the end of its path. */
-    private static final int DIRECTORIES_ABOVE_LOG = 3;
 
     private SelftestFaults() {}
 
@@ -57,7 +50,7 @@ final class SelftestFaults {
         String apply(Path data) throws IOException;
     }
 
-    /** Cuts the open Raft logs of partitions, or the one that they share, back to the length that they had. */
+    /** Cuts the files of the write-ahead log back to the length that they had. */
     private static final class TruncatedLogs implements Damage {
         private final Map<Path, Long> lengths = new TreeMap<>();
 
@@ -89,37 +82,10 @@ final class SelftestFaults {
         }
 
         private static List<Path> openLogs(Path data) throws IOException {
-            Set<String> partitions = partitionGroups(data);
-            try (Stream<Path> files = Files.walk(data.resolve("raft"))) {
-                return files.filter(Files::isRegularFile)
-                        .filter(file -> file.startsWith(data.resolve("raft/shared"))
-                                || file.toString()
-                                        .startsWith(
-                                                data.resolve("raft/wal/log_").toString())
-                                || (file.getFileName().toString().startsWith("log_inprogress_")
-                                        && partitions.contains(file.getName(file.getNameCount() - DIRECTORIES_ABOVE_LOG)
-                                                .toString())))
+            try (Stream<Path> files = Files.list(data.resolve("raft/wal"))) {
+                return files.filter(file -> file.getFileName().toString().startsWith("log_"))
                         .toList();
             }
-        }
-
-        /** Groups of the replicas that a data directory has; the metadata's is none of them. */
-        private static Set<String> partitionGroups(Path data) throws IOException {
-            try (Stream<Path> directories = Files.list(data.resolve("partitions"))) {
-                return directories
-                        .map(directory -> groupOf(directory.getFileName().toString()))
-                        .collect(Collectors.toSet());
-            }
-        }
-
-        /** @param replica name of its directory, {@code <topic id>-<partition>} */
-        private static String groupOf(String replica) {
-            int dash = replica.lastIndexOf('-');
-            UUID topic = UUID.fromString(replica.substring(0, dash));
-            return new PartitionId(topic, Integer.parseInt(replica.substring(dash + 1)))
-                    .groupId()
-                    .value()
-                    .toString();
         }
 
         private static long contentLength(Path log) throws IOException {

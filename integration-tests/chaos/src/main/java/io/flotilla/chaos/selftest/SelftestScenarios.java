@@ -26,8 +26,7 @@ final class SelftestScenarios {
     /** A segment holds the largest batch at least. */
     private static final String SMALL_MESSAGE = Integer.toString(48 << 10);
 
-    private static final Map<String, String> SIDELOADING_ALL =
-            Map.of("raft.log.wal.only", "true", "raft.log.sideload.bytes.min", "1");
+    private static final Map<String, String> SIDELOADING_ALL = Map.of("raft.log.sideload.bytes.min", "1");
 
     /** The recovery timeout. Members that detect their data loss stay closed, while correct ones serve much sooner. */
     private static final Duration DEAD = Duration.ofSeconds(15);

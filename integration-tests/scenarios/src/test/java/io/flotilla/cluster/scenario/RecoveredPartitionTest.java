@@ -97,7 +97,6 @@ final class RecoveredPartitionTest {
             awaitHighWatermark(admin, RETURNING, RECORDS + MORE_RECORDS);
             assertThat(quarantined(cluster.dataDirectory(RETURNING), "partitions"))
                     .hasSize(1);
-            assertThat(quarantined(cluster.dataDirectory(RETURNING), "raft")).hasSize(1);
             List<ConsumerRecord> all = read(cluster, RECORDS + MORE_RECORDS);
             assertThat(offsetsOf(all)).containsExactlyElementsOf(upTo(RECORDS + MORE_RECORDS));
             assertThat(all).allMatch(record -> new String(record.value(), UTF_8).equals("order " + record.offset()));

@@ -21,10 +21,9 @@ import picocli.CommandLine.Option;
         name = "run crash-states",
         mixinStandardHelpOptions = true,
         description = "Cuts the power of a simulated disk after every operation of a partition's storage and"
-                + " of the shared Raft log, recovers from each possible crash state, and compares the"
+                + " of the write-ahead log, recovers from each possible crash state, and compares the"
                 + " result with a model.")
 public final class CrashStatesSuite implements Callable<Integer> {
-    private static final int SHARED_LOG_STEPS = 1_000;
     private static final int WAL_STEPS = 600;
     private static final int COMPACTION_STEPS = 60;
     private static final StorageSimulation.Plan ALL_MOMENTS =
@@ -109,7 +108,6 @@ public final class CrashStatesSuite implements Callable<Integer> {
         try {
             long done = StorageSimulation.run(seed, plan, Machine.HONEST);
             if (plan.only() < 0) {
-                done += SharedLogSimulation.run(seed, SHARED_LOG_STEPS, SyncRule.HONEST);
                 done += WalSimulation.run(seed, WAL_STEPS, SyncRule.HONEST);
                 done += CompactionSimulation.run(seed, COMPACTION_STEPS, SyncRule.HONEST);
             }

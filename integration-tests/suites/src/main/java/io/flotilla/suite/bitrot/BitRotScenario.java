@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Restarts one of three brokers with damaged files in every round. A round damages either one file of each partition
  * replica, or the broker-wide files. The other two brokers keep serving, and all records are read back, from the victim
- * too. Brokers with {@code raft.log.wal.only} are also damaged together, by a {@link WalRound}. The run
+ * too. The write-ahead logs of all brokers are also damaged together, by a {@link WalRound}. The run
  * stops after the first round that leaves the victim unhealthy, so that its files remain for inspection.
  */
 final class BitRotScenario implements SuiteScenario {

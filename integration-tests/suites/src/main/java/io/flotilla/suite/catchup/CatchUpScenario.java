@@ -100,7 +100,6 @@ final class CatchUpScenario extends LosslessScenario {
             cluster.stop(away);
             progressLog.print("broker " + away + " is down; appending " + (bytes >> 20) + " MiB");
             BulkProducer.append(context.workloadContext(), PARTITION, bytes);
-            awaitShortLogs(cluster);
             awaitLine(cluster, cluster.leaders().busiest(TOPIC), "to catch up by files");
             differing = bytesOf(cluster, leader) - bytesOf(cluster, away);
             progressLog.print("the others' Raft logs have forgotten it; it starts");
@@ -151,31 +150,12 @@ final class CatchUpScenario extends LosslessScenario {
         return " logs=" + directory;
     }
 
-    /**
-     * Waits until each running broker's Raft logs hold less than half of the appended bytes. The shared log's files do
-     * not count, because they form a ring that is reused and never shrinks.
-     */
-    private void awaitShortLogs(ProcessCluster cluster) {
-        Awaiting.until(
-                STEP_TIMEOUT,
-                "Raft logs shorter than half of what was appended",
-                () -> cluster.runningIds().stream().allMatch(id -> raftLogBytes(cluster, id) < bytes / 2),
-                () -> "broker 1 to 3 have "
-                        + cluster.brokerIds().stream()
-                                .map(id -> raftLogBytes(cluster, id) + " bytes")
-                                .toList());
-    }
-
-    private static long raftLogBytes(ProcessCluster cluster, int broker) {
-        return bytesBelow(cluster.dataDirectory(broker).resolve("raft"), "log_");
-    }
-
     private static long bytesOf(ProcessCluster cluster, int broker) {
         return bytesBelow(cluster.dataDirectory(broker).resolve("partitions"), "0");
     }
 
     /**
-     * Sums the sizes of the files whose names start with {@code prefix}, excluding the shared log and files that are
+     * Sums the sizes of the files whose names start with {@code prefix}, excluding files that are
      * deleted meanwhile.
      */
     private static long bytesBelow(Path root, String prefix) {
@@ -183,7 +163,6 @@ final class CatchUpScenario extends LosslessScenario {
             long sum = 0;
             for (Path file : files.toList()) {
                 if (Objects.requireNonNull(file.getFileName()).toString().startsWith(prefix)
-                        && !file.startsWith(root.resolve("shared"))
                         && Files.isRegularFile(file)) {
                     sum += sizeOf(file);
                 }

@@ -37,15 +37,14 @@ final class SimCluster implements AutoCloseable {
     private SimCluster(SimPlan plan, Path directory, SimHooks hooks) {
         this.router = new Router(plan.seed());
         this.hooks = hooks;
-        this.sharing = plan.seed() % 2 != 0
-                ? LogSharing.ofAll(1).exclusively(SIDELOADED_BYTES_MIN)
-                : LogSharing.ofAll(plan.seed() % 4 == 0 ? 0 : 1);
+        this.sharing =
+                plan.seed() % 4 == 0 ? LogSharing.NONE : LogSharing.ofAll(1).sideloadingFrom(SIDELOADED_BYTES_MIN);
         this.nodes = IntStream.rangeClosed(1, plan.nodes())
                 .mapToObj(number -> new SimNode(number, directory, this))
                 .toList();
     }
 
-    /** Returns the nodes' kind of Raft log, which depends on the seed. A shared one has the minimum size. */
+    /** Returns the nodes' kind of Raft log, which depends on the seed. A write-ahead log has the minimum size. */
     LogSharing sharing() {
         return sharing;
     }

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 import org.apache.ratis.server.storage.ExternalHardState;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member's directory is imported whole, wherever the power is cut. */
 class WalImportTest {
@@ -46,10 +46,10 @@ class WalImportTest {
     private static final int PROPOSAL_BYTES = 500;
 
     @ParameterizedTest
-    @CsvSource({"0, false", "0, true", "1, false", "1, true"})
-    void shouldKeepTheVoteThePeersAndAllEntriesAfterTheCheckpoint(
-            long sharedBytes, boolean crashed, @TempDir Path directory) throws IOException {
-        SimulatedDisk disk = written(directory, sharedBytes, crashed);
+    @ValueSource(booleans = {false, true})
+    void shouldKeepTheVoteThePeersAndAllEntriesAfterTheCheckpoint(boolean crashed, @TempDir Path directory)
+            throws IOException {
+        SimulatedDisk disk = written(directory, crashed);
         List<CrashImage> images = new ArrayList<>();
         SplittableRandom random = new SplittableRandom(1);
         disk.observe(
@@ -68,8 +68,8 @@ class WalImportTest {
     }
 
     /** Returns a disk with the files of a host that has stopped, or that was still running. */
-    private static SimulatedDisk written(Path directory, long sharedBytes, boolean crashed) throws IOException {
-        RaftSettings settings = settings(directory, LogSharing.ofAll(sharedBytes));
+    private static SimulatedDisk written(Path directory, boolean crashed) throws IOException {
+        RaftSettings settings = settings(directory, LogSharing.NONE);
         try (RatisHost host = RatisHost.open(settings, SELF, group -> Optional.of(new Fixed(LogPosition.NONE)))) {
             host.start();
             ReplicatedGroup group = host.create(GROUP, List.of(host.peer()));
@@ -101,7 +101,7 @@ class WalImportTest {
 
     private static void assertWhole(SimulatedDisk disk) throws IOException {
         Path raft = disk.fileSystem().getPath("/raft");
-        RaftSettings settings = settings(raft, LogSharing.ofAll(1).exclusively(Integer.MAX_VALUE));
+        RaftSettings settings = settings(raft, LogSharing.ofAll(1));
         try (GroupStore store =
                 GroupStore.of(settings, SELF, new GroupDirectories(raft), Runnable::run, RaftObserver.NONE)) {
             assertThat(store.recover()).containsExactly(GROUP);
@@ -111,7 +111,7 @@ class WalImportTest {
             assertThat(hardState.getMetadata().getTerm()).isEqualTo(1);
             assertThat(hardState.getMetadata().getVotedFor()).hasToString(SELF.value());
             assertThat(hardState.configuration()).isPresent();
-            EntryLog log = storage.openLog(CHECKPOINT.index(), configuration -> {}, new Silent());
+            EntryLog log = storage.externalLog().orElseThrow();
             assertThat(log.durableIndex()).isEqualTo(PROPOSALS);
             for (long index = CHECKPOINT.index() + 1; index <= PROPOSALS; index++) {
                 assertThat(requireNonNull(log.read(index))
@@ -151,16 +151,5 @@ class WalImportTest {
 
         @Override
         public void close() {}
-    }
-
-    private static final class Silent implements EntryLog.Owner {
-        @Override
-        public void synced() {}
-
-        @Override
-        public void logFailed(IOException failure) {}
-
-        @Override
-        public void wantsCheckpoint() {}
     }
 }

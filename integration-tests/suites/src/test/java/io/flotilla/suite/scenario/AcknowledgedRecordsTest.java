@@ -58,12 +58,15 @@ final class AcknowledgedRecordsTest {
     }
 
     @Test
-    void shouldSurviveTheKillOfAllBrokersAndDamageToTheSharedLogOfOne() throws IOException {
+    void shouldSurviveTheKillOfAllBrokersAndDamageToTheWriteAheadLogOfOne() throws IOException {
         assertAllIsKept((context, cluster) -> {
             context.during("all killed, one damaged", cluster.brokerIds(), () -> {
                 cluster.killAll9();
-                try (Stream<Path> files = Files.list(cluster.dataDirectory(1).resolve("raft/shared"))) {
-                    Path first = files.sorted().findFirst().orElseThrow();
+                try (Stream<Path> files = Files.list(cluster.dataDirectory(1).resolve("raft/wal"))) {
+                    Path first = files.filter(file -> file.toString().contains("/log_"))
+                            .sorted()
+                            .findFirst()
+                            .orElseThrow();
                     byte[] bytes = Files.readAllBytes(first);
                     Arrays.fill(bytes, bytes.length / 4, bytes.length / 2, (byte) 0);
                     Files.write(first, bytes);
@@ -72,9 +75,9 @@ final class AcknowledgedRecordsTest {
                 return awaitService(context);
             });
 
-            assertThat(cluster.log(1).linesWith("were lost from the shared Raft log"))
+            assertThat(cluster.log(1).linesWith("lost from the write-ahead log"))
                     .isNotEmpty();
-            assertThat(cluster.log(2).linesWith("were lost from the shared Raft log"))
+            assertThat(cluster.log(2).linesWith("lost from the write-ahead log"))
                     .isEmpty();
         });
     }

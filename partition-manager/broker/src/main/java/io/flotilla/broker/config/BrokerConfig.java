@@ -147,12 +147,12 @@ public record BrokerConfig(
     public record CatchUp(int raftLogKeptBytesMax, CatchUpSettings files) {}
 
     /**
-     * How partitions use the write-ahead log.
+     * The write-ahead log of partitions.
      *
-     * @param only whether it is their only Raft log
-     * @param sideloadBytesMin the size from which an entry is then written only to its segment
+     * @param bytes its size on disk, 1 or more
+     * @param sideloadBytesMin the size from which an entry is written only to its segment
      */
-    public record Wal(boolean only, int sideloadBytesMin) {}
+    public record Wal(long bytes, int sideloadBytesMin) {}
 
     public BrokerConfig {
         Optional<SeedList.Seed> self = seeds.find(nodeId);
@@ -217,19 +217,14 @@ public record BrokerConfig(
                 security(settings),
                 sasl(settings),
                 catchUp(settings),
-                new Wal(
-                        settings.flag(BrokerKeys.RAFT_LOG_WAL_ONLY),
-                        settings.integer(BrokerKeys.RAFT_LOG_SIDELOAD_BYTES)),
+                wal(settings),
                 Duration.ofMillis(settings.number(BrokerKeys.RETENTION_CHECK_INTERVAL)),
                 CleanupKeys.interval(settings),
                 new ScrubSettings(
                         Duration.ofMillis(settings.number(BrokerKeys.SCRUB_INTERVAL)),
                         settings.number(BrokerKeys.SCRUB_RATE)),
                 Duration.ofMillis(settings.integer(BrokerKeys.SHUTDOWN_TIMEOUT)),
-                Capacity.of(
-                        Capacity.Machine.current(),
-                        settings.integer(BrokerKeys.REPLICAS_MAX),
-                        settings.number(BrokerKeys.RAFT_LOG_SHARED_BYTES)),
+                Capacity.of(Capacity.Machine.current(), settings.integer(BrokerKeys.REPLICAS_MAX)),
                 new Disk(
                         settings.integer(BrokerKeys.DISK_RESERVE),
                         Duration.ofMillis(settings.integer(BrokerKeys.DISK_CHECK_INTERVAL))),
@@ -239,6 +234,11 @@ public record BrokerConfig(
                 settings.integer(BrokerKeys.METRICS_GROUPS),
                 settings.text(BrokerKeys.REPLICA_SELECTOR).equals(BrokerKeys.RACK_AWARE_SELECTOR),
                 describe(settings));
+    }
+
+    private static Wal wal(Settings settings) {
+        long bytes = settings.number(BrokerKeys.RAFT_LOG_SHARED_BYTES);
+        return new Wal(bytes == 0 ? BrokerKeys.WAL_BYTES : bytes, settings.integer(BrokerKeys.RAFT_LOG_SIDELOAD_BYTES));
     }
 
     private static Listeners listeners(Settings settings) {

@@ -252,28 +252,23 @@ public final class BrokerKeys {
             0,
             Integer.MAX_VALUE,
             Integer.toString(64 << 20),
-            "The bytes of Raft log that a partition keeps for replicas that lag or are down. A replica that is"
-                    + " further behind fetches another replica's files.");
+            "The most bytes of Raft log that a partition keeps for replicas that lag or are down, while the write-ahead"
+                    + " log has space for them. A replica that is further behind fetches another replica's files.");
+    static final int WAL_BYTES = 512 << 20;
     static final ConfigKey RAFT_LOG_SHARED_BYTES = integer(
             "raft.log.shared.bytes",
             0,
             16L << 30,
-            Integer.toString(512 << 20),
-            "The size of the write-ahead log that all partitions of this broker share, with group commit. With 0,"
-                    + " and at feature level 1, each partition writes and syncs its own Raft log.");
-    static final ConfigKey RAFT_LOG_WAL_ONLY = text(
-            "raft.log.wal.only",
-            "false",
-            "A preview. If true, the write-ahead log is the only Raft log of partitions, and large batches are written"
-                    + " to disk once instead of twice. A broker that has started with it cannot return to the previous"
-                    + " format or release, except with an empty data directory.");
+            Integer.toString(WAL_BYTES),
+            "The size of the write-ahead log that all partitions of this broker share, with group commit. 0 counts as"
+                    + " the default.");
     static final ConfigKey RAFT_LOG_SIDELOAD_BYTES = integer(
             "raft.log.sideload.bytes.min",
             1,
             Integer.MAX_VALUE,
             Integer.toString(LogSharing.SIDELOADED_BYTES_MIN),
-            "With raft.log.wal.only, the size from which a Raft entry is written only to its segment. That costs one"
-                    + " more fsync, and saves a second write.");
+            "The size from which a Raft entry is written only to its segment. That costs one more fsync, and saves a"
+                    + " second write.");
     static final ConfigKey REPLICA_FETCHES = integer(
             "replica.fetches.max",
             1,
@@ -409,7 +404,6 @@ public final class BrokerKeys {
                             RAFT_TLS_CA,
                             RAFT_LOG_KEPT_BYTES,
                             RAFT_LOG_SHARED_BYTES,
-                            RAFT_LOG_WAL_ONLY,
                             RAFT_LOG_SIDELOAD_BYTES,
                             REPLICA_FETCHES,
                             REPLICA_FETCH_RATE,

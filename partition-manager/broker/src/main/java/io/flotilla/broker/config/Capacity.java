@@ -10,9 +10,8 @@ import java.lang.management.ManagementFactory;
  * @param replicasMax 1 or more
  * @param unsharedReplicasMax the limit while the feature level gives each replica its own Raft log
  * @param raftSegmentBytes size of a Raft log segment, whose entries stay on the heap while it is open
- * @param sharedLogBytes size of the write-ahead log that partitions share; 0 if each has its own
  */
-public record Capacity(int replicasMax, int unsharedReplicasMax, int raftSegmentBytes, long sharedLogBytes) {
+public record Capacity(int replicasMax, int unsharedReplicasMax, int raftSegmentBytes) {
     private static final int MIB = 1 << 20;
 
     /** Open Raft log segments may fill the heap divided by this. */
@@ -26,7 +25,7 @@ public record Capacity(int replicasMax, int unsharedReplicasMax, int raftSegment
 
     private static final long WRITE_BUFFER_BYTES = MIB + 72 * (1 << 10);
 
-    /** A replica in the shared log has no entries on the heap and no write buffer. */
+    /** A replica in the write-ahead log has no entries on the heap and no write buffer. */
     private static final long SHARING_HEAP_BYTES = 256 << 10;
 
     /** Open files without any replica, and for each replica: log, segments and locks. */
@@ -56,22 +55,15 @@ public record Capacity(int replicasMax, int unsharedReplicasMax, int raftSegment
     }
 
     /** @param configured the operator's limit; 0 derives it from the machine */
-    static Capacity of(Machine machine, int configured, long sharedLogBytes) {
+    static Capacity of(Machine machine, int configured) {
         if (configured == 0) {
             // Most brokers have few replicas, and small segments cost a busy one a third of its throughput.
-            return new Capacity(
-                    replicasOn(machine, sharedLogBytes > 0),
-                    replicasOn(machine, false),
-                    RAFT_SEGMENT_BYTES_MAX,
-                    sharedLogBytes);
+            return new Capacity(replicasOn(machine, true), replicasOn(machine, false), RAFT_SEGMENT_BYTES_MAX);
         }
         int replicas = configured;
         long share = machine.heapBytes() / HEAP_DIVISOR / replicas;
         return new Capacity(
-                replicas,
-                replicas,
-                (int) Math.max(RAFT_SEGMENT_BYTES_MIN, Math.min(RAFT_SEGMENT_BYTES_MAX, share)),
-                sharedLogBytes);
+                replicas, replicas, (int) Math.max(RAFT_SEGMENT_BYTES_MIN, Math.min(RAFT_SEGMENT_BYTES_MAX, share)));
     }
 
     private static int replicasOn(Machine machine, boolean sharing) {

@@ -79,6 +79,7 @@ public final class ConfigSources {
     private Loaded loaded() {
         BrokerConfig config = BrokerConfig.from(new Settings(settings), problems);
         warnOfRetention();
+        warnOfRaftLog(config);
         warnOfReplicaSelector();
         warnOfFewerCopies(config.topicDefaults().replicationFactor());
         return new Loaded(config, warnings);
@@ -231,6 +232,27 @@ public final class ConfigSources {
             warnings.add(retention
                     .problem("new topics that do not set retention.ms keep their records that long", "")
                     .why());
+        }
+    }
+
+    /** Earlier releases could give each partition a Raft log of its own, of any length. */
+    private void warnOfRaftLog(BrokerConfig config) {
+        long walBytes = config.wal().bytes();
+        Setting shared = settings.get(BrokerKeys.RAFT_LOG_SHARED_BYTES);
+        if (shared != null && BrokerKeys.RAFT_LOG_SHARED_BYTES.count(shared.value()) == 0) {
+            warnings.add(shared.problem(
+                            "partitions always share the write-ahead log, which has its default size of " + walBytes
+                                    + " bytes",
+                            "remove the setting")
+                    .toString());
+        }
+        Setting kept = settings.get(BrokerKeys.RAFT_LOG_KEPT_BYTES);
+        if (kept != null) {
+            warnings.add(kept.problem(
+                            "all partitions together keep no more than the write-ahead log holds, " + walBytes
+                                    + " bytes",
+                            "to keep more, raise raft.log.shared.bytes")
+                    .toString());
         }
     }
 

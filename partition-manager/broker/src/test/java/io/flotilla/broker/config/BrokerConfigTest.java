@@ -115,6 +115,15 @@ class BrokerConfigTest {
         assertThat(loaded.warnings()).singleElement().asString().contains(key, warning);
     }
 
+    @ParameterizedTest
+    @CsvSource({"raft.log.shared.bytes, 0, always share", "raft.log.kept.bytes.max, 1GiB, all partitions together"})
+    void shouldSayWhatAppliesInsteadOfARaftLogForEachPartition(String key, String value, String warning) {
+        Loaded loaded = ConfigSources.load(Optional.empty(), Map.of(), with(Map.of(key, value)));
+
+        assertThat(loaded.config().wal().bytes()).isEqualTo(512 << 20);
+        assertThat(loaded.warnings()).singleElement().asString().contains(key, warning, "536870912 bytes");
+    }
+
     @Test
     void shouldRejectSessionTimeoutsOnlyByLimitsThatWereSet() {
         GroupSettings defaults = BrokerConfig.of(MINIMAL).groups();

@@ -23,16 +23,15 @@ class CapacityTest {
     })
     void shouldFollowFromTheScarcestResource(
             long heapMib, long directMib, long files, int configured, int replicas, int segmentMib) {
-        Capacity capacity = Capacity.of(new Machine(heapMib * MIB, directMib * MIB, files), configured, 0);
+        Capacity capacity = Capacity.of(new Machine(heapMib * MIB, directMib * MIB, files), configured);
 
-        assertThat(capacity.replicasMax()).isEqualTo(replicas);
+        assertThat(capacity.unsharedReplicasMax()).isEqualTo(replicas);
         assertThat(capacity.raftSegmentBytes() / MIB).isEqualTo(segmentMib);
     }
 
     @Test
     void shouldHaveRoomForMoreReplicasThatShareALog() {
-        assertThat(Capacity.of(new Machine(1024 * MIB, 512 * MIB, 65536), 0, 512 * MIB)
-                        .replicasMax())
+        assertThat(Capacity.of(new Machine(1024 * MIB, 512 * MIB, 65536), 0).replicasMax())
                 .isEqualTo(2048);
     }
 }

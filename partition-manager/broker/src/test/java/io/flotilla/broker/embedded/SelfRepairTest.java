@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.flotilla.broker.grpc.WireClient;
+import io.flotilla.protocol.v1.DescribeTopicsRequest;
 import io.flotilla.protocol.v1.TopicPartition;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -36,32 +37,41 @@ class SelfRepairTest {
         this.directory = directory;
     }
 
-    /** What is done to the directory of each Raft group, of the partition's as of the metadata's. */
+    /** What is done to the directory of the metadata's Raft group, and to the write-ahead log of the partitions. */
     enum Loss {
         WHOLE_DIRECTORY {
             @Override
-            void happenTo(Path group) throws IOException {
-                delete(group);
+            void happenTo(Path metadata, Path wal) throws IOException {
+                delete(metadata);
+                delete(wal);
             }
         },
         LOG {
             @Override
-            void happenTo(Path group) throws IOException {
-                for (Path file : filesIn(group.resolve("current"))) {
-                    if (String.valueOf(file.getFileName()).startsWith("log_")) {
-                        Files.delete(file);
-                    }
-                }
+            void happenTo(Path metadata, Path wal) throws IOException {
+                deleteStartingWith("log_", metadata.resolve("current"));
+                deleteStartingWith("log_", wal);
             }
         },
         VOTE {
             @Override
-            void happenTo(Path group) throws IOException {
-                overwrite(group.resolve("current").resolve("raft-meta"));
+            void happenTo(Path metadata, Path wal) throws IOException {
+                overwrite(metadata.resolve("current").resolve("raft-meta"));
+                deleteStartingWith("manifest", wal);
             }
         };
 
-        abstract void happenTo(Path group) throws IOException;
+        abstract void happenTo(Path metadata, Path wal) throws IOException;
+
+        private static void deleteStartingWith(String prefix, Path directory) throws IOException {
+            List<Path> files = filesIn(directory).stream()
+                    .filter(file -> String.valueOf(file.getFileName()).startsWith(prefix))
+                    .toList();
+            assertThat(files).isNotEmpty();
+            for (Path file : files) {
+                Files.delete(file);
+            }
+        }
     }
 
     @ParameterizedTest
@@ -70,17 +80,13 @@ class SelfRepairTest {
         try (EmbeddedCluster cluster = EmbeddedCluster.start(new EmbeddedSettings(3, directory, 0))) {
             TopicPartition partition = topicWithRecords(cluster);
             cluster.stop(DAMAGED); // its last checkpoints prove what its logs must hold
-            List<Path> groups = groups();
-            assertThat(groups).hasSize(2);
-            for (Path group : groups) {
-                loss.happenTo(group);
-            }
+            Path metadata = metadataGroup();
+            loss.happenTo(metadata, broker(DAMAGED).resolve("raft/wal"));
             append(cluster, partition, "while it is away");
 
             cluster.restart(DAMAGED);
-            for (Path group : groups) {
-                await().atMost(PATIENCE).until(() -> cameBack(group));
-            }
+            await().atMost(PATIENCE).until(() -> cameBack(metadata));
+            awaitThreeVotersInSync(cluster);
 
             assertThatTwoAreAMajority(cluster, partition);
         }
@@ -112,9 +118,7 @@ class SelfRepairTest {
 
             cluster.restart(DAMAGED);
             await().atMost(PATIENCE).until(() -> Files.exists(joined));
-            for (Path group : groups()) {
-                await().atMost(PATIENCE).until(() -> !Files.exists(group.resolve("rejoining")));
-            }
+            awaitThreeVotersInSync(cluster);
 
             assertThatTwoAreAMajority(cluster, partition);
         }
@@ -127,6 +131,20 @@ class SelfRepairTest {
         }
         append(cluster, partition, "before");
         return partition;
+    }
+
+    private static void awaitThreeVotersInSync(EmbeddedCluster cluster) {
+        var request = DescribeTopicsRequest.newBuilder().setAskReplicas(true).build();
+        try (WireClient any = new WireClient(cluster.brokers().get(0))) {
+            await().atMost(PATIENCE)
+                    .until(() -> any.topics()
+                                    .describeTopics(request)
+                                    .getTopics(0)
+                                    .getPartitions(0)
+                                    .getInSync()
+                                    .getBrokerIdsCount()
+                            == 3);
+        }
     }
 
     /** Without broker 1 nothing is committed unless the one that was damaged votes and acknowledges. */
@@ -145,11 +163,11 @@ class SelfRepairTest {
         return directory.resolve("broker-" + node);
     }
 
-    private List<Path> groups() throws IOException {
+    private Path metadataGroup() throws IOException {
         return filesIn(broker(DAMAGED).resolve("raft")).stream()
-                .filter(Files::isDirectory)
-                .filter(path -> !path.endsWith("quarantine") && !path.endsWith("shared"))
-                .toList();
+                .filter(path -> Files.exists(path.resolve("current")))
+                .findAny()
+                .orElseThrow();
     }
 
     private boolean cameBack(Path group) throws IOException {

@@ -28,7 +28,7 @@ import org.apache.ratis.util.AutoCloseableLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Presents a member's part of the shared write-ahead log to Ratis as a Raft log. The module {@code ratis-server}
+ * Presents a member's part of the write-ahead log to Ratis as a Raft log. The module {@code ratis-server}
  * relocates Ratis's {@code MemoryRaftLog} to this class, so its name, package and constructor must not change.
  *
  * <p>Threading: thread-safe; Ratis appends on one thread at a time.
@@ -50,7 +50,7 @@ public final class GroupLog extends RaftLogBase {
 
     @Override
     protected void openImpl(long stateIndex, Consumer<LogEntryProto> reader) throws IOException {
-        EntryLog opened = machine.openLog(stateIndex, reader);
+        EntryLog opened = machine.openLog(reader);
         entries = opened;
         var unused = super.updateCommitIndex(opened.commitIndex(), 0, false);
     }

@@ -140,7 +140,8 @@ final class GroupStateMachine extends BaseStateMachine implements HostedStateMac
         memberStorage.initialize(raftStorage, opening, failure -> notifyLogFailed(failure, null));
         observer.opening(opening);
         // Ratis starts one member at a time and creates its log next. "In memory" selects GroupLog.
-        RaftServerConfigKeys.Log.setUseMemory(server.getProperties(), memberStorage.sharesLog());
+        RaftServerConfigKeys.Log.setUseMemory(
+                server.getProperties(), memberStorage.externalLog().isPresent());
     }
 
     @Override
@@ -148,9 +149,11 @@ final class GroupStateMachine extends BaseStateMachine implements HostedStateMac
         return memberStorage.externalHardState();
     }
 
-    /** Opens the member's part of the shared log. */
-    EntryLog openLog(long stateIndex, Consumer<LogEntryProto> reader) throws IOException {
-        return memberStorage.openLog(stateIndex, reader, observer);
+    /** Opens the member's part of the write-ahead log. */
+    EntryLog openLog(Consumer<LogEntryProto> reader) throws IOException {
+        EntryLog log = memberStorage.externalLog().orElseThrow();
+        log.start(observer, reader);
+        return log;
     }
 
     @Override

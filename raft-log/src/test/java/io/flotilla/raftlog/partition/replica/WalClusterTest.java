@@ -45,7 +45,7 @@ class WalClusterTest {
 
     WalClusterTest(@TempDir Path directory) throws IOException {
         cluster = new StorageCluster(
-                directory, ELECTION_TIMEOUT_MAX, LogSharing.ofAll(1).exclusively(4_000));
+                directory, ELECTION_TIMEOUT_MAX, LogSharing.ofAll(1).sideloadingFrom(4_000));
     }
 
     @AfterEach
@@ -136,7 +136,7 @@ class WalClusterTest {
     void shouldCountSideloadedBytesAgainstWhatIsKeptForAnAbsentPeer(@TempDir Path other) throws IOException {
         cluster.close();
         cluster = new StorageCluster(
-                other, ELECTION_TIMEOUT_MAX, LogSharing.ofAll(1).exclusively(100));
+                other, ELECTION_TIMEOUT_MAX, LogSharing.ofAll(1).sideloadingFrom(100));
         appendLarge(0);
         cluster.awaitEqual(1);
         int away = cluster.follower();

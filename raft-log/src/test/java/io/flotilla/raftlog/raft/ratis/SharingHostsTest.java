@@ -35,10 +35,10 @@ class SharingHostsTest {
     }
 
     @Test
-    void shouldGoFromOneKindOfLogToTheOtherAndBack() throws IOException {
+    void shouldMoveIntoTheWriteAheadLogAndStayThere() throws IOException {
         List<String> proposed = new ArrayList<>();
         for (int life = 0; life < 4; life++) {
-            sharing = life % 2 == 1;
+            sharing = life == 2;
             try (Hosts hosts = Hosts.start(1, directory, this::adjusted)) {
                 hosts.create(GROUP);
                 hosts.awaitLeader(GROUP);
@@ -48,8 +48,7 @@ class SharingHostsTest {
                     hosts.propose(1, GROUP, "x".repeat(bytes));
                     proposed.add("bytes:" + bytes);
                 }
-                assertThat(Files.exists(hosts.raftDirectory(1).resolve("shared")))
-                        .isEqualTo(sharing);
+                assertThat(Files.exists(hosts.logDirectory(1, GROUP))).isEqualTo(life < 2);
                 hosts.stop(1);
                 Files.deleteIfExists(hosts.stateFile(1, GROUP)); // so that the next life has to read the whole log
             }

@@ -122,18 +122,8 @@ public final class Damage {
     }
 
     /** Returns whether it deleted a file whose name is never reused. */
-    public boolean isLossOfNumberedFile() throws IOException {
-        return after == null && (isOfIndex() || isOfSharedLog());
-    }
-
-    /**
-     * Returns whether it was a file of a Raft log whose member writes to the shared log now, and so makes no file in
-     * its place.
-     */
-    private boolean isOfSharedLog() throws IOException {
-        return RAFT_LOG.matcher(StorageUnit.nameOf(file)).matches()
-                && siblings().stream()
-                        .anyMatch(sibling -> StorageUnit.nameOf(sibling).matches("shared-\\p{XDigit}+"));
+    public boolean isLossOfNumberedFile() {
+        return after == null && isOfIndex();
     }
 
     private boolean isOfIndex() {

@@ -25,8 +25,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member's own log files, which hold the entries that are no longer in the shared log. They are in Ratis's format, so
- * Ratis and this class can read each other's files. No file stays open, and a change that a crash interrupts can be
+ * The log files in a closed member's directory, for imports. They are in Ratis's format, so Ratis and this class can
+ * read each other's files. No file stays open, and a change that a crash interrupts can be
  * repeated.
  *
  * <p>Threading: for one thread at a time.
@@ -65,10 +65,6 @@ public final class OwnFiles {
 
     public Path directory() {
         return directory;
-    }
-
-    public int fileBytes() {
-        return fileBytes;
     }
 
     /** Visits every complete entry, in file order. */

@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.function.ObjIntConsumer;
 import java.util.zip.CRC32C;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 
 /**
  * The format of the shared log, version 1; integers are big-endian. A file is a series of writes, each synced before the
@@ -31,14 +29,13 @@ import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
  * use of the file has left, nor a copy of such bytes within a user's record, is mistaken for a write.
  */
 final class Records {
-    static final int BLOCK_BYTES = 4096;
-    static final int WRITE_HEADER_BYTES = 16;
     static final int HEADER_BYTES = 48;
 
+    private static final int BLOCK_BYTES = 4096;
+    private static final int WRITE_HEADER_BYTES = 16;
     private static final int MAGIC = 0x464C534C;
     private static final int VERSION = 1;
     private static final int CHECKSUM_BYTES = 4;
-    private static final byte[] ZEROS = new byte[BLOCK_BYTES];
 
     /** The header of a record. */
     record Header(int bytes, long incarnation, long term, long index, long previousTerm, long logStart) {}
@@ -46,39 +43,8 @@ final class Records {
     private Records() {}
 
     /** Returns the bytes of the whole blocks that so many bytes need. */
-    static int padded(int bytes) {
+    private static int padded(int bytes) {
         return (bytes + BLOCK_BYTES - 1) / BLOCK_BYTES * BLOCK_BYTES;
-    }
-
-    static void begin(ByteBuffer write) {
-        write.clear().position(WRITE_HEADER_BYTES);
-    }
-
-    /** @param seed the file's salt plus the write's position */
-    static void add(ByteBuffer write, int seed, Header header, LogEntryProto entry) throws IOException {
-        int at = write.position();
-        write.putInt(0)
-                .putInt(header.bytes())
-                .putLong(header.incarnation())
-                .putLong(header.term())
-                .putLong(header.index());
-        write.putLong(header.previousTerm()).putLong(header.logStart());
-        CodedOutputStream out = CodedOutputStream.newInstance(write);
-        entry.writeTo(out);
-        out.flush();
-        write.putInt(at, checksum(write, seed, at, HEADER_BYTES + header.bytes()));
-    }
-
-    /** Completes a write, which then stands from the buffer's position to its limit. */
-    static void end(ByteBuffer write, int seed) {
-        int bytes = write.position();
-        write.put(ZEROS, 0, padded(bytes) - bytes).flip();
-        write.putInt(0)
-                .putInt(MAGIC)
-                .putInt(VERSION)
-                .putInt(bytes - WRITE_HEADER_BYTES)
-                .rewind();
-        write.putInt(0, checksum(write, seed, 0, WRITE_HEADER_BYTES));
     }
 
     /**

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * The empty marker file {@code shared-<incarnation>} next to a member's own files, which says that its log continues in
- * the shared log. Each opening picks a new random incarnation, so records of an earlier one, or of a deleted group with
+ * the shared log. Each opening has picked a new random incarnation, so records of an earlier one, or of a deleted group with
  * the same id, are ignored.
  *
  * <p>The marker is renamed to {@code shared-lost} when entries are found to be missing.
@@ -37,11 +37,6 @@ record SharingMark(Path directory, long incarnation) {
 
     static boolean isLostIn(Path directory) {
         return Files.exists(directory.resolve(LOST));
-    }
-
-    void put() throws IOException {
-        Files.createFile(path());
-        DurableFiles.syncDirectory(directory);
     }
 
     void remove() throws IOException {

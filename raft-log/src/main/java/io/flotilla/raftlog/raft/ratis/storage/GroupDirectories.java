@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
  * &lt;directory&gt;/&lt;group id&gt;/current/raft-meta.conf       latest committed configuration, or the initial one
  * &lt;directory&gt;/&lt;group id&gt;/current/log_&lt;first&gt;-&lt;last&gt;   closed file of the log
  * &lt;directory&gt;/&lt;group id&gt;/current/log_inprogress_&lt;first&gt;
- * &lt;directory&gt;/&lt;group id&gt;/current/shared-&lt;incarnation&gt; while the log continues in the write-ahead log
- * &lt;directory&gt;/shared                                  the write-ahead log that the members share
+ * &lt;directory&gt;/&lt;group id&gt;/current/shared-&lt;incarnation&gt; from 0.2.0: the log continues in the shared log
+ * &lt;directory&gt;/shared                                  from 0.2.0: the shared log
  * &lt;directory&gt;/wal                                     the write-ahead log of members without a directory
  * &lt;directory&gt;/quarantine/&lt;group id&gt;                   never opened; kept for an operator
  * &lt;directory&gt;/&lt;group id&gt;.founding                     see {@link QuorumLossRecovery}

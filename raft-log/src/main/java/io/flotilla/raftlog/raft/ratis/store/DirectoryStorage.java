@@ -8,6 +8,7 @@ import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerId;
+import io.flotilla.raftlog.raft.ratis.files.LogFile;
 import io.flotilla.raftlog.raft.ratis.storage.GroupDirectories;
 import io.flotilla.raftlog.raft.ratis.storage.HardStateFiles;
 import io.flotilla.raftlog.raft.ratis.storage.HardStateTracker;
@@ -39,7 +40,6 @@ final class DirectoryStorage implements MemberStorage {
     private final Path directory;
     private final LogPosition durable;
     private final List<Peer> initialPeers;
-    private final HostLog hostLog;
     private final int entryBytesMax;
     private final HardStateTracker tracker;
     private final BackgroundTask watermarkUpdates;
@@ -48,17 +48,11 @@ final class DirectoryStorage implements MemberStorage {
 
     /** @param initialPeers the peers of a new group; empty for an existing one */
     DirectoryStorage(
-            GroupId group,
-            Path directory,
-            StartupCheck.Start start,
-            List<Peer> initialPeers,
-            HostLog hostLog,
-            int entryBytesMax) {
+            GroupId group, Path directory, StartupCheck.Start start, List<Peer> initialPeers, int entryBytesMax) {
         this.group = group;
         this.directory = directory;
         this.durable = start.durable();
         this.initialPeers = List.copyOf(initialPeers);
-        this.hostLog = hostLog;
         this.entryBytesMax = entryBytesMax;
         this.tracker = new HardStateTracker(group, directory, start.base());
         this.watermarkUpdates = new BackgroundTask(
@@ -95,13 +89,8 @@ final class DirectoryStorage implements MemberStorage {
     }
 
     @Override
-    public boolean sharesLog() {
-        return hostLog.isFor(group);
-    }
-
-    @Override
-    public EntryLog openLog(long stateIndex, Consumer<LogEntryProto> reader, EntryLog.Owner owner) throws IOException {
-        return hostLog.open(group, stateIndex, reader, owner);
+    public Optional<EntryLog> externalLog() {
+        return Optional.empty();
     }
 
     @Override
@@ -131,7 +120,7 @@ final class DirectoryStorage implements MemberStorage {
             long keptBytesMax)
             throws IOException {
         tracker.syncConfiguration(member);
-        return PurgeLimit.of(index, peers, committed, hostLog.partsOf(group), keptBytesMax);
+        return PurgeLimit.of(index, peers, committed, LogFile.in(GroupDirectories.current(directory)), keptBytesMax);
     }
 
     @Override

@@ -5,7 +5,10 @@ import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.raft.ReplicatedState;
+import io.flotilla.raftlog.raft.ratis.files.LogFile;
+import io.flotilla.raftlog.raft.ratis.files.OwnFiles;
 import io.flotilla.raftlog.raft.ratis.mapping.RatisProfile;
+import io.flotilla.raftlog.raft.ratis.shared.SharedLogImport;
 import io.flotilla.raftlog.raft.ratis.storage.GroupDirectories;
 import io.flotilla.raftlog.raft.ratis.storage.QuorumLossRecovery;
 import io.flotilla.raftlog.raft.ratis.storage.RejoinMarker;
@@ -13,6 +16,7 @@ import io.flotilla.raftlog.raft.ratis.storage.RemovalMarker;
 import io.flotilla.raftlog.raft.ratis.storage.StartupCheck;
 import io.flotilla.raftlog.raft.ratis.storage.StoredMember;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
@@ -24,13 +28,13 @@ final class DirectoryStore implements GroupStore {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryStore.class);
 
     private final GroupDirectories directories;
-    private final HostLog log;
+    private final int logFileBytes;
     private final int entryBytesMax;
     private final StartupCheck check;
 
-    DirectoryStore(RaftSettings settings, GroupDirectories directories, HostLog log) {
+    DirectoryStore(RaftSettings settings, GroupDirectories directories) {
         this.directories = directories;
-        this.log = log;
+        this.logFileBytes = settings.log().segmentBytes();
         this.entryBytesMax = RatisProfile.appendBytesMax(settings);
         this.check = new StartupCheck(directories, entryBytesMax);
     }
@@ -38,8 +42,28 @@ final class DirectoryStore implements GroupStore {
     @Override
     public List<GroupId> recover() throws IOException {
         directories.finishDeletions();
-        log.recover();
+        importSharedLog();
         return directories.groups();
+    }
+
+    /** Leaves half of the free space to the other files of the broker. */
+    private void importSharedLog() throws IOException {
+        Path shared = directories.directory().resolve("shared");
+        try {
+            SharedLogImport.run(
+                    shared,
+                    directories.groups().stream().map(this::filesOf).toList(),
+                    Files.getFileStore(directories.directory()).getUsableSpace() / 2);
+        } catch (IOException failure) {
+            throw new IOException(
+                    "the shared Raft log in " + shared
+                            + " cannot be replayed; keep it, check its disk and start again: " + failure.getMessage(),
+                    failure);
+        }
+    }
+
+    private OwnFiles filesOf(GroupId id) {
+        return new OwnFiles(id, GroupDirectories.current(directories.of(id)), logFileBytes, entryBytesMax);
     }
 
     @Override
@@ -89,39 +113,33 @@ final class DirectoryStore implements GroupStore {
 
     @Override
     public MemberStorage openNew(GroupId id, ReplicatedState state, List<Peer> peers) throws IOException {
-        prepare(id);
+        RemovalMarker.delete(directories.of(id));
         return storage(id, check.openNew(id, state), peers);
     }
 
     @Override
     public MemberStorage openExisting(GroupId id, ReplicatedState state) throws IOException {
-        prepare(id);
+        RemovalMarker.delete(directories.of(id));
         return storage(id, check.openExisting(id, state), List.of());
     }
 
-    private void prepare(GroupId id) throws IOException {
-        log.settle(id);
-        RemovalMarker.delete(directories.of(id));
-    }
-
     private MemberStorage storage(GroupId id, StartupCheck.Start start, List<Peer> initialPeers) {
-        return new DirectoryStorage(id, directories.of(id), start, initialPeers, log, entryBytesMax);
+        return new DirectoryStorage(id, directories.of(id), start, initialPeers, entryBytesMax);
     }
 
     /** Reads the files of a member that {@link #openExisting} has verified. */
     StoredMember read(GroupId id, MemberStorage verified) throws IOException {
-        return StoredMember.read(directories.of(id), log.filesOf(id), verified.durable());
+        return StoredMember.read(directories.of(id), filesOf(id), verified.durable());
     }
 
     @Override
     public void beginRejoin(GroupId id) throws IOException {
-        log.setAside(id);
         RejoinMarker.begin(directories, id);
     }
 
     @Override
     public MemberStorage openRejoining(GroupId id, ReplicatedState state) throws IOException {
-        prepare(id);
+        RemovalMarker.delete(directories.of(id));
         return storage(id, check.openRejoining(id, state), List.of());
     }
 
@@ -142,19 +160,20 @@ final class DirectoryStore implements GroupStore {
 
     @Override
     public long logStart(GroupId id) throws IOException {
-        return log.startOf(id);
+        return LogFile.in(GroupDirectories.current(directories.of(id))).stream()
+                .mapToLong(LogFile::first)
+                .min()
+                .orElse(0);
     }
 
     @Override
     public void inherit(GroupId lost, GroupId successor, Peer self, Supplier<ReplicatedState> states, long termMin)
             throws IOException {
-        log.settle(lost);
         new QuorumLossRecovery(directories, entryBytesMax).recover(lost, successor, self, states, termMin);
     }
 
     @Override
     public void retire(GroupId id) throws IOException {
-        log.setAside(id);
         directories.setAside(id);
     }
 
@@ -165,12 +184,9 @@ final class DirectoryStore implements GroupStore {
 
     @Override
     public void delete(GroupId id) throws IOException {
-        log.abandon(id);
         directories.delete(id);
     }
 
     @Override
-    public void close() throws IOException {
-        log.close();
-    }
+    public void close() {}
 }

@@ -32,9 +32,8 @@ public interface GroupStore extends Closeable {
      */
     static GroupStore of(
             RaftSettings settings, PeerId self, GroupDirectories directories, Executor threads, RaftObserver observer) {
-        boolean usesWal = settings.log().sharing().exclusive() || Files.exists(WalStore.directoryOf(settings));
-        DirectoryStore inDirectories =
-                new DirectoryStore(settings, directories, new HostLog(settings, !usesWal, self, directories, observer));
+        boolean usesWal = settings.log().sharing().bytes() > 0 || Files.exists(WalStore.directoryOf(settings));
+        DirectoryStore inDirectories = new DirectoryStore(settings, directories);
         return usesWal
                 ? new RoutingStore(inDirectories, new WalStore(settings, self, threads, observer))
                 : inDirectories;

@@ -37,11 +37,8 @@ public interface MemberStorage {
     void initialize(RaftStorage storage, RaftServer.Division member, Consumer<IOException> voteFailed)
             throws IOException;
 
-    /** Returns whether {@link #openLog} provides the log. Otherwise Ratis writes its own files. */
-    boolean sharesLog();
-
-    /** @param reader sees at least the configurations in the log */
-    EntryLog openLog(long stateIndex, Consumer<LogEntryProto> reader, EntryLog.Owner owner) throws IOException;
+    /** Returns the log, unless Ratis is to write it to the member's directory. */
+    Optional<EntryLog> externalLog();
 
     /** Stores the latest committed configuration. */
     void writeConfiguration(LogEntryProto configuration) throws IOException;

@@ -173,8 +173,6 @@ final class RoutingStore implements GroupStore {
 
     @Override
     public void close() throws IOException {
-        try (wal) {
-            directories.close();
-        }
+        wal.close();
     }
 }

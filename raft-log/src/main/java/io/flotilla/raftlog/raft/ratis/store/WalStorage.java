@@ -111,14 +111,8 @@ final class WalStorage implements MemberStorage, ExternalHardState {
     }
 
     @Override
-    public boolean sharesLog() {
-        return true;
-    }
-
-    @Override
-    public EntryLog openLog(long stateIndex, Consumer<LogEntryProto> reader, EntryLog.Owner owner) throws IOException {
-        log.start(owner, reader);
-        return log;
+    public Optional<EntryLog> externalLog() {
+        return Optional.of(log);
     }
 
     @Override

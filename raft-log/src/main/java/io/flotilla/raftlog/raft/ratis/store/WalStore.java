@@ -1,5 +1,6 @@
 package io.flotilla.raftlog.raft.ratis.store;
 
+import io.flotilla.raftlog.background.DaemonThreads;
 import io.flotilla.raftlog.io.DiskFullErrors;
 import io.flotilla.raftlog.raft.CatchUp;
 import io.flotilla.raftlog.raft.DamagedMember;
@@ -19,11 +20,14 @@ import io.flotilla.raftlog.raft.ratis.wal.HardState.Mark;
 import io.flotilla.raftlog.raft.ratis.wal.MemberLog;
 import io.flotilla.raftlog.raft.ratis.wal.WriteAheadLog;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -35,6 +39,9 @@ import org.slf4j.LoggerFactory;
 final class WalStore implements GroupStore {
     private static final Logger LOG = LoggerFactory.getLogger(WalStore.class);
 
+    /** The log uses at most 1/16 of the disk. */
+    private static final int DISK_PARTS = 16;
+
     private final RaftSettings settings;
     private final ThreadPoolExecutor writer;
     private final Executor threads;
@@ -44,14 +51,16 @@ final class WalStore implements GroupStore {
 
     WalStore(RaftSettings settings, PeerId self, Executor threads, RaftObserver observer) {
         this.settings = settings;
-        this.writer = HostLog.thread(self + "-raft-log");
+        this.writer = new ThreadPoolExecutor(
+                1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), DaemonThreads.named(self + "-raft-log"));
         this.threads = threads;
         this.observer = observer;
     }
 
     private WriteAheadLog.Settings walSettings() throws IOException {
+        long diskBytes = Files.getFileStore(settings.directory()).getTotalSpace();
         return new WriteAheadLog.Settings(
-                HostLog.bytesOf(settings),
+                Math.min(settings.log().sharing().bytes(), diskBytes / DISK_PARTS),
                 RatisProfile.appendBytesMax(settings),
                 settings.log().sharing().sideloadedBytesMin(),
                 settings.log().segmentBytes(),

@@ -3,13 +3,14 @@ package io.flotilla.raftlog.raft.ratis.wal;
 import io.flotilla.raftlog.raft.LogPosition;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.impl.UncachedTermIndex;
 import org.apache.ratis.server.raftlog.LogEntryHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One open member's entries in a log that a host's members share. After one write has failed, all later ones fail.
+ * One open member's entries in the write-ahead log. After one write has failed, all later ones fail.
  *
  * <p>Threading: thread-safe. Appends and term lookups never wait for the disk.
  */
@@ -26,18 +27,19 @@ public interface EntryLog {
         void wantsCheckpoint();
     }
 
+    /** Starts to report events, after passing the configurations in the log to a reader. */
+    void start(Owner owner, Consumer<LogEntryProto> reader) throws IOException;
+
     /** Returns the index of the first entry. If there is none, it is -1 or the index of the next. */
     long firstIndex();
 
     long durableIndex();
 
     /** Returns the highest index that is known to be committed, -1 for none. */
-    default long commitIndex() {
-        return -1;
-    }
+    long commitIndex();
 
     /** Reports that a durable entry is committed. */
-    default void committed(long index) {}
+    void committed(long index);
 
     @Nullable
     UncachedTermIndex termIndexAt(long index);

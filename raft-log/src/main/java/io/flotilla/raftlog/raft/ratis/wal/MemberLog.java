@@ -99,7 +99,7 @@ public final class MemberLog implements EntryLog {
         }
     }
 
-    /** Starts to report events, after passing the configurations in the log to a reader. */
+    @Override
     public void start(Owner listener, Consumer<LogEntryProto> reader) throws IOException {
         for (Entry entry : state.select(0, Long.MAX_VALUE, slot -> slot.kind == Kind.CONFIGURATION)) {
             LogEntryProto configuration = read(entry.index());

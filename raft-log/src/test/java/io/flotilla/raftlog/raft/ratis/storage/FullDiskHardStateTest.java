@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.flotilla.raftlog.raft.GroupId;
-import io.flotilla.raftlog.raft.LogSharing;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.raft.ratis.Hosts;
@@ -25,8 +24,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The directory with a member's term, vote and configuration is on a small file system that fills up, while its shared log
- * still has space. Mounting the file system needs root.
+ * The directory with a member's term, vote and configuration is on a small file system that fills up, while its log file
+ * still has preallocated space. Mounting the file system needs root.
  */
 @Tag("long")
 @EnabledOnOs(OS.LINUX)
@@ -39,7 +38,7 @@ class FullDiskHardStateTest {
     private boolean mounted;
 
     FullDiskHardStateTest(@TempDir Path directory) {
-        RaftSettings.Log log = new RaftSettings.Log(64 << 10, 128 << 10, 0, LogSharing.ofAll(1));
+        RaftSettings.Log log = new RaftSettings.Log(64 << 10, 128 << 10, 0);
         this.hosts = new Hosts(directory, settings -> settings.withLog(log));
         this.disk = hosts.logDirectory(1, GROUP);
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.flotilla.raftlog.raft.GroupId;
-import io.flotilla.raftlog.raft.LogSharing;
 import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.raft.ratis.Hosts;
 import java.io.IOException;
@@ -13,19 +12,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A power loss can revert a member's watermark by half a minute while all its other files are current. */
 class StaleWatermarkTest {
     private static final GroupId GROUP = new GroupId(new UUID(37, 2));
 
-    @ParameterizedTest(name = "shared log of {0} bytes")
-    @ValueSource(longs = {0, 1})
-    void shouldOpenWithAWatermarkFromBeforeAnElectionWhoseEntryWasPurged(long sharedBytes, @TempDir Path directory)
-            throws IOException {
-        RaftSettings.Log log = new RaftSettings.Log(64 << 10, 128 << 10, 0, LogSharing.ofAll(sharedBytes));
+    @Test
+    void shouldOpenWithAWatermarkFromBeforeAnElectionWhoseEntryWasPurged(@TempDir Path directory) throws IOException {
+        RaftSettings.Log log = new RaftSettings.Log(64 << 10, 128 << 10, 0);
         try (Hosts hosts = Hosts.start(1, directory, settings -> settings.withLog(log))) {
             hosts.create(GROUP);
             hosts.propose(hosts.awaitLeader(GROUP), GROUP, "before the election");
