@@ -30,8 +30,8 @@ class DeletedPartitionsTest {
     private static final int TOPICS = 10;
     private static final Pattern HISTOGRAM_LINE = Pattern.compile("(?m)^ *\\d+: +(\\d+) +\\d+ +(\\S+)");
 
-    /** These go with later writes to a map of weak keys. */
-    private static final Pattern BOUNDED = Pattern.compile(".*HardStateSync.MemberState");
+    /** These go with the next 32 MiB of the write-ahead log. */
+    private static final Pattern BOUNDED = Pattern.compile(".*(wal.Slot|RoundWriter.Cached)");
 
     @Test
     void shouldKeepNoRaftObjectsOfDeletedPartitions() throws IOException, JMException {

@@ -26,7 +26,7 @@ public final class ElectionLines {
     /**
      * A vote that was given.
      *
-     * @param at        when it was printed, right before it was made durable and answered
+     * @param at        when it was printed, after it was made durable and before it was answered
      * @param candidate who got it
      * @param voter     who gave it
      */

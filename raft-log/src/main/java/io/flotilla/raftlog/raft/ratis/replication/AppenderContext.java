@@ -3,7 +3,6 @@ package io.flotilla.raftlog.raft.ratis.replication;
 import io.flotilla.raftlog.background.SerialTaskExecutor;
 import io.flotilla.raftlog.raft.ratis.net.Wire;
 import io.flotilla.raftlog.raft.ratis.rpc.CallIds;
-import io.flotilla.raftlog.raft.ratis.storage.HardStateSync;
 import java.util.List;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -15,8 +14,6 @@ public interface AppenderContext {
     SerialTaskExecutor turns();
 
     CallIds callIds();
-
-    HardStateSync hardStateSync();
 
     PeerBudget budgetOf(RaftPeerId follower);
 

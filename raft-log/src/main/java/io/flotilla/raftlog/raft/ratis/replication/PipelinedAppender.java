@@ -5,6 +5,7 @@ import io.flotilla.raftlog.background.SerialTaskExecutor.SerialTask;
 import io.flotilla.raftlog.raft.ratis.net.Message;
 import io.flotilla.raftlog.raft.ratis.net.MessageType;
 import io.flotilla.raftlog.raft.ratis.replication.InFlightAppends.Sent;
+import io.flotilla.raftlog.raft.ratis.storage.HardStateCheck;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -69,7 +70,6 @@ public final class PipelinedAppender extends LogAppenderBase {
     private final AppendEntriesRequestFactory requests;
     private final Queue<Event> events = new ConcurrentLinkedQueue<>();
     private volatile boolean heartbeatRequested;
-    private boolean hardStateDurable;
     private int failures;
     private long pausedUntilNanos;
     private boolean paused;
@@ -187,12 +187,9 @@ public final class PipelinedAppender extends LogAppenderBase {
             if (heartbeats) {
                 checkLearner();
             }
-            boolean isDue = heartbeatRequested || heartbeats || lacksCommit();
-            if (isDue && hardStateDurable) {
+            if (heartbeatRequested || heartbeats || lacksCommit()) {
                 heartbeatRequested = false;
                 heartbeat().ifPresent(due::add);
-            } else if (isDue) {
-                triggerHeartbeat(); // from the serial task, which may wait for the disk
             }
             if (hasAppendEntries() || !events.isEmpty()) {
                 serialTask.schedule();
@@ -294,7 +291,7 @@ public final class PipelinedAppender extends LogAppenderBase {
         if (!hasAppendEntries() || !inFlightAppends.hasCapacity() || !budget.hasCapacity(serialTask)) {
             return;
         }
-        syncHardState();
+        HardStateCheck.requireDurable(getServer());
         FollowerInfo follower = getFollower();
         long next = follower.getNextIndex();
         TermIndex previous = getPrevious(next);
@@ -322,17 +319,9 @@ public final class PipelinedAppender extends LogAppenderBase {
         }
     }
 
-    /** Makes the leader's term durable before any peer learns of it. */
-    private void syncHardState() throws IOException {
-        if (!hardStateDurable) {
-            context.hardStateSync().ensureDurable(getServer());
-            hardStateDurable = true;
-        }
-    }
-
     private Optional<AppendEntriesRequestProto> heartbeat() {
         try {
-            syncHardState();
+            HardStateCheck.requireDurable(getServer());
             long call = context.callIds().next();
             heartbeats.add(call, Timestamp.currentTime());
             // Entries in flight may arrive after the heartbeat, so it must not check for them.
@@ -359,7 +348,7 @@ public final class PipelinedAppender extends LogAppenderBase {
 
     /** Sends InstallSnapshot. Ratis builds the request under the member's lock, so this runs on a blocking thread. */
     void sendInstallSnapshot(long call, TermIndex firstAvailable) throws IOException {
-        syncHardState();
+        HardStateCheck.requireDurable(getServer());
         getFollower().updateLastRpcSendTime(false);
         context.runBlocking(() -> {
             if (isRunning()) {

@@ -5,7 +5,7 @@ import io.flotilla.raftlog.raft.ratis.net.MessageType;
 import io.flotilla.raftlog.raft.ratis.net.RejectionCounter;
 import io.flotilla.raftlog.raft.ratis.net.RejectionCounter.Reason;
 import io.flotilla.raftlog.raft.ratis.net.Wire;
-import io.flotilla.raftlog.raft.ratis.storage.HardStateSync;
+import io.flotilla.raftlog.raft.ratis.storage.HardStateCheck;
 import java.io.IOException;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -38,20 +38,13 @@ public final class Responder {
 
     private final RaftServer server;
     private final Wire wire;
-    private final HardStateSync hardStateSync;
     private final RejectionCounter rejectionCounter;
     private final Consumer<UUID> unknownGroup;
 
     /** @param unknownGroup notified of each request for a group that has no local member */
-    public Responder(
-            RaftServer server,
-            Wire wire,
-            HardStateSync hardStateSync,
-            RejectionCounter rejectionCounter,
-            Consumer<UUID> unknownGroup) {
+    public Responder(RaftServer server, Wire wire, RejectionCounter rejectionCounter, Consumer<UUID> unknownGroup) {
         this.server = server;
         this.wire = wire;
-        this.hardStateSync = hardStateSync;
         this.rejectionCounter = rejectionCounter;
         this.unknownGroup = unknownGroup;
     }
@@ -124,13 +117,10 @@ public final class Responder {
         };
     }
 
-    /**
-     * Makes the member's hard state durable, and returns whether a response may be sent. If not, the member is
-     * stopping.
-     */
+    /** Returns whether the member's hard state is durable, so that a response may be sent. If not, it is stopping. */
     public boolean isDurable(RaftServer.Division member) {
         try {
-            hardStateSync.ensureDurable(member);
+            HardStateCheck.requireDurable(member);
             return true;
         } catch (IOException failure) {
             return false;

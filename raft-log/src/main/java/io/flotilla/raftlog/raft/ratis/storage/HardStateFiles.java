@@ -7,14 +7,12 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.flotilla.raftlog.io.DiskFile;
-import io.flotilla.raftlog.raft.ratis.storage.HardStateSync.DirectorySync;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Properties;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
@@ -26,15 +24,19 @@ import org.jspecify.annotations.Nullable;
  * own writer renames its temporary file even if the write failed, so a full disk leaves an empty file, and the member
  * continues as if the write had succeeded. Here a failed write keeps the previous file and is reported.
  *
- * <p>The directory is synced by the class that depends on the rename: {@link HardStateSync} before a message is sent,
- * and {@link HardStateTracker} before a purge. A sole voter sends no message before it appends in a new term, so its
- * vote is synced here.
+ * <p>Ratis also never syncs the directory, so a member could vote twice after a power loss. Here the term and vote are
+ * durable when they are written. {@link HardStateTracker} syncs a configuration before a purge depends on it.
  *
  * <p>Threading: thread-safe; {@link #getMetadata} never blocks.
  */
 public final class HardStateFiles implements RaftStorageMetadataFile {
+    /** Syncs a directory. Tests replace it. */
+    @FunctionalInterface
+    public interface DirectorySync {
+        void sync(Path directory) throws IOException;
+    }
+
     private final Path directory;
-    private final BooleanSupplier onlyVoter;
     private final DirectorySync directories;
     private final Consumer<IOException> voteFailed;
     private volatile RaftStorageMetadata vote;
@@ -49,14 +51,9 @@ public final class HardStateFiles implements RaftStorageMetadataFile {
      * @param voteFailed must stop the member, whose term in memory is ahead of its file
      */
     public HardStateFiles(
-            Path directory,
-            RaftStorageMetadata vote,
-            BooleanSupplier onlyVoter,
-            DirectorySync directories,
-            Consumer<IOException> voteFailed) {
+            Path directory, RaftStorageMetadata vote, DirectorySync directories, Consumer<IOException> voteFailed) {
         this.directory = directory;
         this.vote = vote;
-        this.onlyVoter = onlyVoter;
         this.directories = directories;
         this.voteFailed = voteFailed;
     }
@@ -96,9 +93,7 @@ public final class HardStateFiles implements RaftStorageMetadataFile {
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         properties.store(content, "");
         replace(GroupDirectories.metaFile(directory), content.toByteArray());
-        if (onlyVoter.getAsBoolean()) {
-            directories.sync(GroupDirectories.current(directory));
-        }
+        directories.sync(GroupDirectories.current(directory));
     }
 
     public synchronized void writeConfiguration(LogEntryProto configuration) throws IOException {

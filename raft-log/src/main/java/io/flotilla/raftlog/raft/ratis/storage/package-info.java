@@ -4,8 +4,7 @@
  * layout.
  *
  * <p>{@link io.flotilla.raftlog.raft.ratis.storage.HardStateFiles} writes the term, the vote and the configuration, and
- * {@link io.flotilla.raftlog.raft.ratis.storage.HardStateSync} makes the term and vote durable before any message
- * reveals them.
+ * {@link io.flotilla.raftlog.raft.ratis.storage.HardStateCheck} keeps a member silent after such a write has failed.
  *
  * <p>Raft assumes that persistent state is never lost, and Ratis does not notice when it is.
  * {@link io.flotilla.raftlog.raft.ratis.storage.HardStateTracker} therefore records a {@code HardStateWatermark} of

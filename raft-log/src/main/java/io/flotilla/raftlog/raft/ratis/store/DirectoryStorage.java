@@ -77,11 +77,7 @@ final class DirectoryStorage implements MemberStorage {
             InitialConfiguration.write(group, storage, initialPeers);
         }
         HardStateFiles opened = new HardStateFiles(
-                directory,
-                storage.getMetadataFile().getMetadata(),
-                () -> member.getRaftConf().getCurrentPeers().size() == 1,
-                DurableFiles::syncDirectory,
-                voteFailed);
+                directory, storage.getMetadataFile().getMetadata(), DurableFiles::syncDirectory, voteFailed);
         files = opened;
         RatisInternals.replaceMetadataFile(
                 storage,

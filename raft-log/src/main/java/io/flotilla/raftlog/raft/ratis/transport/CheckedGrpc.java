@@ -4,7 +4,7 @@ import io.flotilla.raftlog.raft.ratis.follower.AppendEntriesFilter;
 import io.flotilla.raftlog.raft.ratis.follower.MemberStartedCheck;
 import io.flotilla.raftlog.raft.ratis.read.ReadIndexTracker;
 import io.flotilla.raftlog.raft.ratis.replication.RemovedFollowerCheck;
-import io.flotilla.raftlog.raft.ratis.storage.HardStateSync;
+import io.flotilla.raftlog.raft.ratis.storage.HardStateCheck;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -27,11 +27,8 @@ import org.apache.ratis.util.ProtoUtils;
 
 /**
  * Ratis's gRPC transport with the safety checks of Flotilla's own: {@link AppendEntriesFilter} for AppendEntries,
- * {@link HardStateSync} before a RequestVote response, {@link MemberStartedCheck} for InstallSnapshot, and
+ * {@link HardStateCheck} before a RequestVote response, {@link MemberStartedCheck} for InstallSnapshot, and
  * {@link RemovedFollowerCheck} for new appenders. Ratis instantiates this class by reflection.
- *
- * <p>A candidate's vote for itself is not synced first. A leader's first entry is synced before it counts, and the file
- * systems that we know write the directory with it.
  */
 public final class CheckedGrpc implements RpcType {
     private static final String APPEND_ENTRIES = "appendEntriesAsync";
@@ -70,12 +67,12 @@ public final class CheckedGrpc implements RpcType {
 
         @Override
         public GrpcServices newRaftServerRpc(RaftServer server) {
-            return super.newRaftServerRpc(checked(server, new HardStateSync("raft-sync")));
+            return super.newRaftServerRpc(checked(server));
         }
     }
 
     /** Returns a proxy of the server that applies the checks to AppendEntries, RequestVote and InstallSnapshot. */
-    static RaftServer checked(RaftServer server, HardStateSync hardStateSync) {
+    static RaftServer checked(RaftServer server) {
         AppendEntriesFilter appendEntriesFilter = new AppendEntriesFilter();
         return (RaftServer) Proxy.newProxyInstance(
                 CheckedGrpc.class.getClassLoader(), new Class<?>[] {RaftServer.class}, (proxy, method, arguments) -> {
@@ -91,7 +88,7 @@ public final class CheckedGrpc implements RpcType {
                     }
                     Object result = call(server, method, arguments);
                     if (name.equals(REQUEST_VOTE) && request instanceof RequestVoteRequestProto vote) {
-                        hardStateSync.ensureDurable(memberOf(server, vote.getServerRequest()));
+                        HardStateCheck.requireDurable(memberOf(server, vote.getServerRequest()));
                     }
                     return result;
                 });

@@ -12,7 +12,6 @@ import io.flotilla.raftlog.raft.ratis.net.RejectionCounter.Reason;
 import io.flotilla.raftlog.raft.ratis.net.Wire;
 import io.flotilla.raftlog.raft.ratis.read.ReadIndexHandler;
 import io.flotilla.raftlog.raft.ratis.rpc.Responder;
-import io.flotilla.raftlog.raft.ratis.storage.HardStateSync;
 import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -44,7 +43,6 @@ final class RequestDispatcher implements AutoCloseable {
     RequestDispatcher(
             RaftServer server,
             Wire wire,
-            HardStateSync hardStateSync,
             FastFailover fastFailover,
             RejectionCounter rejectionCounter,
             SerialTaskExecutor executor,
@@ -58,7 +56,7 @@ final class RequestDispatcher implements AutoCloseable {
                 new ArrayBlockingQueue<>(BLOCKING_QUEUED_MAX),
                 DaemonThreads.named(name + "-raft-votes"));
         blocking.allowCoreThreadTimeOut(true);
-        this.responder = new Responder(server, wire, hardStateSync, rejectionCounter, this::forget);
+        this.responder = new Responder(server, wire, rejectionCounter, this::forget);
         this.appends = new AppendEntriesHandler(wire, responder, rejectionCounter, executor, name);
         this.snapshots = new InstallSnapshotHandler(responder, blocking);
         this.votes = new RequestVoteHandler(responder, fastFailover);

@@ -17,7 +17,7 @@ import io.flotilla.raftlog.raft.ratis.replication.PeerBudget;
 import io.flotilla.raftlog.raft.ratis.replication.PipelinedAppender;
 import io.flotilla.raftlog.raft.ratis.rpc.CallIds;
 import io.flotilla.raftlog.raft.ratis.rpc.PendingCalls;
-import io.flotilla.raftlog.raft.ratis.storage.HardStateSync;
+import io.flotilla.raftlog.raft.ratis.storage.HardStateCheck;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
@@ -73,7 +73,6 @@ final class TransportRpc
     private final RaftSettings.Transport settings;
     private final Wire wire;
     private final CallIds ids = new CallIds();
-    private final HardStateSync hardStateSync;
     private final AppenderRegistry appenderRegistry = new AppenderRegistry();
     private final Map<RaftPeerId, PeerBudget> budgets = new ConcurrentHashMap<>();
     private final PendingCalls callIds;
@@ -97,12 +96,10 @@ final class TransportRpc
         this.heartbeatMillis = RaftServerConfigKeys.Rpc.timeoutMin(properties).toLong(TimeUnit.MILLISECONDS) / 2;
         this.callIds = new PendingCalls(wire, ids, requestTimeoutMillis);
         String name = self.toString();
-        this.hardStateSync = new HardStateSync(name + "-raft-sync");
         this.executor = HostProperties.of(server).turns();
         this.fastFailover = new FastFailover(
                 server, self, wire, callIds, FastFailoverRules.Timeouts.of(properties), this::runBlocking);
-        this.dispatcher =
-                new RequestDispatcher(server, wire, hardStateSync, fastFailover, options.refusals(), executor, name);
+        this.dispatcher = new RequestDispatcher(server, wire, fastFailover, options.refusals(), executor, name);
         this.heartbeatScheduler = new HeartbeatScheduler(appenderRegistry, this, tickMillis(), name + "-raft-beat");
     }
 
@@ -152,7 +149,7 @@ final class TransportRpc
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
         // A candidate's vote for itself must be durable before any peer learns of it.
-        ensureDurable(request.getServerRequest());
+        requireDurable(request.getServerRequest());
         return await(call(
                 request.getServerRequest(),
                 MessageType.VOTE,
@@ -174,7 +171,7 @@ final class TransportRpc
 
     @Override
     public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) throws IOException {
-        ensureDurable(request.getServerRequest());
+        requireDurable(request.getServerRequest());
         return await(call(
                 request.getServerRequest(),
                 MessageType.SNAPSHOT_NOTICE,
@@ -185,7 +182,7 @@ final class TransportRpc
 
     @Override
     public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) throws IOException {
-        ensureDurable(request.getServerRequest());
+        requireDurable(request.getServerRequest());
         return await(appendEntriesAsync(request));
     }
 
@@ -220,8 +217,8 @@ final class TransportRpc
         return callIds.call(RaftPeerId.valueOf(header.getReplyId()), messageType, response, group, request, type);
     }
 
-    private void ensureDurable(RaftRpcRequestProto header) throws IOException {
-        hardStateSync.ensureDurable(server.getDivision(ProtoUtils.toRaftGroupId(header.getRaftGroupId())));
+    private void requireDurable(RaftRpcRequestProto header) throws IOException {
+        HardStateCheck.requireDurable(server.getDivision(ProtoUtils.toRaftGroupId(header.getRaftGroupId())));
     }
 
     private static <T> T await(CompletableFuture<T> response) throws IOException {
@@ -330,11 +327,6 @@ final class TransportRpc
     }
 
     @Override
-    public HardStateSync hardStateSync() {
-        return hardStateSync;
-    }
-
-    @Override
     public PeerBudget budgetOf(RaftPeerId follower) {
         return budgets.computeIfAbsent(follower, peer -> new PeerBudget(settings.peerBytesInFlightMax()));
     }
@@ -401,6 +393,5 @@ final class TransportRpc
         callIds.close();
         fastFailover.close();
         dispatcher.close();
-        hardStateSync.close();
     }
 }

@@ -12,7 +12,7 @@
  * leader                                                      follower
  * Ratis: new entries > PipelinedAppender                      Ratis: append and fsync
  *    v                                                           ^                  v
- * Wire.send == BULK: AppendEntries ==> RequestDispatcher > AppendEntriesHandler > Responder > HardStateSync > Wire.send
+ * Wire.send == BULK: AppendEntries ==> RequestDispatcher > AppendEntriesHandler > Responder > Wire.send
  * HeartbeatScheduler == URGENT ======> RequestDispatcher > AppendEntriesHandler > HeartbeatReplyBatch
  * Ratis: election > PendingCalls ====> RequestDispatcher > RequestVoteHandler, on threads that may wait for the disk
  * }</pre>

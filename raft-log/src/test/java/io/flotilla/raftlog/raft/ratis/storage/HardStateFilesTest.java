@@ -18,23 +18,38 @@ class HardStateFilesTest {
     private final List<IOException> failures = new ArrayList<>();
     private final Path current;
     private final HardStateFiles files;
-    private boolean onlyVoter;
+    private boolean syncFails;
 
     HardStateFilesTest(@TempDir Path directory) throws IOException {
         this.current = Files.createDirectory(GroupDirectories.current(directory));
-        this.files = new HardStateFiles(
-                directory, RaftStorageMetadata.getDefault(), () -> onlyVoter, synced::add, failures::add);
+        this.files = new HardStateFiles(directory, RaftStorageMetadata.getDefault(), this::sync, failures::add);
+    }
+
+    private void sync(Path directory) throws IOException {
+        if (syncFails) {
+            throw new IOException("injected");
+        }
+        synced.add(directory);
     }
 
     @Test
-    void shouldSyncTheDirectoryOfAnOnlyVoter() throws IOException {
+    void shouldSyncTheDirectoryOnceForEachChange() throws IOException {
         files.persist(vote(1));
-        assertThat(synced).isEmpty();
-
-        onlyVoter = true;
+        files.persist(vote(1));
         files.persist(vote(2));
 
-        assertThat(synced).containsExactly(current);
+        assertThat(synced).containsExactly(current, current);
+    }
+
+    @Test
+    void shouldRefuseAllUseAfterAFailedSync() {
+        syncFails = true;
+        assertThatThrownBy(() -> files.persist(vote(1))).hasMessageContaining("injected");
+        syncFails = false;
+
+        assertThat(failures).hasSize(1);
+        assertThatThrownBy(files::getMetadata).hasMessageContaining("injected");
+        assertThatThrownBy(() -> files.persist(vote(2))).hasMessageContaining("injected");
     }
 
     @Test

@@ -8,14 +8,13 @@ import io.flotilla.raftlog.background.DaemonThreads;
 import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.raft.ratis.mapping.RatisProfile;
 import io.flotilla.raftlog.raft.ratis.read.ReadIndexTracker;
-import io.flotilla.raftlog.raft.ratis.storage.HardStateSync;
+import io.flotilla.raftlog.raft.ratis.storage.HardStateFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -32,7 +31,6 @@ import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
-import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
@@ -43,11 +41,13 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.HostProperties;
+import org.apache.ratis.server.impl.RatisInternals;
+import org.apache.ratis.server.storage.DelegatingMetadataFile;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,8 +67,6 @@ class CheckedGrpcTest {
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("timer"));
 
-    private final List<Path> synced = new CopyOnWriteArrayList<>();
-    private final HardStateSync votes = new HardStateSync("sync", synced::add);
     private final ByteString client = ClientId.randomId().toByteString();
     private long calls;
 
@@ -79,7 +77,7 @@ class CheckedGrpcTest {
     @Test
     void shouldAcknowledgeOnlyWhatTheLogHoldsOfARequestSentAgainWithMore(@TempDir Path directory) throws IOException {
         try (RaftServer server = follower(directory, new BaseStateMachine())) {
-            RaftServer checked = CheckedGrpc.checked(server, votes);
+            RaftServer checked = CheckedGrpc.checked(server);
             int refused = 0;
             long first = 0;
             for (int round = 0; round < ROUNDS_MAX && refused == 0; round++) {
@@ -110,7 +108,7 @@ class CheckedGrpcTest {
     @Test
     void shouldGoByTheNewestConfigurationWhenEntriesBeforeItComeAgain(@TempDir Path directory) throws IOException {
         try (RaftServer server = follower(directory, new BaseStateMachine())) {
-            RaftServer checked = CheckedGrpc.checked(server, votes);
+            RaftServer checked = CheckedGrpc.checked(server);
             RaftServer.Division member = server.getDivision(GROUP.getGroupId());
             checked.appendEntriesAsync(append(0, 3)).join();
             checked.appendEntriesAsync(append(3, 4).toBuilder()
@@ -134,7 +132,7 @@ class CheckedGrpcTest {
     @Test
     void shouldGoByAConfigurationThatComesInThePlaceOfATailOfItsOwn(@TempDir Path directory) throws IOException {
         try (RaftServer server = follower(directory, new BaseStateMachine())) {
-            RaftServer checked = CheckedGrpc.checked(server, votes);
+            RaftServer checked = CheckedGrpc.checked(server);
             RaftServer.Division member = server.getDivision(GROUP.getGroupId());
             checked.appendEntriesAsync(append(0, 6)).join();
             AppendEntriesRequestProto later = append(3, 5).toBuilder()
@@ -156,7 +154,7 @@ class CheckedGrpcTest {
     @Test
     void shouldGoByAConfigurationThatIsTheFirstInThePlaceOfATail(@TempDir Path directory) throws IOException {
         try (RaftServer server = follower(directory, new BaseStateMachine())) {
-            RaftServer checked = CheckedGrpc.checked(server, votes);
+            RaftServer checked = CheckedGrpc.checked(server);
             checked.appendEntriesAsync(append(0, 6)).join();
             AppendEntriesRequestProto later = append(3, 4).toBuilder()
                     .setLeaderTerm(2)
@@ -174,7 +172,7 @@ class CheckedGrpcTest {
     @Test
     void shouldAppendWhatIsNewBehindEntriesThatComeAgain(@TempDir Path directory) throws IOException {
         try (RaftServer server = follower(directory, new BaseStateMachine())) {
-            RaftServer checked = CheckedGrpc.checked(server, votes);
+            RaftServer checked = CheckedGrpc.checked(server);
             checked.appendEntriesAsync(append(0, 3)).join();
 
             AppendEntriesReplyProto more =
@@ -191,7 +189,7 @@ class CheckedGrpcTest {
     @Test
     void shouldNotAcknowledgeKnownEntriesToALeaderOfAnEarlierTerm(@TempDir Path directory) throws IOException {
         try (RaftServer server = follower(directory, new BaseStateMachine())) {
-            RaftServer checked = CheckedGrpc.checked(server, votes);
+            RaftServer checked = CheckedGrpc.checked(server);
             checked.appendEntriesAsync(append(0, 3)).join();
             AppendEntriesRequestProto later =
                     append(3, 4).toBuilder().setLeaderTerm(2).build();
@@ -208,7 +206,7 @@ class CheckedGrpcTest {
     @Test
     void shouldNotCommitAFirstEntryThatTheLeaderHasNotSent(@TempDir Path directory) throws IOException {
         try (RaftServer server = follower(directory, new BaseStateMachine())) {
-            RaftServer checked = CheckedGrpc.checked(server, votes);
+            RaftServer checked = CheckedGrpc.checked(server);
             checked.appendEntriesAsync(append(0, 1)).join();
             AppendEntriesRequestProto heartbeat =
                     append(0, 0).toBuilder().setLeaderTerm(2).setLeaderCommit(4).build();
@@ -232,8 +230,7 @@ class CheckedGrpcTest {
             @Override
             public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage) throws IOException {
                 super.initialize(server, group, storage);
-                refusal.set(
-                        catchThrowable(() -> CheckedGrpc.checked(server, votes).installSnapshot(notice())));
+                refusal.set(catchThrowable(() -> CheckedGrpc.checked(server).installSnapshot(notice())));
             }
         };
 
@@ -245,40 +242,25 @@ class CheckedGrpcTest {
         }
     }
 
-    @AfterEach
-    void close() {
-        votes.close();
-    }
-
     @Test
-    void shouldAnswerACandidateOnlyOnceTheVoteIsDurable(@TempDir Path directory) throws IOException {
+    void shouldNotAnswerACandidateAgainAfterTheVoteCouldNotBeStored(@TempDir Path directory) throws IOException {
         try (RaftServer server = follower(directory, new BaseStateMachine())) {
-            RaftServer checked = CheckedGrpc.checked(server, votes);
+            RaftStorage storage = server.getDivision(GROUP.getGroupId()).getRaftStorage();
+            Path group = storage.getStorageDir().getRoot().toPath();
+            HardStateFiles failing = new HardStateFiles(
+                    group,
+                    RaftStorageMetadata.getDefault(),
+                    path -> {
+                        throw new IOException("planted");
+                    },
+                    failure -> {});
+            RatisInternals.replaceMetadataFile(
+                    storage, new DelegatingMetadataFile(group.resolve("unused").toFile(), failing));
+            RaftServer checked = CheckedGrpc.checked(server);
 
-            RequestVoteReplyProto reply = checked.requestVote(vote());
+            assertThatThrownBy(() -> checked.requestVote(vote())).hasMessageContaining("planted");
 
-            assertThat(reply.getServerReply().getSuccess()).isTrue();
-            RaftServer.Division member = server.getDivision(GROUP.getGroupId());
-            assertThat(synced)
-                    .containsExactly(member.getRaftStorage()
-                            .getStorageDir()
-                            .getCurrentDir()
-                            .toPath());
-        }
-    }
-
-    @Test
-    void shouldNotAnswerACandidateWhenTheVoteCannotBeMadeDurable(@TempDir Path directory) throws IOException {
-        HardStateSync failing = new HardStateSync("sync", path -> {
-            throw new IOException("planted");
-        });
-        try (failing;
-                RaftServer server = follower(directory, new BaseStateMachine())) {
-            RaftServer checked = CheckedGrpc.checked(server, failing);
-
-            assertThatThrownBy(() -> checked.requestVote(vote()))
-                    .isInstanceOf(IOException.class)
-                    .hasMessageContaining("planted");
+            assertThatThrownBy(() -> checked.requestVote(vote())).hasMessageContaining("planted");
         }
     }
 

@@ -35,7 +35,7 @@ class RequestDispatcherTest {
         CountDownLatch finished = new CountDownLatch(accepted);
 
         try (RequestDispatcher requestDispatcher =
-                new RequestDispatcher(null, null, null, null, rejectionCounter, null, "test")) {
+                new RequestDispatcher(null, null, null, rejectionCounter, null, "test")) {
             for (int task = 0; task < 10 * accepted; task++) {
                 requestDispatcher.runBlocking(() -> {
                     released.join();
