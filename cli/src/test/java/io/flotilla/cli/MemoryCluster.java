@@ -32,6 +32,7 @@ import io.flotilla.client.RuntimeSetting;
 import io.flotilla.client.TopicDescription;
 import io.flotilla.client.TopicPartition;
 import io.flotilla.client.TopicSummary;
+import io.flotilla.client.TransactionAdmin;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.OffsetOutOfRange;
 import io.flotilla.protocol.error.Refused;
@@ -126,6 +127,11 @@ public final class MemoryCluster implements ClusterClient, Admin {
     @Override
     public MemoryGroups groups() {
         return groups;
+    }
+
+    @Override
+    public TransactionAdmin transactions() {
+        throw new UnsupportedOperationException("transactions are tested with real brokers");
     }
 
     @Override

@@ -24,7 +24,8 @@ public record FeatureLevels(int min, int max) {
     /** From this level on the metadata can hold users, ACLs and quotas. */
     public static final int FOURTH = 4;
 
-    /** From this level on no broker runs 0.2.0, compaction keeps batches compressed, and settings change at run time. */
+    /** From this level on no broker runs 0.2.0, compaction keeps batches compressed, settings change at run time, and there are
+     * transactions. */
     public static final int FIFTH = 5;
 
     /** The range of a broker that reports none. */

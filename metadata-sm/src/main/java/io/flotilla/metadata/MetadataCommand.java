@@ -2,6 +2,7 @@ package io.flotilla.metadata;
 
 import io.flotilla.metadata.access.AccessChange;
 import io.flotilla.metadata.group.GroupCommand;
+import io.flotilla.metadata.transaction.TransactionCommand;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +68,8 @@ public sealed interface MetadataCommand {
         R changeAccess(ChangeAccess command);
 
         R alterSettings(AlterSettings command);
+
+        R changeTransactions(ChangeTransactions command);
     }
 
     /**
@@ -493,6 +496,26 @@ public sealed interface MetadataCommand {
         @Override
         public <R> R match(Cases<R> cases) {
             return cases.alterSettings(this);
+        }
+    }
+
+    /**
+     * Applies the commands of any number of transactional ids in their order. The result is {@link Result.TransactionsChanged}. Like
+     * {@link AlterSettings}, it must not be proposed below {@link FeatureLevels#FIFTH}.
+     */
+    record ChangeTransactions(List<TransactionCommand> changes, long atMillis) implements MetadataCommand {
+        public ChangeTransactions {
+            changes = List.copyOf(changes);
+        }
+
+        @Override
+        public ChangeTransactions stampedAt(long millis) {
+            return new ChangeTransactions(changes, millis);
+        }
+
+        @Override
+        public <R> R match(Cases<R> cases) {
+            return cases.changeTransactions(this);
         }
     }
 }

@@ -1,6 +1,8 @@
 package io.flotilla.metadata;
 
 import io.flotilla.metadata.group.GroupResult;
+import io.flotilla.metadata.transaction.TransactionResult;
+import java.util.List;
 
 /** The result of an accepted command, with one record per command. */
 public sealed interface Result {
@@ -41,6 +43,8 @@ public sealed interface Result {
         R accessChanged(AccessChanged result);
 
         R settingsAltered(SettingsAltered result);
+
+        R transactionsChanged(TransactionsChanged result);
     }
 
     /** The current registration. */
@@ -184,6 +188,18 @@ public sealed interface Result {
         @Override
         public <R> R match(Cases<R> cases) {
             return cases.settingsAltered(this);
+        }
+    }
+
+    /** One result for each transaction command. */
+    record TransactionsChanged(List<TransactionResult> results) implements Result {
+        public TransactionsChanged {
+            results = List.copyOf(results);
+        }
+
+        @Override
+        public <R> R match(Cases<R> cases) {
+            return cases.transactionsChanged(this);
         }
     }
 }

@@ -13,6 +13,7 @@ import io.flotilla.client.GroupConsumer;
 import io.flotilla.client.GroupSettings;
 import io.flotilla.client.Producer;
 import io.flotilla.client.ProducerSettings;
+import io.flotilla.client.TransactionAdmin;
 
 /** The part of a connected client that commands use. Tests replace it with an in-memory cluster. */
 public interface ClusterClient extends AutoCloseable {
@@ -20,6 +21,8 @@ public interface ClusterClient extends AutoCloseable {
     Admin admin();
 
     AccessAdmin access();
+
+    TransactionAdmin transactions();
 
     /** The caller closes the producer. */
     Producer producer(ProducerSettings settings);
@@ -54,6 +57,11 @@ public interface ClusterClient extends AutoCloseable {
             @Override
             public AccessAdmin access() {
                 return client.access();
+            }
+
+            @Override
+            public TransactionAdmin transactions() {
+                return client.transactions();
             }
 
             @Override

@@ -14,7 +14,6 @@ import io.flotilla.cli.output.BrokenPipeWatcher;
 import io.flotilla.cli.output.Escaping;
 import io.flotilla.cli.output.RecordPattern;
 import io.flotilla.cli.output.RecordPrinter;
-import io.flotilla.client.Admin;
 import io.flotilla.client.Consumer;
 import io.flotilla.client.ConsumerSettings;
 import io.flotilla.client.GroupConsumer;
@@ -108,6 +107,9 @@ public final class Consume extends ClusterCommand {
             description = "The format of each record (default: ${DEFAULT-VALUE}).")
     private String format;
 
+    @Option(names = "--read-uncommitted", description = "Also print the records of open and aborted transactions.")
+    private boolean readUncommitted;
+
     @Option(
             names = {"-q", "--quiet"},
             description = "Do not print a summary on stderr.")
@@ -153,15 +155,25 @@ public final class Consume extends ClusterCommand {
         long recordsMax = count == null ? Long.MAX_VALUE : count;
         if (group != null) {
             consumeInGroup(
-                    cluster, GroupSettings.of(group, topic).withStart(from).withClientId("flotilla"), sink, recordsMax);
+                    cluster,
+                    GroupSettings.of(group, topic)
+                            .withStart(from)
+                            .withClientId("flotilla")
+                            .withReading(reading()),
+                    sink,
+                    recordsMax);
             return ExitCode.OK;
         }
-        try (Consumer consumer = cluster.consumer(ConsumerSettings.DEFAULT)) {
-            AssignedPollLoop loop = new AssignedPollLoop(consumer, sink, stops(cluster.admin(), chosen), recordsMax);
+        try (Consumer consumer = cluster.consumer(reading())) {
+            AssignedPollLoop loop = new AssignedPollLoop(consumer, sink, stops(cluster, chosen), recordsMax);
             consumer.assign(chosen, from);
             read(loop, sink);
         }
         return ExitCode.OK;
+    }
+
+    private ConsumerSettings reading() {
+        return ConsumerSettings.DEFAULT.withReadUncommitted(readUncommitted);
     }
 
     private void consumeInGroup(ClusterClient cluster, GroupSettings settings, RecordPrinter sink, long recordsMax)
@@ -202,12 +214,20 @@ public final class Consume extends ClusterCommand {
                 .toList();
     }
 
-    private Map<TopicPartition, Long> stops(Admin admin, Collection<TopicPartition> chosen) {
+    private Map<TopicPartition, Long> stops(ClusterClient cluster, Collection<TopicPartition> chosen) {
         Position last = until;
+        if (last != null && readUncommitted) { // the admin client stops at open transactions
+            try (Consumer probe = cluster.consumer(reading())) {
+                probe.assign(chosen, last);
+                probe.pause(chosen);
+                return chosen.stream().collect(Collectors.toMap(partition -> partition, probe::position));
+            }
+        }
         return last == null
                 ? Map.of()
-                : admin.listOffsets(
-                        chosen.stream().collect(Collectors.toMap(partition -> partition, partition -> last)));
+                : cluster.admin()
+                        .listOffsets(
+                                chosen.stream().collect(Collectors.toMap(partition -> partition, partition -> last)));
     }
 
     private void summarize(long recordsRead, SortedMap<TopicPartition, Long> next) {

@@ -46,14 +46,16 @@ public enum ExitCode {
                     UNKNOWN_BROKER,
                     UNKNOWN_OPERATION,
                     UNKNOWN_GROUP,
-                    UNKNOWN_USER -> NOT_FOUND;
+                    UNKNOWN_USER,
+                    UNKNOWN_TRANSACTIONAL_ID -> NOT_FOUND;
             case NOT_AUTHENTICATED, NOT_AUTHORIZED -> NOT_AUTHORIZED;
             case INVALID_TOPIC_NAME,
                     INVALID_PARTITION_COUNT,
                     INVALID_CONFIG,
                     INVALID_REQUEST,
                     UNSUPPORTED_COMPRESSION,
-                    OFFSET_METADATA_TOO_LARGE -> USAGE;
+                    OFFSET_METADATA_TOO_LARGE,
+                    INVALID_TRANSACTION_TIMEOUT -> USAGE;
             // A replication factor that is too high would be valid on a larger cluster, so it is not a usage error.
             case TOPIC_ALREADY_EXISTS,
                     CONFLICT,
@@ -66,6 +68,10 @@ public enum ExitCode {
                     GROUP_NOT_EMPTY,
                     GROUP_FULL,
                     INSTANCE_IN_USE,
+                    INVALID_TRANSACTION_STATE,
+                    CONCURRENT_TRANSACTIONS,
+                    TRANSACTION_ABORTABLE,
+                    UNSTABLE_OFFSETS,
                     SECURITY_DISABLED -> CONFLICT;
             case BROKER_NOT_AVAILABLE -> CANNOT_CONNECT;
             case NO_QUORUM, TIMEOUT -> TIMEOUT;

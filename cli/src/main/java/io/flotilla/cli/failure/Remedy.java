@@ -81,6 +81,10 @@ final class Remedy {
             case SECURITY_DISABLED ->
                 "make certificates with `flotilla cert create`, and restart the brokers with security=optional or required";
             case UNKNOWN_USER -> "`flotilla user list` and `flotilla acl list` show the users";
+            case UNKNOWN_TRANSACTIONAL_ID -> "`flotilla transaction list --all` shows the transactional ids";
+            case INVALID_TRANSACTION_STATE, CONCURRENT_TRANSACTIONS, TRANSACTION_ABORTABLE, UNSTABLE_OFFSETS ->
+                "`flotilla transaction list` shows the open transactions";
+            case INVALID_TRANSACTION_TIMEOUT -> "use a timeout up to the brokers' transaction.max.timeout.ms";
             case INTERNAL -> "this is a bug: the broker's log has its cause";
         };
     }

@@ -5,6 +5,7 @@ import static io.flotilla.cli.output.Escaping.printable;
 import io.flotilla.cli.output.Column;
 import io.flotilla.cli.output.Table;
 import io.flotilla.cli.output.View;
+import io.flotilla.cli.transaction.TransactionViews;
 import io.flotilla.client.GroupDescription;
 import io.flotilla.client.GroupMemberDescription;
 import io.flotilla.client.GroupPartition;
@@ -213,6 +214,9 @@ final class GroupViews {
         fields.put("lagSeconds", partition.lag().map(GroupViews::secondsOf).orElse(null));
         fields.put("logStart", orNull(partition.logStartOffset()));
         fields.put("committedBelowLogStart", partition.isCommittedBelowLogStart());
+        fields.put(
+                "openTransaction",
+                partition.openTransaction().map(TransactionViews::fields).orElse(null));
         return fields;
     }
 

@@ -15,6 +15,7 @@ import io.flotilla.cli.partition.PartitionNoun;
 import io.flotilla.cli.produce.Produce;
 import io.flotilla.cli.quota.QuotaNoun;
 import io.flotilla.cli.topic.TopicNoun;
+import io.flotilla.cli.transaction.TransactionNoun;
 import io.flotilla.cli.user.UserNoun;
 import picocli.CommandLine;
 
@@ -35,6 +36,7 @@ public final class ClientCommands {
         root.addSubcommand(new Consume(terminal, connector));
         root.addSubcommand(new Get(terminal, connector));
         root.addSubcommand(GroupNoun.create(terminal, connector));
+        root.addSubcommand(TransactionNoun.create(terminal, connector));
         root.addSubcommand(PartitionNoun.create(terminal, connector));
         root.addSubcommand(ClusterNoun.create(terminal, connector));
         root.addSubcommand(BrokerNoun.create(terminal, connector));

@@ -22,6 +22,8 @@ import lombok.With;
  *     end, before it assumes that the producer has failed and skips the value; 1 s or more, and more than the sum of
  *     the producers' block timeout and delivery timeout
  * @param interceptors called in this order for the records of each poll and for the group's commits
+ * @param readUncommitted whether to get the records of open and aborted transactions too. Otherwise a partition ends where its oldest
+ *     open transaction begins
  */
 public record ConsumerSettings(
         @With int prefetchBytes,
@@ -32,7 +34,8 @@ public record ConsumerSettings(
         @With boolean checkCrc,
         @With int largeValueBytesMax,
         @With Duration largeValueTimeout,
-        List<ConsumerInterceptor> interceptors) {
+        List<ConsumerInterceptor> interceptors,
+        @With boolean readUncommitted) {
     /**
      * The defaults: 8 MiB of prefetch, chunks of 1 MiB, 500 records per poll, FAIL when out of range, a heartbeat every
      * second, CRC checks, and 64 MiB of incomplete values with a timeout of 5 min.
@@ -47,6 +50,30 @@ public record ConsumerSettings(
             64 << 20,
             Duration.ofMinutes(5),
             List.of());
+
+    /** Creates the settings of a consumer of committed records. */
+    public ConsumerSettings(
+            int prefetchBytes,
+            int chunkBytes,
+            int pollRecordsMax,
+            OutOfRangePolicy outOfRange,
+            Duration heartbeatInterval,
+            boolean checkCrc,
+            int largeValueBytesMax,
+            Duration largeValueTimeout,
+            List<ConsumerInterceptor> interceptors) {
+        this(
+                prefetchBytes,
+                chunkBytes,
+                pollRecordsMax,
+                outOfRange,
+                heartbeatInterval,
+                checkCrc,
+                largeValueBytesMax,
+                largeValueTimeout,
+                interceptors,
+                false);
+    }
 
     public ConsumerSettings {
         SettingRange.within("prefetchBytes", prefetchBytes, 64 << 10, 1 << 30);
@@ -68,6 +95,7 @@ public record ConsumerSettings(
                 checkCrc,
                 largeValueBytesMax,
                 largeValueTimeout,
-                List.of(all));
+                List.of(all),
+                readUncommitted);
     }
 }

@@ -66,6 +66,20 @@ public final class FlotillaClient implements AutoCloseable {
         return new TypedProducer<>(producer(producerSettings), keys, values);
     }
 
+    /** Like {@link #transactionalProducer(TransactionSettings)}, with the default settings. */
+    public TransactionalProducer transactionalProducer(String transactionalId) {
+        return transactionalProducer(TransactionSettings.of(transactionalId));
+    }
+
+    /**
+     * Creates a transactional producer, and waits until it has taken over its id. The caller closes it.
+     *
+     * @throws io.flotilla.protocol.error.LogException TIMEOUT after the request timeout, INVALID_TRANSACTION_TIMEOUT or NOT_AUTHORIZED
+     */
+    public TransactionalProducer transactionalProducer(TransactionSettings transactionSettings) {
+        return runtime.transactionalProducer(transactionSettings);
+    }
+
     /** Creates a consumer with {@link ConsumerSettings#DEFAULT}. The caller closes it. */
     public Consumer consumer() {
         return consumer(ConsumerSettings.DEFAULT);
@@ -120,6 +134,11 @@ public final class FlotillaClient implements AutoCloseable {
     /** Returns the admin client, which is closed with this client. */
     public Admin admin() {
         return runtime.admin();
+    }
+
+    /** Returns the admin client for transactions, which is closed with this client. */
+    public TransactionAdmin transactions() {
+        return runtime.transactions();
     }
 
     /** Returns the admin client for users, ACLs and quotas, which is closed with this client. */

@@ -16,6 +16,7 @@ import java.util.OptionalLong;
  *     there is no such record; empty if unknown
  * @param logStartOffset the offset of the first readable record; empty if the partition's leader has not responded, or
  *     if the coordinator is older than 0.3.0
+ * @param openTransaction the oldest one of the partition
  */
 public record GroupPartition(
         TopicPartition partition,
@@ -23,7 +24,19 @@ public record GroupPartition(
         OptionalLong highWatermark,
         OptionalLong lagRecords,
         Optional<Duration> lag,
-        OptionalLong logStartOffset) {
+        OptionalLong logStartOffset,
+        Optional<OpenTransaction> openTransaction) {
+    /** Describes a partition without an open transaction. */
+    public GroupPartition(
+            TopicPartition partition,
+            OptionalLong committedOffset,
+            OptionalLong highWatermark,
+            OptionalLong lagRecords,
+            Optional<Duration> lag,
+            OptionalLong logStartOffset) {
+        this(partition, committedOffset, highWatermark, lagRecords, lag, logStartOffset, Optional.empty());
+    }
+
     /** Describes a partition whose log start offset is not known. */
     public GroupPartition(
             TopicPartition partition,

@@ -4,14 +4,24 @@ import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome;
 import io.flotilla.metadata.Result;
 import io.flotilla.metadata.group.Groups;
+import io.flotilla.metadata.transaction.Transactions;
 import java.util.Optional;
 
 /**
- * The effect of one command: the next image and groups, and the outcome for the proposer. A rejection changes nothing.
+ * The effect of one command: the next image, groups and transactions, and the outcome for the proposer. A rejection changes nothing.
  *
  * @param changedGroups empty if the groups are unchanged
+ * @param changedTransactions empty if the transactions are unchanged
  */
-public record Applied(MetadataImage image, Optional<Groups> changedGroups, Outcome outcome) {
+public record Applied(
+        MetadataImage image,
+        Optional<Groups> changedGroups,
+        Optional<Transactions> changedTransactions,
+        Outcome outcome) {
+    Applied(MetadataImage image, Optional<Groups> changedGroups, Outcome outcome) {
+        this(image, changedGroups, Optional.empty(), outcome);
+    }
+
     Applied(MetadataImage image, Outcome outcome) {
         this(image, Optional.empty(), outcome);
     }

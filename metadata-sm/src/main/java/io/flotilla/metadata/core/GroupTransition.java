@@ -287,7 +287,7 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
         return accepted(after, new GroupResult.Committed(results));
     }
 
-    private static boolean mayCommit(GroupEntry entry, GroupCommand.Commit commit, PartitionId partition) {
+    static boolean mayCommit(GroupEntry entry, GroupCommand.Commit commit, PartitionId partition) {
         if (commit.member().isPresent() && entry.classic().isPresent()) { // only its members know the assignment
             return commit.member().get().epoch() == entry.group().epoch();
         }

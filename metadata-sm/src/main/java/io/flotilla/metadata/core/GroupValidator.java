@@ -170,6 +170,11 @@ final class GroupValidator {
         } else if (entry.hasMembers()) {
             return Optional.of(notEmpty(entry));
         }
+        return validateOffsets(entry, commit);
+    }
+
+    /** Validates a commit, whoever sends it. */
+    Optional<Rejected> validateOffsets(GroupEntry entry, GroupCommand.Commit commit) {
         if (commit.kafka().isPresent()) { // the listener has checked the metadata against its setting
             return validateKafkaGroup(entry);
         }

@@ -13,6 +13,7 @@ import io.flotilla.metadata.Result;
 import io.flotilla.metadata.SettingScope;
 import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.group.Groups;
+import io.flotilla.metadata.transaction.Transactions;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.raftlog.raft.PeerId;
 import java.util.ArrayList;
@@ -28,19 +29,32 @@ import java.util.stream.IntStream;
 public final class Transition implements MetadataCommand.Cases<Applied> {
     private final MetadataImage before;
     private final Groups groups;
+    private final Transactions transactions;
 
-    private Transition(MetadataImage before, Groups groups) {
+    private Transition(MetadataImage before, Groups groups, Transactions transactions) {
+        this.transactions = transactions;
         this.before = before;
         this.groups = groups;
     }
 
+    public static Applied apply(
+            MetadataImage before, Groups groups, Transactions transactions, MetadataCommand command) {
+        return command.match(new Transition(before, groups, transactions));
+    }
+
+    /** As above, without transactions. */
     public static Applied apply(MetadataImage before, Groups groups, MetadataCommand command) {
-        return command.match(new Transition(before, groups));
+        return apply(before, groups, Transactions.NONE, command);
     }
 
     /** As above, without consumer groups. */
     public static Applied apply(MetadataImage before, MetadataCommand command) {
         return apply(before, Groups.NONE, command);
+    }
+
+    @Override
+    public Applied changeTransactions(MetadataCommand.ChangeTransactions command) {
+        return TransactionTransition.apply(before, groups, transactions, command);
     }
 
     @Override

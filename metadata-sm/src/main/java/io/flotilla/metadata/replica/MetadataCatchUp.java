@@ -76,7 +76,9 @@ final class MetadataCatchUp implements CatchUp {
                     + snapshot.image().clusterId() + " at index " + position.index() + ", asked for was " + clusterId
                     + " at " + minIndex);
         }
-        SnapshotFile.in(directory).writeFetched(new Snapshot(position, snapshot.image(), snapshot.groups(), true));
+        SnapshotFile.in(directory)
+                .writeFetched(
+                        new Snapshot(position, snapshot.image(), snapshot.groups(), snapshot.transactions(), true));
         LOG.info("fetched the {} index={}", snapshot.image(), position.index());
         return position;
     }

@@ -7,6 +7,7 @@ import io.flotilla.metadata.group.Groups;
 import io.flotilla.metadata.store.CommandFormat;
 import io.flotilla.metadata.store.Snapshot;
 import io.flotilla.metadata.store.SnapshotFile;
+import io.flotilla.metadata.transaction.Transactions;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.raftlog.clock.ClusterClock;
@@ -91,6 +92,11 @@ public final class MetadataReplica implements AutoCloseable {
         return state.image();
     }
 
+    /** The transactional ids as of the newest entry applied here. */
+    public Transactions transactions() {
+        return state.current().transactions();
+    }
+
     /** The consumer groups as of the newest entry applied here. */
     public Groups groups() {
         return state.groups();
@@ -166,7 +172,8 @@ public final class MetadataReplica implements AutoCloseable {
                     ErrorCode.BROKER_NOT_AVAILABLE,
                     "this broker's metadata is at index " + newest.position().index() + ", asked for was " + minIndex);
         }
-        return SnapshotFile.encode(new Snapshot(newest.position(), newest.image(), newest.groups(), false));
+        return SnapshotFile.encode(
+                new Snapshot(newest.position(), newest.image(), newest.groups(), newest.transactions(), false));
     }
 
     /**

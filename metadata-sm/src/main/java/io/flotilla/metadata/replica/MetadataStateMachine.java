@@ -141,13 +141,15 @@ final class MetadataStateMachine implements ReplicatedState, MetadataCatchUp.Ins
             throw new IllegalStateException("entry " + at.index() + " came after entry "
                     + before.position().index());
         }
-        Applied applied = Transition.apply(before.image(), before.groups(), CommandFormat.decode(entry));
+        Applied applied =
+                Transition.apply(before.image(), before.groups(), before.transactions(), CommandFormat.decode(entry));
         boolean changed = applied.image().version() != before.image().version();
         // Not before: a snapshot must never claim an entry that could not be applied.
         current = new Snapshot(
                 at,
                 changed ? applied.image() : before.image(),
                 applied.changedGroups().orElse(before.groups()),
+                applied.changedTransactions().orElse(before.transactions()),
                 false);
         if (changed) {
             recent.add(applied.image());
@@ -160,7 +162,7 @@ final class MetadataStateMachine implements ReplicatedState, MetadataCatchUp.Ins
     public void applied(LogPosition at) {
         Snapshot before = current;
         if (at.index() > before.position().index()) {
-            current = new Snapshot(at, before.image(), before.groups(), false);
+            current = new Snapshot(at, before.image(), before.groups(), before.transactions(), false);
         }
     }
 

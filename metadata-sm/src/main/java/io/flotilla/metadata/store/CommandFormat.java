@@ -193,6 +193,7 @@ public final class CommandFormat {
                         command.getSetMap(),
                         Set.copyOf(command.getRemoveList()));
             }
+            case CHANGE_TRANSACTIONS -> TransactionCommandFormat.commandOf(message.getChangeTransactions());
             case COMMAND_NOT_SET ->
                 throw new IOException("metadata command is of a kind this broker does not know: run a newer broker");
         };
@@ -388,6 +389,11 @@ public final class CommandFormat {
         @Override
         public Command.Builder changeGroups(MetadataCommand.ChangeGroups command) {
             return message.setChangeGroups(GroupCommandFormat.messageOf(command.change()));
+        }
+
+        @Override
+        public Command.Builder changeTransactions(MetadataCommand.ChangeTransactions command) {
+            return message.setChangeTransactions(TransactionCommandFormat.messageOf(command));
         }
 
         @Override

@@ -147,7 +147,22 @@ final class GroupCommandFormat {
                 message.getAtMillis());
     }
 
-    private static GroupCommand.Commit commitOf(CommitState message, TopicTable topics) {
+    static CommitState messageOf(GroupCommand.Commit commit, TopicTable.Builder topics) {
+        CommitState.Builder state = CommitState.newBuilder().setGroup(commit.group());
+        commit.member().ifPresent(member -> state.setMemberId(member.id()).setMemberEpoch(member.epoch()));
+        commit.kafka()
+                .ifPresent(kafka -> state.setKafka(KafkaCommitState.newBuilder()
+                        .setCurrentEpoch(kafka.currentEpoch())
+                        .setRetentionMillis(kafka.retentionMillis())));
+        commit.positions()
+                .forEach(position -> state.addPositions(GroupFormat.messageOf(
+                        position.partition(),
+                        new CommittedOffset(position.offset(), position.leaderEpoch(), position.metadata(), 0),
+                        topics)));
+        return state.build();
+    }
+
+    static GroupCommand.Commit commitOf(CommitState message, TopicTable topics) {
         return new GroupCommand.Commit(
                 message.getGroup(),
                 message.hasMemberId()
@@ -285,7 +300,7 @@ final class GroupCommandFormat {
             TopicTable.Builder topics = new TopicTable.Builder();
             CommitOffsetsCommand.Builder commits =
                     CommitOffsetsCommand.newBuilder().setAtMillis(command.atMillis());
-            command.commits().forEach(commit -> commits.addCommits(messageOf(commit, topics)));
+            command.commits().forEach(commit -> commits.addCommits(GroupCommandFormat.messageOf(commit, topics)));
             return message.setCommitOffsets(commits.addAllTopicIds(topics.table()));
         }
 
@@ -296,21 +311,6 @@ final class GroupCommandFormat {
                     .addAllTopics(command.topics())
                     .setReturning(command.returning())
                     .setAtMillis(command.atMillis());
-        }
-
-        private static CommitState messageOf(GroupCommand.Commit commit, TopicTable.Builder topics) {
-            CommitState.Builder state = CommitState.newBuilder().setGroup(commit.group());
-            commit.member().ifPresent(member -> state.setMemberId(member.id()).setMemberEpoch(member.epoch()));
-            commit.kafka()
-                    .ifPresent(kafka -> state.setKafka(KafkaCommitState.newBuilder()
-                            .setCurrentEpoch(kafka.currentEpoch())
-                            .setRetentionMillis(kafka.retentionMillis())));
-            commit.positions()
-                    .forEach(position -> state.addPositions(GroupFormat.messageOf(
-                            position.partition(),
-                            new CommittedOffset(position.offset(), position.leaderEpoch(), position.metadata(), 0),
-                            topics)));
-            return state.build();
         }
 
         @Override

@@ -119,17 +119,7 @@ final class GroupFormat {
                                 new ConsumerGroup.Rebalance(state.getEpoch(), state.getAtMillis(), state.getReason()))
                         .toList());
         SortedMap<PartitionId, CommittedOffset> offsets = new TreeMap<>(GroupMember.ORDER);
-        message.getOffsetsList()
-                .forEach(state -> offsets.put(
-                        partitionOf(state, topics),
-                        new CommittedOffset(
-                                state.getOffset(),
-                                state.getLeaderEpochPlusOne() - 1,
-                                state.getMetadata(),
-                                state.getAtMillis(),
-                                state.hasRetentionMillis()
-                                        ? OptionalLong.of(state.getRetentionMillis())
-                                        : OptionalLong.empty())));
+        message.getOffsetsList().forEach(state -> offsets.put(partitionOf(state, topics), offsetOf(state)));
         return new GroupEntry(
                 group,
                 offsets,
@@ -226,6 +216,15 @@ final class GroupFormat {
             case UNRECOGNIZED ->
                 throw new IllegalArgumentException("an assignor is of a kind this broker does not know");
         };
+    }
+
+    static CommittedOffset offsetOf(CommittedOffsetState state) {
+        return new CommittedOffset(
+                state.getOffset(),
+                state.getLeaderEpochPlusOne() - 1,
+                state.getMetadata(),
+                state.getAtMillis(),
+                state.hasRetentionMillis() ? OptionalLong.of(state.getRetentionMillis()) : OptionalLong.empty());
     }
 
     static CommittedOffsetState messageOf(PartitionId partition, CommittedOffset offset, TopicTable.Builder topics) {

@@ -84,6 +84,7 @@ public final class OutcomeFormat {
             case METADATA_VOTERS_CHANGED -> new Result.MetadataVotersChanged(message.getMetadataVotersChanged());
             case ACCESS_CHANGED -> new Result.AccessChanged();
             case SETTINGS_ALTERED -> new Result.SettingsAltered();
+            case TRANSACTIONS_CHANGED -> TransactionCommandFormat.resultOf(message.getTransactionsChanged());
             case RESULT_NOT_SET -> throw unknown();
         };
     }
@@ -178,6 +179,11 @@ public final class OutcomeFormat {
         @Override
         public AcceptedOutcome.Builder groupsChanged(Result.GroupsChanged result) {
             return message.setGroupsChanged(GroupCommandFormat.messageOf(result.change()));
+        }
+
+        @Override
+        public AcceptedOutcome.Builder transactionsChanged(Result.TransactionsChanged result) {
+            return message.setTransactionsChanged(TransactionCommandFormat.messageOf(result));
         }
 
         @Override

@@ -47,6 +47,9 @@ public final class SnapshotFile {
         if (snapshot.groups().size() > 0) {
             message.setGroups(GroupFormat.messageOf(snapshot.groups()));
         }
+        if (snapshot.transactions().size() > 0) {
+            message.setTransactions(TransactionFormat.messageOf(snapshot.transactions()));
+        }
         return FRAME.wrap(ImageFormat.bytesOf(message.build()));
     }
 
@@ -62,6 +65,7 @@ public final class SnapshotFile {
                     new LogPosition(message.getTerm(), message.getIndex()),
                     ImageFormat.imageOf(message.getImage()),
                     GroupFormat.groupsOf(message.getGroups()),
+                    TransactionFormat.transactionsOf(message.getTransactions()),
                     message.getFetched());
         } catch (InvalidProtocolBufferException malformed) {
             throw new IOException("metadata snapshot is malformed although its CRC is right", malformed);

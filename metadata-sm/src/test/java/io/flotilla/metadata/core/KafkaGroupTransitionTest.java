@@ -27,6 +27,7 @@ import io.flotilla.metadata.group.KafkaMember;
 import io.flotilla.metadata.group.MemberInfo;
 import io.flotilla.metadata.store.Snapshot;
 import io.flotilla.metadata.store.SnapshotFile;
+import io.flotilla.metadata.transaction.Transactions;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.raft.LogPosition;
@@ -231,7 +232,7 @@ class KafkaGroupTransitionTest {
         assertThat(commit(new Commit("g0", Optional.empty(), at(partition("t", 1)), KAFKA), NOW)
                         .refusal())
                 .isEmpty();
-        assertThat((long) SnapshotFile.encode(new Snapshot(LogPosition.NONE, image, groups, false))
+        assertThat((long) SnapshotFile.encode(new Snapshot(LogPosition.NONE, image, groups, Transactions.NONE, false))
                         .remaining())
                 .isBetween(43L << 20, groups.encodedBytes());
     }

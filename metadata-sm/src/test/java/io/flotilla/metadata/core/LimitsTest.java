@@ -23,6 +23,7 @@ import io.flotilla.metadata.store.CommandFormat;
 import io.flotilla.metadata.store.ImageFormat;
 import io.flotilla.metadata.store.Snapshot;
 import io.flotilla.metadata.store.SnapshotFile;
+import io.flotilla.metadata.transaction.Transactions;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.raftlog.partition.PartitionId;
@@ -92,7 +93,7 @@ class LimitsTest {
             groups = applied.changedGroups().orElseThrow();
         }
 
-        Snapshot snapshot = new Snapshot(LogPosition.NONE, image, groups, false);
+        Snapshot snapshot = new Snapshot(LogPosition.NONE, image, groups, Transactions.NONE, false);
         ByteBuffer encoded = SnapshotFile.encode(snapshot);
 
         assertThat(groups.size()).isGreaterThan(1);

@@ -24,6 +24,7 @@ import io.flotilla.metadata.group.Groups;
 import io.flotilla.metadata.group.KafkaMember;
 import io.flotilla.metadata.group.MemberInfo;
 import io.flotilla.metadata.group.OpaqueBytes;
+import io.flotilla.metadata.transaction.Transactions;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.raft.LogPosition;
@@ -183,7 +184,7 @@ class GroupFormatTest {
     }
 
     private static Groups throughASnapshot(Groups groups) throws IOException {
-        Snapshot snapshot = new Snapshot(new LogPosition(1, 2), IMAGE, groups, false);
+        Snapshot snapshot = new Snapshot(new LogPosition(1, 2), IMAGE, groups, Transactions.NONE, false);
         Snapshot read = SnapshotFile.decode(SnapshotFile.encode(snapshot));
         assertThat(read).isEqualTo(snapshot);
         assertThat((long) GroupFormat.messageOf(groups).toBuilder()

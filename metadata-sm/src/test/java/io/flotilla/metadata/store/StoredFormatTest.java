@@ -28,6 +28,7 @@ import io.flotilla.metadata.group.GroupMember;
 import io.flotilla.metadata.group.Groups;
 import io.flotilla.metadata.group.MemberInfo;
 import io.flotilla.metadata.group.OpaqueBytes;
+import io.flotilla.metadata.transaction.Transactions;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.raft.PeerId;
@@ -184,7 +185,7 @@ class StoredFormatTest {
                     .changedGroups()
                     .orElseThrow();
         }
-        return new Snapshot(new LogPosition(4, 20), plain.image(), groups, false);
+        return new Snapshot(new LogPosition(4, 20), plain.image(), groups, Transactions.NONE, false);
     }
 
     @Test
@@ -332,7 +333,8 @@ class StoredFormatTest {
 
     @Test
     void shouldReadAndWriteAFetchedSnapshotAsStored() throws IOException {
-        Snapshot fetched = new Snapshot(snapshot().position(), snapshot().image(), Groups.NONE, true);
+        Snapshot fetched =
+                new Snapshot(snapshot().position(), snapshot().image(), Groups.NONE, Transactions.NONE, true);
 
         assertThat(SnapshotFile.decode(ByteBuffer.wrap(stored("snapshot-fetched"))))
                 .isEqualTo(fetched);

@@ -19,6 +19,7 @@ import io.flotilla.broker.peer.PeerClient;
 import io.flotilla.broker.peer.VoterContacts;
 import io.flotilla.broker.produce.ByteBudget;
 import io.flotilla.broker.service.DataServices;
+import io.flotilla.broker.transaction.TransactionRouter;
 import io.flotilla.metadata.BrokerRegistration;
 import io.flotilla.protocol.address.HostPort;
 import io.flotilla.protocol.v1.BrokerEndpoint;
@@ -234,16 +235,19 @@ public final class Broker implements AutoCloseable {
             observability.joined(joined);
             joined.register(search::requireOwnCluster);
             security.follow(joined.metadata());
+            TransactionRouter transactions = joined.transactions().orElseThrow();
             DataServices services = DataServices.of(
                     joined.metadata(),
                     joined.partitions(),
                     joined.disk()::refusal,
+                    transactions,
                     observability.metrics().clients(),
                     config.limits().readWaitingMax(),
                     threads.requests(),
                     threads.timer());
             CoordinatorLookup groups = new CoordinatorLookup(joined.metadata(), joined.groups(), joined.groupLag());
-            grpcListener.open(config, joined.metadata(), services, joined.partitions(), groups, peerClient);
+            grpcListener.open(
+                    config, joined.metadata(), services, joined.partitions(), groups, transactions.local(), peerClient);
             kafka.open(
                     config,
                     joined.metadata(),
@@ -251,6 +255,7 @@ public final class Broker implements AutoCloseable {
                     peerClient,
                     services,
                     groups,
+                    transactions,
                     observability.metrics().clients());
             LOG.info(
                     "broker ready node={} cluster={} grpc={} raft={} replicasMax={}",

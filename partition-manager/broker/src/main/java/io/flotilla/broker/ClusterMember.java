@@ -22,12 +22,19 @@ import io.flotilla.broker.peer.PeerClient;
 import io.flotilla.broker.peer.RemotePeerChanges;
 import io.flotilla.broker.peer.RemoteReplicas;
 import io.flotilla.broker.peer.RemoteSnapshots;
+import io.flotilla.broker.peer.RemoteTransactions;
 import io.flotilla.broker.peer.RemoteVoters;
 import io.flotilla.broker.peer.ReplicaFilesHandler;
 import io.flotilla.broker.peer.ReplicaStatesHandler;
 import io.flotilla.broker.peer.ReplicaSurvey;
+import io.flotilla.broker.peer.TransactionRequestHandler;
 import io.flotilla.broker.peer.VoterContacts;
+import io.flotilla.broker.produce.ProducerIds;
 import io.flotilla.broker.throttle.ReplicationThrottle;
+import io.flotilla.broker.transaction.MarkerWriter;
+import io.flotilla.broker.transaction.TransactionCoordinator;
+import io.flotilla.broker.transaction.TransactionPeers;
+import io.flotilla.broker.transaction.TransactionRouter;
 import io.flotilla.broker.voter.LocalVoter;
 import io.flotilla.broker.voter.MetadataRole;
 import io.flotilla.manager.DiskReporter;
@@ -108,6 +115,7 @@ final class ClusterMember implements AutoCloseable {
     private volatile @Nullable ControlPlaneTasks duties;
     private volatile @Nullable GroupCoordinator groups;
     private volatile @Nullable GroupLag groupLag;
+    private volatile @Nullable TransactionRouter transactions;
     private volatile @Nullable Exception closeFailure;
 
     private ClusterMember(
@@ -333,9 +341,27 @@ final class ClusterMember implements AutoCloseable {
         groups = coordinator;
         GroupLag lag = own(new GroupLag(coordinator, peerClient::readHighWatermarks, Clock.systemUTC()));
         groupLag = lag;
+        transactions = startTransactions();
         if (config.listeners().http().or(config.listeners()::https).isPresent()) { // only the metrics need it
             lag.refresh(threads.timer());
         }
+    }
+
+    private TransactionRouter startTransactions() {
+        TransactionPeers peers = new RemoteTransactions(peerClient, metadata::image);
+        MarkerWriter writer = new MarkerWriter(partitions::find, Clock.systemUTC());
+        TransactionCoordinator coordinator = own(new TransactionCoordinator(
+                role.groups(),
+                config.transactions(),
+                clock,
+                new ProducerIds(metadata)::next,
+                (brokerId, markers) ->
+                        brokerId == config.nodeId() ? writer.write(markers) : peers.writeMarkers(brokerId, markers),
+                threads.requests()));
+        coordinator.start(threads.timer());
+        internal.serve(new TransactionRequestHandler(membership.clusterId(), coordinator, writer));
+        return new TransactionRouter(
+                config.nodeId(), () -> metadata.quorum().leader(), coordinator, peers, threads.requests());
     }
 
     private Registration registration(int replicasMax) {
@@ -380,6 +406,11 @@ final class ClusterMember implements AutoCloseable {
     /** Returns the group coordinator, which is active while this broker leads the metadata group; empty before registration. */
     Optional<GroupCoordinator> groups() {
         return Optional.ofNullable(groups);
+    }
+
+    /** Returns the way to the transaction coordinator; empty before registration. */
+    Optional<TransactionRouter> transactions() {
+        return Optional.ofNullable(transactions);
     }
 
     /** Returns the lag tracker of consumer groups; empty before registration. */

@@ -9,8 +9,10 @@ import io.flotilla.broker.group.GroupView;
 import io.flotilla.broker.metadata.VoterMetadata;
 import io.flotilla.broker.metrics.Metric;
 import io.flotilla.broker.metrics.Samples;
+import io.flotilla.broker.transaction.TransactionCoordinator;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.raftlog.partition.repair.ScrubProgress;
+import io.flotilla.raftlog.partition.rules.OpenTransaction;
 import io.flotilla.raftlog.raft.GroupProgress;
 import java.util.EnumMap;
 import java.util.List;
@@ -18,7 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Collects the metrics of the metadata, consumer groups, the disk and background work at each scrape. */
+/** Collects the metrics of the metadata, consumer groups, transactions, the disk and background work at each scrape. */
 final class ClusterMetricsCollector {
     private static final double MILLIS_PER_SECOND = 1_000;
 
@@ -35,6 +37,7 @@ final class ClusterMetricsCollector {
         collectDisk(samples);
         member.groups().ifPresent(coordinator -> collectGroups(samples, coordinator));
         member.groupLag().ifPresent(lag -> collectLag(samples, lag.lags(), lag.omittedGroups()));
+        member.transactions().ifPresent(router -> collectTransactions(samples, router.local()));
         ScrubProgress scrub = member.partitions().scrubProgress();
         samples.add(Metric.SCRUB_BYTES, scrub.checkedBytes());
         samples.add(Metric.SCRUB_ROUNDS, scrub.rounds());
@@ -79,6 +82,24 @@ final class ClusterMetricsCollector {
                     Metric.GROUPS, states.getOrDefault(state, 0), state.name().toLowerCase(Locale.ROOT));
         }
         samples.add(Metric.GROUP_MEMBERS, members);
+    }
+
+    private void collectTransactions(Samples samples, TransactionCoordinator coordinator) {
+        TransactionCoordinator.Counts ended = coordinator.counts();
+        samples.add(Metric.TRANSACTIONS_ENDED, ended.commits(), "commit");
+        samples.add(Metric.TRANSACTIONS_ENDED, ended.aborts(), "abort");
+        samples.add(Metric.TRANSACTIONS_ENDED, ended.timeouts(), "timeout");
+        if (coordinator.isCoordinator()) {
+            samples.add(Metric.TRANSACTIONAL_IDS, coordinator.transactions().size());
+            samples.add(Metric.TRANSACTIONS_OPEN, coordinator.transactions().activeCount());
+        }
+        long nowMillis = coordinator.clock().millis();
+        long oldestMillis = member.partitions().all().stream()
+                .filter(partition -> partition.leadership().isLeader())
+                .flatMap(partition -> partition.oldestOpenTransaction().stream())
+                .mapToLong(OpenTransaction::startMillis)
+                .reduce(nowMillis, Math::min);
+        samples.add(Metric.OPEN_TRANSACTION_AGE, (nowMillis - oldestMillis) / MILLIS_PER_SECOND);
     }
 
     private void collectLag(Samples samples, List<GroupLag.Lag> lags, int omittedGroups) {

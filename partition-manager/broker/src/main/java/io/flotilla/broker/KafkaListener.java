@@ -13,7 +13,6 @@ import io.flotilla.broker.kafka.data.DescribeProducersHandler;
 import io.flotilla.broker.kafka.data.DescribeTopicPartitionsHandler;
 import io.flotilla.broker.kafka.data.FetchHandler;
 import io.flotilla.broker.kafka.data.FirstElectionAwaiter;
-import io.flotilla.broker.kafka.data.InitProducerIdHandler;
 import io.flotilla.broker.kafka.data.ListOffsetsHandler;
 import io.flotilla.broker.kafka.data.MetadataHandler;
 import io.flotilla.broker.kafka.data.OffsetForLeaderEpochHandler;
@@ -41,6 +40,7 @@ import io.flotilla.broker.kafka.net.ClientListener;
 import io.flotilla.broker.kafka.net.KafkaLimits;
 import io.flotilla.broker.kafka.net.SocketServer;
 import io.flotilla.broker.kafka.sasl.SaslHandlers;
+import io.flotilla.broker.kafka.transaction.TransactionHandlers;
 import io.flotilla.broker.metadata.BrokerMetadata;
 import io.flotilla.broker.metrics.ClientMetrics;
 import io.flotilla.broker.metrics.Metric;
@@ -50,6 +50,7 @@ import io.flotilla.broker.peer.ReplicaSurvey;
 import io.flotilla.broker.produce.ByteBudget;
 import io.flotilla.broker.service.DataServices;
 import io.flotilla.broker.topic.TopicAdmin;
+import io.flotilla.broker.transaction.TransactionRouter;
 import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.raftlog.partition.Partition.Listening;
 import io.flotilla.raftlog.partition.replica.PartitionHost;
@@ -63,7 +64,6 @@ import io.flotilla.thirdparty.kafka.common.message.DescribeTopicPartitionsReques
 import io.flotilla.thirdparty.kafka.common.message.FetchRequestData;
 import io.flotilla.thirdparty.kafka.common.message.FindCoordinatorRequestData;
 import io.flotilla.thirdparty.kafka.common.message.HeartbeatRequestData;
-import io.flotilla.thirdparty.kafka.common.message.InitProducerIdRequestData;
 import io.flotilla.thirdparty.kafka.common.message.JoinGroupRequestData;
 import io.flotilla.thirdparty.kafka.common.message.LeaveGroupRequestData;
 import io.flotilla.thirdparty.kafka.common.message.ListGroupsRequestData;
@@ -137,6 +137,7 @@ final class KafkaListener implements AutoCloseable {
             PeerClient peerClient,
             DataServices services,
             CoordinatorLookup groups,
+            TransactionRouter transactions,
             ClientMetrics metrics)
             throws IOException {
         TopicAdmin topics = new TopicAdmin(
@@ -159,6 +160,13 @@ final class KafkaListener implements AutoCloseable {
             members = classic;
             ConsumerGroupMembers heartbeats = new ConsumerGroupMembers(groups);
             addGroups(handlers, config, metadata, groups, classic);
+            TransactionHandlers.add(
+                    handlers,
+                    config.transactions(),
+                    metadata,
+                    services,
+                    transactions,
+                    new OffsetCommitHandler(groups, classic));
             handlers.with(
                     Api.CONSUMER_GROUP_HEARTBEAT,
                     ConsumerGroupHeartbeatRequestData.class,
@@ -187,10 +195,6 @@ final class KafkaListener implements AutoCloseable {
                         MetadataRequestData.class,
                         new MetadataHandler(config.nodeId(), metadata, maker, reports, elections))
                 .with(Api.PRODUCE, ProduceRequestData.class, new ProduceHandler(metadata, services.produce(), metrics))
-                .with(
-                        Api.INIT_PRODUCER_ID,
-                        InitProducerIdRequestData.class,
-                        new InitProducerIdHandler(services.producerIds()))
                 .with(
                         Api.DESCRIBE_PRODUCERS,
                         DescribeProducersRequestData.class,

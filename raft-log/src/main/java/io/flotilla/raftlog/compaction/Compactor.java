@@ -111,7 +111,7 @@ public final class Compactor {
                 byte[] key = record.key();
                 if (record.offset() < compaction.from()) {
                     discarded.add(number);
-                } else if (key != null && newest.bytes() <= keyBytesMax) {
+                } else if (key != null && !batch.isControl() && newest.bytes() <= keyBytesMax) {
                     KeyFingerprint fingerprint = KeyFingerprint.of(key);
                     long bucket = fingerprint.hash(salt) >>> (Long.SIZE - BUCKET_BITS);
                     if (bucket >= firstBucket && bucket < endBucket) {

@@ -55,6 +55,16 @@ public final class BufferedLogIndex implements LogIndex {
     }
 
     @Override
+    public void addAborted(AbortedTransaction aborted) throws IOException {
+        stored.addAborted(aborted);
+    }
+
+    @Override
+    public List<AbortedTransaction> abortedFrom(long markerOffset, int countMax) throws IOException {
+        return stored.abortedFrom(markerOffset, countMax);
+    }
+
+    @Override
     public Optional<IndexEntry> atOrBefore(long offset) throws IOException {
         Optional<IndexEntry> found = lastBuffered(entry -> entry.offset() <= offset);
         return found.isPresent() ? found : stored.atOrBefore(offset);

@@ -20,6 +20,12 @@ public interface LogIndex {
     /** Adds entries in log order. They are visible immediately and durable after the next {@link #mark}. */
     void add(List<IndexEntry> entries) throws IOException;
 
+    /** Adds or replaces the entry of an abort marker. Any thread may call it. The entry may be lost, whatever the mark says. */
+    void addAborted(AbortedTransaction aborted) throws IOException;
+
+    /** Returns the first entries of abort markers at or after an offset, in their order. */
+    List<AbortedTransaction> abortedFrom(long markerOffset, int countMax) throws IOException;
+
     /** Returns the last entry at or before the offset, if any. */
     Optional<IndexEntry> atOrBefore(long offset) throws IOException;
 

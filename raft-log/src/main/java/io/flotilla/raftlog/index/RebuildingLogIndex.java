@@ -40,6 +40,16 @@ final class RebuildingLogIndex implements LogIndex {
     }
 
     @Override
+    public void addAborted(AbortedTransaction aborted) throws IOException {
+        change(part -> part.addAborted(aborted));
+    }
+
+    @Override
+    public List<AbortedTransaction> abortedFrom(long markerOffset, int countMax) throws IOException {
+        return store.use(in -> in.of(log).abortedFrom(markerOffset, countMax));
+    }
+
+    @Override
     public Optional<IndexEntry> atOrBefore(long offset) throws IOException {
         return store.use(in -> in.of(log).atOrBefore(offset));
     }

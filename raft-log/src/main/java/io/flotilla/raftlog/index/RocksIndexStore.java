@@ -31,6 +31,8 @@ import org.slf4j.LoggerFactory;
  * <tr><td>default</td><td>group id (16), {@code KeyFingerprint} (16)</td>
  *     <td>int64 offset of the key's newest record</td></tr>
  * <tr><td>marks</td><td>group id (16)</td><td>int64 end offset covered</td></tr>
+ *   <tr><td>marks</td><td>group id (16), int64 offset of an abort marker</td>
+ *       <td>the other components of its {@link AbortedTransaction}, int64 each</td></tr>
  * <tr><td>offsets</td><td>group id (16), int64 offset</td>
  *     <td>int64 segment base, int32 position, int64 largest timestamp before</td></tr>
  * <tr><td>times</td><td>group id (16), int64 largest timestamp before with its sign bit flipped, int64 offset</td>

@@ -3,6 +3,7 @@ package io.flotilla.raftlog.index;
 import io.flotilla.raftlog.raft.GroupId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,7 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
 import org.rocksdb.WriteBatch;
 
-/** The offset and time rows of one log; {@link RocksIndexStore} documents their format. */
+/** The offset, time and abort rows of one log; {@link RocksIndexStore} documents their format. */
 final class RocksLogIndex implements LogIndex {
     private static final int PREFIX_BYTES = 16;
     private static final int OFFSET_ROW_BYTES = Long.BYTES + Integer.BYTES + Long.BYTES;
@@ -48,6 +49,35 @@ final class RocksLogIndex implements LogIndex {
                 rocks.db.write(rocks.unsynced, rows);
             }
         });
+    }
+
+    @Override
+    public void addAborted(AbortedTransaction aborted) throws IOException {
+        byte[] row = ByteBuffer.allocate(4 * Long.BYTES)
+                .putLong(aborted.producerId())
+                .putLong(aborted.firstOffset())
+                .putLong(aborted.lastStableOffset())
+                .putLong(aborted.previousEnd())
+                .array();
+        store.run(rocks -> rocks.db.put(rocks.marks, rocks.unsynced, offsetKey(aborted.markerOffset()), row));
+    }
+
+    @Override
+    public List<AbortedTransaction> abortedFrom(long markerOffset, int countMax) throws IOException {
+        return store.call(rocks -> find(rocks, rocks.marks, rows -> rows.seek(offsetKey(markerOffset)), rows -> {
+                    List<AbortedTransaction> found = new ArrayList<>();
+                    for (; rows.isValid() && found.size() < countMax; rows.next()) {
+                        ByteBuffer row = ByteBuffer.wrap(rows.value());
+                        found.add(new AbortedTransaction(
+                                row.getLong(),
+                                row.getLong(),
+                                ByteBuffer.wrap(rows.key()).getLong(PREFIX_BYTES),
+                                row.getLong(),
+                                row.getLong()));
+                    }
+                    return found;
+                })
+                .orElse(List.of()));
     }
 
     @Override
@@ -101,6 +131,7 @@ final class RocksLogIndex implements LogIndex {
     @Override
     public void truncateTo(long endOffset, long maxTimestampBefore) throws IOException {
         store.run(rocks -> {
+            deleteFrom(rocks, rocks.marks, offsetKey(endOffset));
             deleteFrom(rocks, rocks.offsets, offsetKey(endOffset));
             deleteFrom(rocks, rocks.times, timeKey(maxTimestampBefore, endOffset));
         });
@@ -119,18 +150,20 @@ final class RocksLogIndex implements LogIndex {
             return;
         }
         store.run(rocks -> {
+            deleteBefore(rocks, rocks.marks, offsetKey(0), offsetKey(startOffset));
             // The last removed entry bounds the time rows, because an empty log has no first remaining entry.
             Optional<IndexEntry> last = atOrBefore(rocks, startOffset - 1);
             if (last.isPresent()) {
-                deleteBefore(rocks, rocks.times, timeKey(last.get().maxTimestampBefore(), startOffset));
-                deleteBefore(rocks, rocks.offsets, offsetKey(startOffset));
+                deleteBefore(rocks, rocks.times, prefix, timeKey(last.get().maxTimestampBefore(), startOffset));
+                deleteBefore(rocks, rocks.offsets, prefix, offsetKey(startOffset));
             }
         });
     }
 
-    /** Deletes this log's rows before a key. The range starts at the first row, because overlapping ranges cost quadratic time. */
-    private void deleteBefore(RocksDatabase rocks, ColumnFamilyHandle family, byte[] to) throws RocksDBException {
-        Optional<byte[]> first = find(rocks, family, rows -> rows.seek(prefix), RocksIterator::key);
+    /** Deletes this log's rows between two keys. The range starts at the first row, because overlapping ranges cost quadratic time. */
+    private void deleteBefore(RocksDatabase rocks, ColumnFamilyHandle family, byte[] from, byte[] to)
+            throws RocksDBException {
+        Optional<byte[]> first = find(rocks, family, rows -> rows.seek(from), RocksIterator::key);
         if (first.isPresent() && Arrays.compareUnsigned(first.get(), to) < 0) {
             rocks.db.deleteRange(family, rocks.unsynced, first.get(), to);
         }
@@ -161,6 +194,7 @@ final class RocksLogIndex implements LogIndex {
             if (rocks.db.get(rocks.marks, prefix) != null) { // a new log has none, and needs no sync
                 rocks.db.delete(rocks.marks, rocks.synced, prefix); // first: rows without a mark are not trusted
             }
+            deleteFrom(rocks, rocks.marks, offsetKey(0));
             deleteFrom(rocks, rocks.offsets, prefix);
             deleteFrom(rocks, rocks.times, prefix);
         });

@@ -9,5 +9,12 @@ import java.nio.ByteBuffer;
  * @param nextOffset the offset after the last record in {@code batches}, or the requested offset if there are none
  * @param highWatermark at the time of the read
  * @param logStartOffset at the time of the read
+ * @param lastStableOffset at the time of the read
  */
-public record FetchedBatches(ByteBuffer batches, long nextOffset, long highWatermark, long logStartOffset) {}
+public record FetchedBatches(
+        ByteBuffer batches, long nextOffset, long highWatermark, long logStartOffset, long lastStableOffset) {
+    /** Creates the result for a partition without an open transaction. */
+    public FetchedBatches(ByteBuffer batches, long nextOffset, long highWatermark, long logStartOffset) {
+        this(batches, nextOffset, highWatermark, logStartOffset, highWatermark);
+    }
+}

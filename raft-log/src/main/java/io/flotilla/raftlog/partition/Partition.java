@@ -2,7 +2,9 @@ package io.flotilla.raftlog.partition;
 
 import io.flotilla.protocol.record.LogRecord;
 import io.flotilla.raftlog.partition.rules.LeaderEpochs;
+import io.flotilla.raftlog.partition.rules.OpenTransaction;
 import io.flotilla.raftlog.partition.rules.ProducerStateEntry;
+import io.flotilla.raftlog.partition.rules.TransactionTable;
 import io.flotilla.raftlog.raft.Leadership;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerId;
@@ -44,6 +46,30 @@ public interface Partition {
 
     /** First offset not yet committed, as far as this replica has applied the log. */
     long highWatermark();
+
+    /** Returns the first offset of the oldest open transaction, or the high watermark if none is open. */
+    default long lastStableOffset() {
+        return highWatermark();
+    }
+
+    /** Returns the high watermark, less the markers and aborted records at the end of the log if no transaction is open. */
+    default long recordsEndOffset() {
+        return highWatermark();
+    }
+
+    /** Returns the transaction that determines the last stable offset. */
+    default Optional<OpenTransaction> oldestOpenTransaction() {
+        return Optional.empty();
+    }
+
+    default Optional<OpenTransaction> openTransactionOf(long producerId) {
+        return Optional.empty();
+    }
+
+    /** Returns the open transactions and the producers' latest markers. It fails as {@link #producers} does. */
+    default TransactionTable.State transactions() {
+        return TransactionTable.State.NONE;
+    }
 
     /**
      * Returns the end offset of a leader epoch, with which a consumer detects log truncation (Kafka's
@@ -107,6 +133,21 @@ public interface Partition {
      */
     FetchedBatches read(long offset, int maxBytes);
 
+    /**
+     * Like {@link #read}, up to the last stable offset, and with batches without records in place of markers and aborted batches.
+     *
+     * @throws io.flotilla.protocol.error.Refused also with LEADER_NOT_READY while aborted transactions are being indexed; the
+     *     listeners are called when that is done
+     */
+    default FetchedBatches readCommitted(long offset, int maxBytes) {
+        return read(offset, maxBytes);
+    }
+
+    /** Like {@link #locate} or {@link #locateWithin}, up to the last stable offset. It fails as {@link #readCommitted} does. */
+    default LocatedBatches locateCommitted(long offset, int maxBytes, boolean atLeastOneBatch) {
+        return atLeastOneBatch ? locate(offset, maxBytes) : locateWithin(offset, maxBytes);
+    }
+
     /** Locates the batches that {@link #read} would return, for zero-copy transfer to a socket. */
     LocatedBatches locate(long offset, int maxBytes);
 
@@ -114,7 +155,7 @@ public interface Partition {
     LocatedBatches locateWithin(long offset, int maxBytes);
 
     /**
-     * Finds the latest committed record of a key, or none if that is a tombstone.
+     * Finds the latest record of a key that {@link #readCommitted} returns, or none if that is a tombstone.
      *
      * @throws io.flotilla.protocol.error.Refused with LEADER_NOT_READY while the key index is being built, which each
      *     call advances; with RECORD_TOO_LARGE for a value that was split into parts

@@ -3,6 +3,8 @@ package io.flotilla.raftlog.partition;
 import io.flotilla.protocol.record.BatchRules;
 import io.flotilla.protocol.record.BatchValidator;
 import io.flotilla.protocol.record.RecordBatch;
+import io.flotilla.protocol.record.TransactionMarker;
+import io.flotilla.raftlog.partition.rules.BatchInfo;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -17,9 +19,15 @@ public final class ValidBatch {
     private final AppendChain chain;
     private final boolean anySequence;
     private final Optional<InstantSource> logAppendClock;
+    private final long transaction;
 
     private ValidBatch(
-            RecordBatch batch, AppendChain chain, boolean anySequence, Optional<InstantSource> logAppendClock) {
+            RecordBatch batch,
+            AppendChain chain,
+            boolean anySequence,
+            Optional<InstantSource> logAppendClock,
+            long transaction) {
+        this.transaction = transaction;
         this.batch = batch;
         this.chain = chain;
         this.anySequence = anySequence;
@@ -40,12 +48,27 @@ public final class ValidBatch {
 
     /** Validates a batch as {@link BatchValidator#validate(ByteBuffer, BatchRules)} does. */
     public static ValidBatch check(ByteBuffer batch, BatchRules rules) {
-        return new ValidBatch(BatchValidator.validate(batch, rules), new AppendChain(), false, Optional.empty());
+        return new ValidBatch(
+                BatchValidator.validate(batch, rules),
+                new AppendChain(),
+                false,
+                Optional.empty(),
+                BatchInfo.NO_TRANSACTION);
+    }
+
+    /** Returns the marker of the transaction with this number, at a wall-clock time in milliseconds since the epoch. */
+    public static ValidBatch marker(TransactionMarker marker, long number, long timestampMillis) {
+        return new ValidBatch(marker.toBatch(timestampMillis), new AppendChain(), false, Optional.empty(), number);
+    }
+
+    /** Returns the same transactional batch, as a part of its producer's transaction with this number. */
+    public ValidBatch inTransaction(long number) {
+        return new ValidBatch(batch, chain, anySequence, logAppendClock, number);
     }
 
     /** Returns the same batch as the next one of a chain. Without this call a batch depends on no other. */
     public ValidBatch in(AppendChain earlier) {
-        return new ValidBatch(batch, earlier, anySequence, logAppendClock);
+        return new ValidBatch(batch, earlier, anySequence, logAppendClock, transaction);
     }
 
     /**
@@ -53,12 +76,16 @@ public final class ValidBatch {
      * caller must know that the producer has no earlier batch to send: that one could not be stored afterward.
      */
     public ValidBatch atAnySequence() {
-        return new ValidBatch(batch, chain, true, logAppendClock);
+        return new ValidBatch(batch, chain, true, logAppendClock, transaction);
     }
 
     /** Returns the same batch, whose records all get this wall clock's time when the leader proposes it. */
     public ValidBatch withLogAppendTime(InstantSource clock) {
-        return new ValidBatch(batch, chain, anySequence, Optional.of(clock));
+        return new ValidBatch(batch, chain, anySequence, Optional.of(clock), transaction);
+    }
+
+    public long transaction() {
+        return transaction;
     }
 
     public boolean anySequence() {

@@ -6,6 +6,7 @@ import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.record.LogRecord;
 import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.protocol.record.StoredRecord;
+import io.flotilla.raftlog.compaction.Compactor;
 import io.flotilla.raftlog.compaction.KeyFingerprint;
 import io.flotilla.raftlog.compaction.ValuePart;
 import io.flotilla.raftlog.index.KeyIndex;
@@ -29,6 +30,7 @@ public final class KeyLookup {
 
     private final SegmentedLog log;
     private final LongSupplier tombstonesRemovedUpTo;
+    private final Committed committed;
 
     /** The index has no key of a record before this offset. */
     private long indexedFrom;
@@ -36,8 +38,18 @@ public final class KeyLookup {
     /** The index is being rebuilt and has not yet passed the offset up to which tombstones are removed. */
     private boolean rebuilding;
 
+    /** The part of a log in which keys are looked up. */
+    public interface Committed {
+        /** Returns the offset before which every transaction has ended. */
+        long lastStableOffset();
+
+        /** Returns the log's batches before such an offset, with empty ones in place of markers and aborted batches. */
+        Compactor.Source batchesBefore(long upTo);
+    }
+
     /** @param tombstonesRemovedUpTo returns the offset before which compaction removes tombstones */
-    public KeyLookup(SegmentedLog log, LongSupplier tombstonesRemovedUpTo) {
+    public KeyLookup(SegmentedLog log, LongSupplier tombstonesRemovedUpTo, Committed committed) {
+        this.committed = committed;
         this.log = log;
         this.tombstonesRemovedUpTo = tombstonesRemovedUpTo;
     }
@@ -49,7 +61,7 @@ public final class KeyLookup {
         do {
             long compaction = log.cleaned().number();
             long start = log.startOffset();
-            long end = log.end().endOffset();
+            long end = committed.lastStableOffset();
             try {
                 KeyIndex.Found found = findAfterStep(fingerprint, end);
                 if (found.coveredUpTo() >= end) {
@@ -87,11 +99,11 @@ public final class KeyLookup {
         if (found.coveredUpTo() >= end) {
             return found;
         }
-        VerifyingBatchReader batches = new VerifyingBatchReader(log);
+        Compactor.Source batches = committed.batchesBefore(end);
         Map<KeyFingerprint, Long> newest = new HashMap<>();
         long offset = Math.max(found.coveredUpTo(), log.startOffset());
         for (int records = 0, bytes = 0; offset < end && records < STEP_RECORDS && bytes < STEP_BYTES; ) {
-            RecordBatch batch = batches.at(offset);
+            RecordBatch batch = batches.batchAt(offset);
             StoredRecord.forEachIn(batch, record -> collect(record, newest));
             offset = batch.lastOffset() + 1;
             records += batch.recordCount();

@@ -44,7 +44,7 @@ final class SegmentReader {
         SegmentFile file = view.segments().get(number).file();
         file.retain();
         try {
-            return read(view, number, positionOf(view, number, offset), offset, maxBytes);
+            return read(view, number, positionOf(view, number, offset), offset, Long.MAX_VALUE, maxBytes);
         } finally {
             file.release();
         }
@@ -54,10 +54,11 @@ final class SegmentReader {
      * Locates the batches that {@link #read} would return, and reads them only if they are small.
      *
      * @param offset from the view's start, below its end
+     * @param upTo above {@code offset}; no batch from here on is included
      * @param maxBytes 1 or more
      * @param atLeastOneBatch whether a first batch that is larger is returned whole, instead of nothing
      */
-    LogSlice locate(LogView view, long offset, int maxBytes, boolean atLeastOneBatch) throws IOException {
+    LogSlice locate(LogView view, long offset, long upTo, int maxBytes, boolean atLeastOneBatch) throws IOException {
         int number = view.segmentOf(offset);
         SegmentFile file = view.segments().get(number).file();
         file.retain();
@@ -68,9 +69,9 @@ final class SegmentReader {
                 return LogSlice.of(new BatchSlice(ByteBuffer.allocate(0), offset));
             }
             if (Math.min(maxBytes, view.bytesOf(number) - position) <= READ_BYTES_MAX) {
-                return LogSlice.of(read(view, number, position, offset, maxBytes));
+                return LogSlice.of(read(view, number, position, offset, upTo, maxBytes));
             }
-            StoredBatch last = lastWithin(view, number, position, offset, maxBytes);
+            StoredBatch last = lastWithin(view, number, position, offset, upTo, maxBytes);
             file.load(position, last.end() - position);
             used = true;
             return LogSlice.in(file, position, last.end() - position, last.nextOffset());
@@ -94,14 +95,15 @@ final class SegmentReader {
 
     /**
      * Returns the offset itself or, if compaction has removed all records from there to the end of its batch, the start
-     * of the next batch that has a record. The log's last batch is never skipped, since it tells a reader that it has
+     * of the next batch that has a record. The last batch of the log, or before {@code upTo}, is never skipped, since it tells a reader that it has
      * reached the end.
      */
-    long skipGaps(LogView view, long offset) throws IOException {
+    long skipGaps(LogView view, long offset, long upTo) throws IOException {
         long at = offset;
         while (view.segments().get(view.segmentOf(at)).isCleaned()) {
             BatchSlice first = read(view, at, 1);
-            if (first.nextOffset() == view.end().endOffset() || hasRecordFrom(RecordBatch.at(first.bytes(), 0), at)) {
+            if (first.nextOffset() >= Math.min(upTo, view.end().endOffset())
+                    || hasRecordFrom(RecordBatch.at(first.bytes(), 0), at)) {
                 break;
             }
             at = first.nextOffset();
@@ -115,13 +117,13 @@ final class SegmentReader {
         return withoutGaps || hasAnyFromBase || batch.records().stream().anyMatch(record -> record.offset() >= offset);
     }
 
-    private StoredBatch lastWithin(LogView view, int number, int position, long offset, int maxBytes)
+    private StoredBatch lastWithin(LogView view, int number, int position, long offset, long upTo, int maxBytes)
             throws IOException {
         Segment segment = view.segments().get(number);
         BatchCursor batches = new BatchCursor(segment, position, view.bytesOf(number));
         StoredBatch last = segment.requireHolds(batches.next(), offset, position);
         for (StoredBatch next = batches.next();
-                next != null && next.end() - position <= maxBytes;
+                next != null && next.end() - position <= maxBytes && next.baseOffset() < upTo;
                 next = batches.next()) {
             last = segment.requireHolds(next, last.nextOffset(), last.end());
         }
@@ -134,13 +136,14 @@ final class SegmentReader {
         return position < 0 ? find(view, number, offset).position() : position;
     }
 
-    private BatchSlice read(LogView view, int number, int position, long offset, int maxBytes) throws IOException {
+    private BatchSlice read(LogView view, int number, int position, long offset, long upTo, int maxBytes)
+            throws IOException {
         Segment segment = view.segments().get(number);
         ByteBuffer bytes = ByteBuffer.allocate(Math.min(maxBytes, view.bytesOf(number) - position));
         segment.file().read(bytes, position);
         int whole = 0;
         long nextOffset = offset;
-        while (bytes.limit() - whole >= RecordBatch.HEADER_BYTES) {
+        while (bytes.limit() - whole >= RecordBatch.HEADER_BYTES && nextOffset < upTo) {
             StoredBatch batch =
                     segment.requireHolds(segment.batchAt(bytes, whole, position + whole), nextOffset, position + whole);
             if (batch.sizeInBytes() > bytes.limit() - whole) {
@@ -174,19 +177,23 @@ final class SegmentReader {
      * Reads one header, and those of the few batches between the preceding index entry and that header.
      *
      * @param offset from the view's start, below its end
-     * @return the timestamp of the first record of the batch that holds the offset, or of the next batch if that one is
-     *     empty
+     * @return the timestamp of the first record of the batch that holds the offset, or of the next batch that has records if that one is empty or a marker
      */
     long batchTimestamp(LogView view, long offset) throws IOException {
+        StoredBatch batch = headerAt(view, offset);
+        while ((batch.sizeInBytes() == RecordBatch.HEADER_BYTES || batch.control())
+                && batch.nextOffset() < view.end().endOffset()) {
+            batch = headerAt(view, batch.nextOffset());
+        }
+        return batch.firstTimestamp();
+    }
+
+    private StoredBatch headerAt(LogView view, long offset) throws IOException {
         int number = view.segmentOf(offset);
         SegmentFile file = view.segments().get(number).file();
         file.retain();
         try {
-            StoredBatch batch = find(view, number, offset);
-            return batch.sizeInBytes() == RecordBatch.HEADER_BYTES
-                            && batch.nextOffset() < view.end().endOffset()
-                    ? batchTimestamp(view, batch.nextOffset())
-                    : batch.firstTimestamp();
+            return find(view, number, offset);
         } finally {
             file.release();
         }

@@ -136,6 +136,11 @@ public final class SegmentedLog implements AutoCloseable {
         return view.startOffset();
     }
 
+    /** Returns the base offset of the first file, which may precede the log start offset. */
+    public long firstOffset() {
+        return view.segments().get(0).baseOffset();
+    }
+
     /** End of what is published; its offset is the high watermark. */
     public LogEnd end() {
         return view.end();
@@ -235,19 +240,20 @@ public final class SegmentedLog implements AutoCloseable {
      * @throws IOException if the files cannot be read or are corrupt
      */
     public LogSlice locate(long offset, int maxBytes) throws IOException {
-        return locate(offset, maxBytes, true);
+        return locate(offset, Long.MAX_VALUE, maxBytes, true);
     }
 
     /** Like {@link #locate(long, int)}, but with a hard limit: the slice is empty if the first batch is larger. */
     public LogSlice locateWithin(long offset, int maxBytes) throws IOException {
-        return locate(offset, maxBytes, false);
+        return locate(offset, Long.MAX_VALUE, maxBytes, false);
     }
 
-    private LogSlice locate(long offset, int maxBytes, boolean atLeastOneBatch) throws IOException {
+    /** Like either of the above, without the batches from the offset {@code upTo} on. */
+    public LogSlice locate(long offset, long upTo, int maxBytes, boolean atLeastOneBatch) throws IOException {
         return whileOpen(
-                now -> isAtEnd(now, offset, maxBytes)
+                now -> isAtEnd(now, offset, maxBytes) || offset >= upTo
                         ? LogSlice.of(new BatchSlice(NOTHING, offset))
-                        : reader.locate(now, reader.skipGaps(now, offset), maxBytes, atLeastOneBatch),
+                        : reader.locate(now, reader.skipGaps(now, offset, upTo), upTo, maxBytes, atLeastOneBatch),
                 LogSlice::close);
     }
 

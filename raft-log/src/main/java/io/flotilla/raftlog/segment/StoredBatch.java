@@ -11,9 +11,16 @@ import java.nio.ByteBuffer;
  * @param sizeInBytes including the header
  * @param firstTimestamp the timestamp of its first record, in milliseconds since the epoch, or
  *     {@link RecordBatch#NO_TIMESTAMP}
+ * @param control whether it is a marker
  */
 record StoredBatch(
-        long baseOffset, long lastOffset, int position, int sizeInBytes, long firstTimestamp, long maxTimestamp) {
+        long baseOffset,
+        long lastOffset,
+        int position,
+        int sizeInBytes,
+        long firstTimestamp,
+        long maxTimestamp,
+        boolean control) {
     // Where the fields lie in a RecordBatch v2; the codec's package has the whole table.
     static final int LENGTH_AT = 8;
     static final int LEADER_EPOCH_AT = 12;
@@ -26,6 +33,8 @@ record StoredBatch(
 
     /** If set, all records have the batch's largest timestamp. */
     private static final int LOG_APPEND_TIME_BIT = 0x08;
+
+    private static final int CONTROL_BIT = 0x20;
 
     /**
      * Reads the header at an index of the buffer.
@@ -45,7 +54,14 @@ record StoredBatch(
         long maxTimestamp = buffer.getLong(index + MAX_TIMESTAMP_AT);
         boolean oneTime = (buffer.getShort(index + ATTRIBUTES_AT) & LOG_APPEND_TIME_BIT) != 0;
         long firstTimestamp = oneTime ? maxTimestamp : buffer.getLong(index + BASE_TIMESTAMP_AT);
-        return new StoredBatch(baseOffset, baseOffset + lastOffsetDelta, position, size, firstTimestamp, maxTimestamp);
+        return new StoredBatch(
+                baseOffset,
+                baseOffset + lastOffsetDelta,
+                position,
+                size,
+                firstTimestamp,
+                maxTimestamp,
+                (buffer.getShort(index + ATTRIBUTES_AT) & CONTROL_BIT) != 0);
     }
 
     /** Fills a buffer with the first bytes of a batch as they are stored, with its offset and leader epoch. */

@@ -32,11 +32,24 @@ public final class InMemoryIndexStore implements IndexStore {
 
     private static final class InMemoryLogIndex implements LogIndex {
         private final TreeMap<Long, IndexEntry> points = new TreeMap<>();
+        private final TreeMap<Long, AbortedTransaction> aborts = new TreeMap<>();
         private OptionalLong mark = OptionalLong.empty();
 
         @Override
         public synchronized void add(List<IndexEntry> added) {
             added.forEach(point -> points.put(point.offset(), point));
+        }
+
+        @Override
+        public synchronized void addAborted(AbortedTransaction aborted) {
+            aborts.put(aborted.markerOffset(), aborted);
+        }
+
+        @Override
+        public synchronized List<AbortedTransaction> abortedFrom(long markerOffset, int countMax) {
+            return aborts.tailMap(markerOffset).values().stream()
+                    .limit(countMax)
+                    .toList();
         }
 
         @Override
@@ -55,11 +68,13 @@ public final class InMemoryIndexStore implements IndexStore {
         @Override
         public synchronized void truncateTo(long endOffset, long maxTimestampBefore) {
             points.tailMap(endOffset, true).clear();
+            aborts.tailMap(endOffset).clear();
         }
 
         @Override
         public synchronized void dropBefore(long startOffset) {
             points.headMap(startOffset, false).clear();
+            aborts.headMap(startOffset).clear();
         }
 
         @Override
@@ -75,6 +90,7 @@ public final class InMemoryIndexStore implements IndexStore {
         @Override
         public synchronized void clear() {
             points.clear();
+            aborts.clear();
             mark = OptionalLong.empty();
         }
     }

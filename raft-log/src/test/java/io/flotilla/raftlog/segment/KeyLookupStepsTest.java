@@ -7,8 +7,11 @@ import io.flotilla.protocol.record.BatchBuilder;
 import io.flotilla.protocol.record.Compression;
 import io.flotilla.protocol.record.LogRecord;
 import io.flotilla.protocol.record.RecordBatch;
+import io.flotilla.raftlog.index.InMemoryIndexStore;
 import io.flotilla.raftlog.index.RocksIndexStore;
+import io.flotilla.raftlog.partition.rules.TransactionTable;
 import io.flotilla.raftlog.raft.GroupId;
+import io.flotilla.raftlog.transaction.LogTransactions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,10 +38,16 @@ class KeyLookupStepsTest {
             }
             log.publish();
             AtomicInteger steps = new AtomicInteger();
-            KeyLookup keys = new KeyLookup(log, () -> {
-                steps.incrementAndGet(); // each step asks once
-                return 0;
-            });
+            KeyLookup keys = new KeyLookup(
+                    log,
+                    () -> {
+                        steps.incrementAndGet(); // each step asks once
+                        return 0;
+                    },
+                    new LogTransactions(
+                            log,
+                            new InMemoryIndexStore().of(new GroupId(new UUID(0, 0))),
+                            TransactionTable.State.NONE));
 
             Optional<LogRecord> found = Optional.empty();
             for (int call = 0; call < 10 && found.isEmpty(); call++) { // a call takes at least one step

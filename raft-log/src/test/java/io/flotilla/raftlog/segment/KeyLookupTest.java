@@ -10,9 +10,12 @@ import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.compaction.Compaction;
 import io.flotilla.raftlog.compaction.Compactor;
 import io.flotilla.raftlog.compaction.KeyFingerprint;
+import io.flotilla.raftlog.index.InMemoryIndexStore;
 import io.flotilla.raftlog.index.KeyIndex;
 import io.flotilla.raftlog.index.RocksIndexStore;
+import io.flotilla.raftlog.partition.rules.TransactionTable;
 import io.flotilla.raftlog.raft.GroupId;
+import io.flotilla.raftlog.transaction.LogTransactions;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -39,7 +42,11 @@ class KeyLookupTest {
         directory = Files.createDirectory(root.resolve("log"));
         store = RocksIndexStore.open(root.resolve("index"), 16 << 20, 16 << 20, 16);
         log = SegmentedLog.open(directory, SEGMENT_BYTES, store.of(new GroupId(new UUID(1, 2))), 0, LogEnd.EMPTY);
-        keys = new KeyLookup(log, () -> tombstonesRemovedUpTo);
+        keys = new KeyLookup(
+                log,
+                () -> tombstonesRemovedUpTo,
+                new LogTransactions(
+                        log, new InMemoryIndexStore().of(new GroupId(new UUID(0, 0))), TransactionTable.State.NONE));
     }
 
     @AfterEach

@@ -43,12 +43,14 @@ final class CommittedOffsetFetcher {
         return request.build();
     }
 
-    /** Fetches the offsets for exactly these topic ids, since a topic may have been recreated. */
+    /** Fetches the offsets for exactly these topic ids, since a topic may have been recreated. It waits for transactions that
+     * have offsets of them. */
     CompletableFuture<Map<TopicPartition, CommittedOffset>> of(Map<TopicPartition, Assignment.Ownership> ownerships) {
-        return fetch(request(ownerships.keySet()), one -> {
-            Assignment.Ownership ownership = ownerships.get(WirePartition.fromProto(one.getPartition()));
-            return ownership != null && ownership.topicId().equals(one.getTopicId());
-        });
+        return fetch(
+                request(ownerships.keySet()).toBuilder().setRequireStable(true).build(), one -> {
+                    Assignment.Ownership ownership = ownerships.get(WirePartition.fromProto(one.getPartition()));
+                    return ownership != null && ownership.topicId().equals(one.getTopicId());
+                });
     }
 
     /** Fetches all of the group's offsets. */

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes unary calls to the group coordinator, with retries. The calls must be idempotent.
+ * Makes unary calls to the coordinator of groups and transactions, with retries. The calls must be idempotent.
  *
  * <p>Threading: thread-safe; futures complete on the client's event loop.
  */

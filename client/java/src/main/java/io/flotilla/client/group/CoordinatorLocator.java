@@ -3,6 +3,7 @@ package io.flotilla.client.group;
 import io.flotilla.client.BrokerAddress;
 import io.flotilla.client.transport.BrokerDirectory;
 import io.flotilla.client.transport.Failure;
+import io.flotilla.protocol.error.ErrorCode;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -65,6 +66,11 @@ public final class CoordinatorLocator {
 
     /** Returns whether the failed broker named another one, which is then tried immediately. */
     synchronized boolean failed(BrokerAddress broker, Failure failure) {
+        if (failure.code() == ErrorCode.CONCURRENT_TRANSACTIONS
+                || failure.code() == ErrorCode.UNSTABLE_OFFSETS) { // only the coordinator says so
+            confirmed(broker);
+            return false;
+        }
         Optional<BrokerAddress> other = failure.leaderOtherThan(broker);
         if (other.isPresent()) {
             known = other.get();

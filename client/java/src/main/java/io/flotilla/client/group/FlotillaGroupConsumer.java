@@ -16,6 +16,7 @@ import io.flotilla.client.transport.BlockingCalls;
 import io.flotilla.client.transport.Channels;
 import io.flotilla.client.transport.EventLoop;
 import io.flotilla.protocol.time.LeaseClock;
+import io.flotilla.protocol.v1.CommitOffsetsRequest;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -30,6 +31,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,6 +59,9 @@ public final class FlotillaGroupConsumer implements GroupConsumer {
 
     /** The partitions that are being read. */
     private final Map<TopicPartition, Assignment.Ownership> held = new HashMap<>();
+
+    /** The partitions whose last transaction has an unknown outcome, with the offsets that it would have committed. */
+    private final Map<TopicPartition, Long> inDoubt = new HashMap<>();
 
     private int session;
     private Assignment applied = Assignment.NONE;
@@ -140,6 +145,7 @@ public final class FlotillaGroupConsumer implements GroupConsumer {
         while (true) {
             reconcile(membership.polled());
             startPartitions();
+            resolveDoubts();
             progress.commitIfDue(committer());
             long left = Math.max(0, deadlineNanos - System.nanoTime());
             List<ConsumerRecord> records = reader.read(Duration.ofNanos(Math.min(left, pauseNanosMax())));
@@ -228,6 +234,7 @@ public final class FlotillaGroupConsumer implements GroupConsumer {
     }
 
     private void forget(Set<TopicPartition> partitions) {
+        inDoubt.keySet().removeAll(partitions);
         if (held.keySet().removeAll(partitions)) {
             progress.forget(partitions);
             reader.assign(heldPositions());
@@ -295,12 +302,71 @@ public final class FlotillaGroupConsumer implements GroupConsumer {
         return exclusively(() -> BlockingCalls.await(starting.offsets().of(partitions)));
     }
 
+    // ---- transactions
+
+    /** The records of a poll, and the commits that go with them into a transaction. */
+    public record Polled(
+            List<ConsumerRecord> records, List<CommitOffsetsRequest> commits, Map<TopicPartition, Long> positions) {}
+
+    /** Like {@link #poll}, for a caller that commits the offsets in a transaction, and calls {@link #rewind} unless that succeeds. */
+    public Polled pollForTransaction(Duration timeout) {
+        exclusively(() -> {
+            progress.stopAutoCommit();
+            return null;
+        });
+        List<ConsumerRecord> records = poll(timeout);
+        return exclusively(() -> {
+            Map<TopicPartition, Long> positions = reader.positions();
+            positions
+                    .keySet()
+                    .retainAll(records.stream().map(ConsumerRecord::partition).collect(Collectors.toSet()));
+            Map<TopicPartition, CommittedOffset> offsets = new HashMap<>();
+            positions.forEach((partition, position) -> offsets.put(partition, CommittedOffset.of(position)));
+            return new Polled(records, CommitRequests.of(settings.group(), committer(), 0, offsets), positions);
+        });
+    }
+
+    /** Makes the next poll return the same records again, unless their transaction may have committed and it turns out that it has. */
+    public void rewind(Polled polled, boolean mayHaveCommitted) {
+        Map<TopicPartition, Long> readFrom = new HashMap<>(polled.positions());
+        Map<TopicPartition, Long> returnFrom = new HashMap<>();
+        for (ConsumerRecord record : polled.records()) {
+            readFrom.merge(record.partition(), record.startOffset(), Math::min);
+            returnFrom.putIfAbsent(record.partition(), record.offset());
+        }
+        exclusively(() -> {
+            returnFrom.keySet().retainAll(held.keySet());
+            returnFrom.forEach((partition, first) ->
+                    reader.seek(partition, new Position.AtRecord(readFrom.getOrDefault(partition, first), first)));
+            if (mayHaveCommitted) {
+                inDoubt.putAll(polled.positions());
+                inDoubt.keySet().retainAll(held.keySet());
+            }
+            return null;
+        });
+    }
+
+    private void resolveDoubts() {
+        if (inDoubt.isEmpty()) {
+            return;
+        }
+        Map<TopicPartition, Assignment.Ownership> partitions = new HashMap<>(held);
+        partitions.keySet().retainAll(inDoubt.keySet());
+        BlockingCalls.await(starting.offsets().of(partitions)).forEach((partition, committed) -> {
+            if (inDoubt.getOrDefault(partition, -1L) == committed.offset()) {
+                reader.seek(partition, Position.offset(committed.offset()));
+            }
+        });
+        inDoubt.clear();
+    }
+
     // ---- reading
 
     @Override
     public void seek(TopicPartition partition, Position position) {
         exclusively(() -> {
             reader.seek(partition, position);
+            inDoubt.remove(partition);
             progress.moved(partition);
             return null;
         });

@@ -20,7 +20,7 @@ final class GroupProgress {
     private static final Logger LOG = LoggerFactory.getLogger(GroupProgress.class);
 
     private final OffsetCommitter committer;
-    private final long intervalNanos;
+    private long intervalNanos;
     private final Map<TopicPartition, PartitionProgress> partitions = new HashMap<>();
     private long dueNanos;
     private CompletableFuture<Void> inFlight = CompletableFuture.completedFuture(null);
@@ -35,6 +35,11 @@ final class GroupProgress {
     /** Returns whether automatic commits are on. */
     boolean isAutoCommit() {
         return intervalNanos > 0;
+    }
+
+    /** Turns automatic commits off, because they could undo the commit of a transaction. */
+    void stopAutoCommit() {
+        intervalNanos = 0;
     }
 
     /** Starts a partition at its committed offset. */

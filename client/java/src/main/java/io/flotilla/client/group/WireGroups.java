@@ -10,6 +10,7 @@ import io.flotilla.client.GroupPendingRebalance;
 import io.flotilla.client.GroupPhase;
 import io.flotilla.client.GroupRebalance;
 import io.flotilla.client.GroupSummary;
+import io.flotilla.client.OpenTransaction;
 import io.flotilla.client.TopicPartition;
 import io.flotilla.client.transport.WirePartition;
 import io.flotilla.protocol.v1.AssignedPartition;
@@ -19,7 +20,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Converts group descriptions from the wire format to the API. */
-final class WireGroups {
+public final class WireGroups {
     private WireGroups() {}
 
     static GroupSummary summary(io.flotilla.protocol.v1.GroupSummary wire) {
@@ -77,7 +78,17 @@ final class WireGroups {
                 wire.hasHighWatermark() ? OptionalLong.of(wire.getHighWatermark()) : OptionalLong.empty(),
                 wire.hasLagRecords() ? OptionalLong.of(wire.getLagRecords()) : OptionalLong.empty(),
                 wire.hasLag() ? Optional.of(duration(wire.getLag())) : Optional.empty(),
-                wire.hasLogStartOffset() ? OptionalLong.of(wire.getLogStartOffset()) : OptionalLong.empty());
+                wire.hasLogStartOffset() ? OptionalLong.of(wire.getLogStartOffset()) : OptionalLong.empty(),
+                wire.hasOpenTransaction() ? Optional.of(openTransaction(wire.getOpenTransaction())) : Optional.empty());
+    }
+
+    public static OpenTransaction openTransaction(io.flotilla.protocol.v1.OpenTransaction wire) {
+        return new OpenTransaction(
+                WirePartition.fromProto(wire.getPartition()),
+                Optional.of(wire.getTransactionalId()).filter(id -> !id.isEmpty()),
+                wire.getProducerId(),
+                wire.getFirstOffset(),
+                duration(wire.getOpenFor()));
     }
 
     private static GroupRebalance rebalance(io.flotilla.protocol.v1.GroupRebalance wire) {
@@ -106,7 +117,7 @@ final class WireGroups {
         return Instant.ofEpochSecond(wire.getSeconds(), wire.getNanos());
     }
 
-    private static java.time.Duration duration(Duration wire) {
+    public static java.time.Duration duration(Duration wire) {
         return java.time.Duration.ofSeconds(wire.getSeconds(), wire.getNanos());
     }
 }

@@ -2,6 +2,7 @@ package io.flotilla.client.metadata;
 
 import io.flotilla.client.BrokerAddress;
 import io.flotilla.client.ClientSettings;
+import io.flotilla.client.ConsumerSettings;
 import io.flotilla.client.Position;
 import io.flotilla.client.TopicPartition;
 import io.flotilla.client.transport.BrokerCalls;
@@ -40,12 +41,28 @@ public final class OffsetFetcher {
     private final BrokerCalls calls;
     private final MetadataCache metadata;
     private final EventLoop loop;
+    private final boolean readUncommitted;
 
     public OffsetFetcher(ClientSettings settings, BrokerCalls calls, MetadataCache metadata, EventLoop loop) {
+        this(settings, calls, metadata, loop, false);
+    }
+
+    private OffsetFetcher(
+            ClientSettings settings,
+            BrokerCalls calls,
+            MetadataCache metadata,
+            EventLoop loop,
+            boolean readUncommitted) {
+        this.readUncommitted = readUncommitted;
         this.settings = settings;
         this.calls = calls;
         this.metadata = metadata;
         this.loop = loop;
+    }
+
+    /** Returns a fetcher for which partitions end where they do for such a consumer. */
+    public OffsetFetcher forConsumer(ConsumerSettings consumer) {
+        return new OffsetFetcher(settings, calls, metadata, loop, consumer.readUncommitted());
     }
 
     /** Like {@link #locate}, without the topic ids. */
@@ -148,7 +165,7 @@ public final class OffsetFetcher {
         }
 
         private CompletableFuture<?> send(BrokerAddress leader, List<Query> queries) {
-            ListOffsetsRequest.Builder request = ListOffsetsRequest.newBuilder();
+            ListOffsetsRequest.Builder request = ListOffsetsRequest.newBuilder().setReadUncommitted(readUncommitted);
             queries.forEach(pending -> request.addQueries(queryOf(pending)));
             long timeout =
                     Math.min(remaining().toNanos(), settings.attemptTimeout().toNanos());

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -74,7 +75,20 @@ public final class FlotillaProducer implements Producer {
             MetadataCache metadata,
             Clock clock,
             Runnable onClosed) {
-        this(client, settings, channels, calls, metadata, clock, onClosed, IDLE_TIME_MAX);
+        this(client, settings, channels, calls, metadata, clock, onClosed, IDLE_TIME_MAX, Optional.empty());
+    }
+
+    /** Creates a producer all of whose records are part of transactions. Its owner calls {@link #endTransaction} after each. */
+    public FlotillaProducer(
+            ClientSettings client,
+            ProducerSettings settings,
+            Channels channels,
+            BrokerCalls calls,
+            MetadataCache metadata,
+            Clock clock,
+            Runnable onClosed,
+            TransactionSource transactions) {
+        this(client, settings, channels, calls, metadata, clock, onClosed, IDLE_TIME_MAX, Optional.of(transactions));
     }
 
     FlotillaProducer(
@@ -85,7 +99,8 @@ public final class FlotillaProducer implements Producer {
             MetadataCache metadata,
             Clock clock,
             Runnable onClosed,
-            Duration idleTimeMax) {
+            Duration idleTimeMax,
+            Optional<TransactionSource> transactions) {
         this.settings = settings;
         this.metadata = metadata;
         this.clock = clock;
@@ -97,7 +112,16 @@ public final class FlotillaProducer implements Producer {
         this.loop = new EventLoop("flotilla-producer");
         ProducerIdSource producerIds = new ProducerIdSource(calls, client.requestTimeout());
         PartitionSender.Context surroundings = new PartitionSender.Context(
-                client, settings, new AppendStreams(channels), metadata, producerIds, loop, tracker);
+                client,
+                settings,
+                new AppendStreams(
+                        channels,
+                        transactions.map(TransactionSource::transactionalId).orElse("")),
+                metadata,
+                producerIds,
+                transactions,
+                loop,
+                tracker);
         this.senders = new PartitionSenders(
                 (partition, topic) -> new PartitionSender(
                         partition,
@@ -289,7 +313,24 @@ public final class FlotillaProducer implements Producer {
                 tracker.incomplete().stream().map(ProducerBatch::completion).toArray(CompletableFuture<?>[]::new));
     }
 
-    private void flushAccumulators() {
+    /**
+     * Fails the records that have no result yet, and makes every partition number its next batch from 0 in the next transaction.
+     *
+     * @return completes when that is done
+     */
+    public CompletableFuture<Void> endTransaction() {
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        if (!loop.execute(() -> {
+            senders.all().forEach(PartitionSender::endTransaction);
+            ended.complete(null);
+        })) {
+            ended.complete(null); // closing fails the records
+        }
+        return ended;
+    }
+
+    /** Sends all buffered records without lingering. */
+    public void flushAccumulators() {
         for (PartitionSender sender : senders.all()) {
             sender.accumulator().flush();
             sender.wake();

@@ -61,6 +61,7 @@ final class PartitionSender {
      * What the senders of one producer share.
      *
      * @param streams the streams to the brokers
+     * @param transactions present for a transactional producer, which does not use {@code producerIds}
      * @param loop the sender thread
      * @param events is notified when batches are sent and completed
      */
@@ -70,6 +71,7 @@ final class PartitionSender {
             AppendStreams streams,
             MetadataCache metadata,
             ProducerIdSource producerIds,
+            Optional<TransactionSource> transactions,
             EventLoop loop,
             BatchListener events) {}
 
@@ -107,6 +109,15 @@ final class PartitionSender {
         }
     }
 
+    /** See {@link FlotillaProducer#endTransaction}. */
+    void endTransaction() {
+        if (!queue.isEmpty() || !recordAccumulator.isEmpty()) {
+            queue.failAll(new Refused(ErrorCode.TRANSACTION_ABORTABLE, "the record's transaction was aborted"));
+        }
+        window.retire();
+        hadProducerId = false;
+    }
+
     /** Fails all remaining batches. */
     void abandon() {
         closed = true;
@@ -125,7 +136,11 @@ final class PartitionSender {
      * @return whether it was retired; a new sender may then replace it
      */
     boolean retire(long latestNanos) {
-        if ((!topicDeleted && busyNanos - latestNanos > 0) || !queue.isEmpty() || !recordAccumulator.retire()) {
+        // A successor would restart the sequence within the transaction, and its batches could pass for duplicates.
+        if ((hadProducerId && context.transactions().isPresent())
+                || (!topicDeleted && busyNanos - latestNanos > 0)
+                || !queue.isEmpty()
+                || !recordAccumulator.retire()) {
             return false;
         }
         closed = true;
@@ -149,7 +164,8 @@ final class PartitionSender {
         queue.expire(now, this::leaderName);
         queue.fill(now);
         if (queue.needsProducerId(now)) {
-            requestProducerId(now);
+            context.transactions()
+                    .ifPresentOrElse(source -> joinTransaction(source, now), () -> requestProducerId(now));
         }
         if (lane.isClosed() && !window.isEmpty() && now - pausedUntilNanos >= 0) {
             connect();
@@ -169,6 +185,19 @@ final class PartitionSender {
 
     private String leaderName() {
         return context.metadata().leader(partition).map(BrokerAddress::toString).orElse("none");
+    }
+
+    /** A transaction has one sequence in each partition, so it cannot go on after a gap. */
+    private void joinTransaction(TransactionSource source, long now) {
+        if (hadProducerId) {
+            queue.failAll(new Refused(
+                    ErrorCode.TRANSACTION_ABORTABLE,
+                    "an earlier batch of the transaction was not stored; run the transaction again"));
+            return;
+        }
+        hadProducerId = true;
+        window.begin(source.current());
+        queue.fill(now);
     }
 
     private void requestProducerId(long now) {

@@ -107,7 +107,7 @@ final class ProducerBatch {
     /** Encodes the batch. Every attempt under this producer id sends the same bytes. */
     void assignSequence(ProducerIdAndEpoch producer, int baseSequence) {
         BatchBuilder source = bytes == null ? builder : copyOf(bytes);
-        bytes = source.build(producer.producerId(), producer.producerEpoch(), baseSequence);
+        bytes = source.build(producer.producerId(), producer.producerEpoch(), baseSequence, producer.transactional());
     }
 
     /** Copies the records for a new producer id, which the batch's checksum covers. */

@@ -9,6 +9,9 @@ import io.flotilla.client.GroupConsumer;
 import io.flotilla.client.GroupSettings;
 import io.flotilla.client.Producer;
 import io.flotilla.client.ProducerSettings;
+import io.flotilla.client.TransactionAdmin;
+import io.flotilla.client.TransactionSettings;
+import io.flotilla.client.TransactionalProducer;
 import io.flotilla.client.admin.FlotillaAccessAdmin;
 import io.flotilla.client.admin.FlotillaAdmin;
 import io.flotilla.client.admin.LeaderCalls;
@@ -20,6 +23,9 @@ import io.flotilla.client.group.FlotillaGroupConsumer;
 import io.flotilla.client.metadata.MetadataCache;
 import io.flotilla.client.metadata.OffsetFetcher;
 import io.flotilla.client.producer.FlotillaProducer;
+import io.flotilla.client.transaction.FlotillaTransactionAdmin;
+import io.flotilla.client.transaction.FlotillaTransactionalProducer;
+import io.flotilla.client.transaction.TransactionCalls;
 import io.flotilla.client.transport.BrokerCalls;
 import io.flotilla.client.transport.BrokerDirectory;
 import io.flotilla.client.transport.Channels;
@@ -81,11 +87,35 @@ public final class ClientRuntime implements AutoCloseable {
         return producer;
     }
 
+    public TransactionalProducer transactionalProducer(TransactionSettings transactionSettings) {
+        requireOpen();
+        TransactionCalls coordinator =
+                TransactionCalls.init(transactionSettings, coordinatorCalls, settings.requestTimeout());
+        Registration<FlotillaProducer> registration = new Registration<>(producers);
+        FlotillaProducer producer = new FlotillaProducer(
+                settings,
+                transactionSettings.producer(),
+                channels,
+                calls,
+                metadata,
+                Clock.systemUTC(),
+                registration::end,
+                coordinator);
+        registration.begin(producer);
+        return new FlotillaTransactionalProducer(coordinator, producer);
+    }
+
     public Consumer consumer(ConsumerSettings consumerSettings) {
         requireOpen();
         Registration<FlotillaConsumer> registration = new Registration<>(consumers);
-        FlotillaConsumer consumer =
-                new FlotillaConsumer(settings, consumerSettings, channels, metadata, offsets, "", registration::end);
+        FlotillaConsumer consumer = new FlotillaConsumer(
+                settings,
+                consumerSettings,
+                channels,
+                metadata,
+                offsets.forConsumer(consumerSettings),
+                "",
+                registration::end);
         registration.begin(consumer);
         return consumer;
     }
@@ -94,7 +124,13 @@ public final class ClientRuntime implements AutoCloseable {
         requireOpen();
         Registration<FlotillaGroupConsumer> registration = new Registration<>(groupConsumers);
         FlotillaConsumer reader = new FlotillaConsumer(
-                settings, groupSettings.reading(), channels, metadata, offsets, groupSettings.group(), () -> {});
+                settings,
+                groupSettings.reading(),
+                channels,
+                metadata,
+                offsets.forConsumer(groupSettings.reading()),
+                groupSettings.group(),
+                () -> {});
         FlotillaGroupConsumer consumer = new FlotillaGroupConsumer(
                 settings,
                 groupSettings,
@@ -110,6 +146,10 @@ public final class ClientRuntime implements AutoCloseable {
 
     public Admin admin() {
         return admin;
+    }
+
+    public TransactionAdmin transactions() {
+        return new FlotillaTransactionAdmin(coordinatorCalls, settings.requestTimeout());
     }
 
     public AccessAdmin access() {

@@ -32,6 +32,7 @@ final class AppendStream {
     private static final int ONLY_LANE = 0;
 
     private final BrokerAddress broker;
+    private final String transactionalId;
     private final ClientCall<AppendStreamRequest, AppendStreamResponse> call;
     private final StreamObserver<AppendStreamRequest> requests;
     private final Map<Integer, AppendLane> lanes = new ConcurrentHashMap<>();
@@ -41,7 +42,8 @@ final class AppendStream {
     private volatile @Nullable Failure end;
     private volatile long lastResponseNanos = System.nanoTime();
 
-    AppendStream(BrokerAddress broker, Channel channel) {
+    AppendStream(BrokerAddress broker, Channel channel, String transactionalId) {
+        this.transactionalId = transactionalId;
         this.broker = broker;
         this.call = channel.newCall(ProducerServiceGrpc.getAppendStreamMethod(), CallOptions.DEFAULT);
         this.requests = ClientCalls.asyncBidiStreamingCall(call, new Responses());
@@ -91,6 +93,7 @@ final class AppendStream {
                 lane,
                 AppendStreamRequest.newBuilder()
                         .setBatch(AppendBatch.newBuilder()
+                                .setTransactionalId(transactionalId)
                                 .setCorrelationId(correlationId)
                                 .setRecordBatch(UnsafeByteOperations.unsafeWrap(batch))));
     }

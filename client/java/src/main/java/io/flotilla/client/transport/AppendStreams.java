@@ -20,9 +20,12 @@ public final class AppendStreams {
     private static final int LANES_PER_STREAM_MAX = 500;
 
     private final Channels channels;
+    private final String transactionalId;
     private final List<AppendStream> streams = new ArrayList<>();
 
-    public AppendStreams(Channels channels) {
+    /** @param transactionalId empty for a producer without one */
+    public AppendStreams(Channels channels, String transactionalId) {
+        this.transactionalId = transactionalId;
         this.channels = channels;
     }
 
@@ -44,7 +47,7 @@ public final class AppendStreams {
                 return stream;
             }
         }
-        AppendStream further = new AppendStream(broker, channels.forStream(broker));
+        AppendStream further = new AppendStream(broker, channels.forStream(broker), transactionalId);
         streams.add(further);
         return further;
     }

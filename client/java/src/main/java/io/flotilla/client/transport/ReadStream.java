@@ -69,6 +69,7 @@ public final class ReadStream implements ReadRequests {
                 .setOpen(ReadOpen.newBuilder()
                         .setFormat(RecordFormat.RECORD_FORMAT_BATCHES)
                         .setMaxChunkBytes(settings.chunkBytes())
+                        .setReadUncommitted(settings.readUncommitted())
                         .setHeartbeatInterval(Duration.newBuilder()
                                 .setSeconds(heartbeatMillis / MILLIS_PER_SECOND)
                                 .setNanos((int) (heartbeatMillis % MILLIS_PER_SECOND) * NANOS_PER_MILLI)))

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -62,9 +63,10 @@ class IdlePartitionsTest {
             PartitionSender.Context around = new PartitionSender.Context(
                     cluster.settings(),
                     ProducerSettings.DEFAULT,
-                    new AppendStreams(channels),
+                    new AppendStreams(channels, ""),
                     metadata,
                     new ProducerIdSource(calls, Duration.ofSeconds(5)),
+                    Optional.empty(),
                     loop,
                     account);
             List<WeakReference<PartitionSender>> made = new ArrayList<>();
@@ -116,6 +118,7 @@ class IdlePartitionsTest {
                 new MetadataCache(settings, calls, loop),
                 Clock.systemUTC(),
                 () -> {},
-                Duration.ofMillis(100));
+                Duration.ofMillis(100),
+                Optional.empty());
     }
 }

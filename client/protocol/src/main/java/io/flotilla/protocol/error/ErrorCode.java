@@ -44,7 +44,13 @@ public enum ErrorCode {
     NOT_AUTHENTICATED(60, 58, false),
     NOT_AUTHORIZED(61, 31, false),
     SECURITY_DISABLED(62, 54, false),
-    UNKNOWN_USER(63, 91, false);
+    UNKNOWN_USER(63, 91, false),
+    INVALID_TRANSACTION_STATE(70, 48, false),
+    CONCURRENT_TRANSACTIONS(71, 51, true),
+    UNKNOWN_TRANSACTIONAL_ID(72, 49, false),
+    INVALID_TRANSACTION_TIMEOUT(73, 50, false),
+    TRANSACTION_ABORTABLE(74, 120, false),
+    UNSTABLE_OFFSETS(75, 88, true);
 
     private final int number;
     private final int kafkaCode;

@@ -114,6 +114,11 @@ public final class BatchBuilder {
      * @throws IllegalStateException if there is no record, or the batch was built before
      */
     public ByteBuffer build(long producerId, short producerEpoch, int baseSequence) {
+        return build(producerId, producerEpoch, baseSequence, false);
+    }
+
+    /** As {@link #build(long, short, int)}, for a batch that may be part of its producer's open transaction. */
+    public ByteBuffer build(long producerId, short producerEpoch, int baseSequence, boolean transactional) {
         requireOpen();
         if (recordCount == 0) {
             throw new IllegalStateException("a batch needs a record");
@@ -141,7 +146,8 @@ public final class BatchBuilder {
                 .putInt(RecordBatch.LENGTH_AT, batch.limit() - RecordBatch.LENGTH_OVERHEAD_BYTES)
                 .putInt(RecordBatch.LEADER_EPOCH_AT, -1)
                 .put(RecordBatch.MAGIC_AT, RecordBatch.MAGIC)
-                .putShort(RecordBatch.ATTRIBUTES_AT, (short) used.id())
+                .putShort(RecordBatch.ATTRIBUTES_AT, (short)
+                        (used.id() | (transactional ? RecordBatch.TRANSACTIONAL_BIT : 0)))
                 .putInt(RecordBatch.LAST_OFFSET_DELTA_AT, recordCount - 1)
                 .putLong(RecordBatch.BASE_TIMESTAMP_AT, baseTimestamp)
                 .putLong(RecordBatch.MAX_TIMESTAMP_AT, maxTimestamp)

@@ -10,9 +10,21 @@ import java.util.Optional;
  * @param asKafka whether to decide as Kafka's broker does. Irregularities that it tolerates are corrected instead of
  *     rejected, and a batch is rejected if it exceeds {@code bytesMax} in the topic's encoding instead of being stored as it is
  * @param encoding empty to keep the producer's codec
+ * @param transactional whether the batch may be part of a transaction
  */
 public record BatchRules(
-        int bytesMax, boolean compacted, boolean asKafka, Timestamps timestamps, Optional<Encoding> encoding) {
+        int bytesMax,
+        boolean compacted,
+        boolean asKafka,
+        Timestamps timestamps,
+        Optional<Encoding> encoding,
+        boolean transactional) {
+    /** Creates the rules for a producer without a transactional id. */
+    public BatchRules(
+            int bytesMax, boolean compacted, boolean asKafka, Timestamps timestamps, Optional<Encoding> encoding) {
+        this(bytesMax, compacted, asKafka, timestamps, encoding, false);
+    }
+
     /** Returns the rules of a topic that has no settings for timestamps and compression. */
     public static BatchRules strict(int bytesMax, boolean compacted) {
         return new BatchRules(bytesMax, compacted, false, Timestamps.ANY, Optional.empty());

@@ -81,7 +81,8 @@ final class BatchTranscoder {
         RecordBatch toBatch(Compression codec) {
             ByteBuffer batch = ByteBuffer.wrap(Arrays.copyOf(bytes, size));
             batch.putInt(RecordBatch.LENGTH_AT, size - RecordBatch.LENGTH_OVERHEAD_BYTES)
-                    .putShort(RecordBatch.ATTRIBUTES_AT, (short) codec.id())
+                    .putShort(RecordBatch.ATTRIBUTES_AT, (short)
+                            (codec.id() | (batch.getShort(RecordBatch.ATTRIBUTES_AT) & RecordBatch.TRANSACTIONAL_BIT)))
                     .putInt(RecordBatch.CRC_AT, RecordBatch.crcOf(batch));
             return RecordBatch.at(batch, 0);
         }

@@ -73,7 +73,7 @@ public final class BatchValidator {
                     size);
         }
         view.checkCrc();
-        checkAttributes(view, rules.asKafka());
+        checkAttributes(view, rules);
         checkCounts(view);
         checkProducer(view, rules.asKafka());
         RecordsSummary records = checkRecords(view, rules);
@@ -84,7 +84,7 @@ public final class BatchValidator {
     private record RecordsSummary(long maxTimestamp, long inflatedBytes, boolean irregular) {}
 
     private static RecordBatch correctHeader(RecordBatch batch, long maxTimestamp) {
-        int attributes = batch.compression().id();
+        int attributes = batch.compression().id() | (batch.attributes() & RecordBatch.TRANSACTIONAL_BIT);
         long producerId = Math.max(RecordBatch.NO_PRODUCER, batch.producerId());
         return batch.attributes() == attributes
                         && batch.maxTimestamp() == maxTimestamp
@@ -120,12 +120,16 @@ public final class BatchValidator {
                 : Math.min(INFLATED_BYTES_MAX, (long) rules.bytesMax() * INFLATED_TO_MAX_BYTES);
     }
 
-    private static void checkAttributes(RecordBatch batch, boolean asKafka) {
+    private static void checkAttributes(RecordBatch batch, BatchRules rules) {
+        boolean asKafka = rules.asKafka();
         short attributes = batch.attributes();
         Compression unused = batch.compression(); // rejects an unknown codec
         require(asKafka || (attributes & ~KNOWN_ATTRIBUTES) == 0, "reserved bits are set in attributes ", attributes);
         require(!batch.isControl(), "control batches come from brokers only: attributes ", attributes);
-        require(!batch.isTransactional(), "transactions are not offered: attributes ", attributes);
+        require(
+                !batch.isTransactional() || (rules.transactional() && batch.producerId() >= 0),
+                "a transactional batch needs a producer id, a transactional id and feature level 5: attributes ",
+                attributes);
         require(
                 asKafka || (attributes & RecordBatch.DELETE_HORIZON_BIT) == 0,
                 "a delete horizon comes from compaction only: attributes ",

@@ -273,6 +273,16 @@ public final class RecordBatch {
         return withHeader(attributes() | LOG_APPEND_TIME_BIT, timestampMillis, producerId());
     }
 
+    /** Returns a copy that needs no marker, for a batch whose transaction is known to be committed. */
+    public RecordBatch withoutTransaction() {
+        return withHeader(attributes() & ~TRANSACTIONAL_BIT, maxTimestamp(), producerId());
+    }
+
+    /** Returns a batch that has the same offsets and leader epoch, and no records. */
+    public RecordBatch withoutRecords() {
+        return new SparseBatchBuilder(baseOffset(), HEADER_BYTES).build(lastOffset(), partitionLeaderEpoch());
+    }
+
     /** Returns a copy with these header fields and a recomputed CRC. */
     RecordBatch withHeader(int attributes, long maxTimestamp, long producerId) {
         ByteBuffer copy = ByteBuffer.allocate(bytes.limit()).put(0, bytes, 0, bytes.limit());

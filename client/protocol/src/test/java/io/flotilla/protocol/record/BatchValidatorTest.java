@@ -176,6 +176,17 @@ class BatchValidatorTest {
     }
 
     @Test
+    void shouldWriteMarkersAsKafkaDoes() {
+        ByteBuffer ofKafka = MemoryRecords.withEndTransactionMarker(
+                        0, 1_234, -1, 5, (short) 7, new EndTransactionMarker(ControlRecordType.COMMIT, 9))
+                .buffer();
+        TransactionMarker marker = new TransactionMarker(5, (short) 7, true, 9);
+
+        assertThat(marker.toBatch(1_234).buffer()).isEqualTo(ofKafka);
+        assertThat(TransactionMarker.of(RecordBatch.at(ofKafka, 0))).isEqualTo(marker);
+    }
+
+    @Test
     void shouldRefuseTransactionMarkersFromClients() {
         ByteBuffer marker = MemoryRecords.withEndTransactionMarker(
                         5, (short) 0, new EndTransactionMarker(ControlRecordType.COMMIT, 0))

@@ -1,5 +1,6 @@
 package io.flotilla.simulation.storage;
 
+import io.flotilla.raftlog.index.AbortedTransaction;
 import io.flotilla.raftlog.index.IndexEntry;
 import io.flotilla.raftlog.index.LogIndex;
 import io.flotilla.simulation.disk.PowerCut;
@@ -35,12 +36,14 @@ public final class SimulatedIndex implements LogIndex {
     private static final class Rows {
         private final TreeMap<Long, IndexEntry> offsets = new TreeMap<>();
         private final TreeSet<TimeRow> times = new TreeSet<>(TimeRow.ORDER);
+        private final TreeMap<Long, AbortedTransaction> aborts = new TreeMap<>();
         private OptionalLong mark = OptionalLong.empty();
 
         Rows copy() {
             Rows copy = new Rows();
             copy.offsets.putAll(offsets);
             copy.times.addAll(times);
+            copy.aborts.putAll(aborts);
             copy.mark = mark;
             return copy;
         }
@@ -96,6 +99,19 @@ public final class SimulatedIndex implements LogIndex {
     }
 
     @Override
+    public void addAborted(AbortedTransaction aborted) {
+        now.aborts.put(aborted.markerOffset(), aborted);
+        written("index add aborted");
+    }
+
+    @Override
+    public List<AbortedTransaction> abortedFrom(long markerOffset, int countMax) {
+        return now.aborts.tailMap(markerOffset).values().stream()
+                .limit(countMax)
+                .toList();
+    }
+
+    @Override
     public Optional<IndexEntry> atOrBefore(long offset) {
         return Optional.ofNullable(now.offsets.floorEntry(offset)).map(Map.Entry::getValue);
     }
@@ -111,14 +127,16 @@ public final class SimulatedIndex implements LogIndex {
         cut(endOffset, new TimeRow(maxTimestampBefore, endOffset));
     }
 
-    /** Uses two writes, because there are two column families. */
+    /** Uses one write for each column family. */
     private void cut(long endOffset, TimeRow time) {
+        drop(now.aborts.tailMap(endOffset).keySet(), "index cut aborted");
         drop(now.offsets.tailMap(endOffset, true).keySet(), "index cut by offset");
         drop(now.times.tailSet(time, true), "index cut by time");
     }
 
     @Override
     public void dropBefore(long startOffset) {
+        drop(now.aborts.headMap(startOffset).keySet(), "index drop aborted");
         Map.Entry<Long, IndexEntry> last = now.offsets.lowerEntry(startOffset);
         if (last != null) {
             TimeRow firstKept = new TimeRow(last.getValue().maxTimestampBefore(), startOffset);

@@ -16,6 +16,7 @@ import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.group.Groups;
 import io.flotilla.metadata.replica.MetadataReplica;
 import io.flotilla.metadata.replica.SnapshotSource;
+import io.flotilla.metadata.transaction.Transactions;
 import io.flotilla.protocol.time.LeaseClock;
 import io.flotilla.raftlog.clock.ClockFile;
 import io.flotilla.raftlog.clock.ClockFiles;
@@ -195,6 +196,11 @@ final class RunningBroker {
         @Override
         public MetadataImage image() {
             return metadata.image();
+        }
+
+        @Override
+        public Transactions transactions() {
+            return Transactions.NONE;
         }
 
         @Override

@@ -1,5 +1,7 @@
 package io.flotilla.simulation.storage;
 
+import io.flotilla.raftlog.index.AbortedTransaction;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -86,6 +88,17 @@ class InjectedBugsTest {
         public void add(List<IndexEntry> points) throws IOException {
             index.add(points);
         }
+
+        @Override
+        public void addAborted(AbortedTransaction aborted) throws IOException {
+            index.addAborted(aborted);
+        }
+
+        @Override
+        public List<AbortedTransaction> abortedFrom(long markerOffset, int countMax) throws IOException {
+            return index.abortedFrom(markerOffset, countMax);
+        }
+
 
         @Override
         public Optional<IndexEntry> atOrBefore(long offset) throws IOException {

@@ -4,6 +4,7 @@ import io.flotilla.broker.access.SecuritySettings;
 import io.flotilla.broker.group.GroupSettings;
 import io.flotilla.broker.kafka.net.KafkaLimits;
 import io.flotilla.broker.kafka.sasl.SaslSettings;
+import io.flotilla.broker.transaction.TransactionSettings;
 import io.flotilla.manager.LeaderReconcilerSettings;
 import io.flotilla.manager.controller.ControllerSettings;
 import io.flotilla.protocol.address.HostPort;
@@ -62,6 +63,7 @@ public record BrokerConfig(
         Disk disk,
         Control control,
         GroupSettings groups,
+        TransactionSettings transactions,
         int metricsPartitionsMax,
         int metricsGroupsMax,
         boolean rackAwareReads,
@@ -230,6 +232,7 @@ public record BrokerConfig(
                         Duration.ofMillis(settings.integer(BrokerKeys.DISK_CHECK_INTERVAL))),
                 control(settings),
                 GroupKeys.of(settings),
+                TransactionKeys.of(settings),
                 settings.integer(BrokerKeys.METRICS_PARTITIONS),
                 settings.integer(BrokerKeys.METRICS_GROUPS),
                 settings.text(BrokerKeys.REPLICA_SELECTOR).equals(BrokerKeys.RACK_AWARE_SELECTOR),

@@ -418,7 +418,8 @@ public final class BrokerKeys {
                             LEADER_RETURN_DELAY,
                             METRICS_PARTITIONS,
                             METRICS_GROUPS),
-                    Stream.of(GroupKeys.ALL, CleanupKeys.ALL, SecurityKeys.ALL).flatMap(List::stream))
+                    Stream.of(GroupKeys.ALL, TransactionKeys.ALL, CleanupKeys.ALL, SecurityKeys.ALL)
+                            .flatMap(List::stream))
             .toList();
 
     /** The keys by name and by alias. */

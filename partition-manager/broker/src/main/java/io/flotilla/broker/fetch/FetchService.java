@@ -98,17 +98,19 @@ public final class FetchService {
      * @param maxBytes soft limit, {@link #READ_BYTES_MIN} to {@link #READ_BYTES_MAX}; 0 means the default
      * @param maxWait not negative; capped at {@link #WAIT_MAX}
      */
-    public CompletableFuture<FetchedBatches> read(PartitionName name, long offset, int maxBytes, Duration maxWait) {
+    public CompletableFuture<FetchedBatches> read(
+            PartitionName name, long offset, int maxBytes, Duration maxWait, Isolation isolation) {
         int bytes = readBytes(maxBytes);
         try {
             Partition partition = replicas.leading(name);
-            FetchedBatches now = readNow(partition, offset, bytes);
+            FetchedBatches now = readNow(partition, offset, bytes, isolation);
             if (now.batches().hasRemaining() || maxWait.isZero() || waiting.get() >= waitingMax) {
                 return CompletableFuture.completedFuture(now);
             }
             waiting.incrementAndGet();
             PartitionName awaited = name.boundTo(partition.id().topicId()); // never a recreated topic
-            DelayedFetch poll = new DelayedFetch(() -> readNow(replicas.leading(awaited), offset, bytes), readers);
+            DelayedFetch poll =
+                    new DelayedFetch(() -> readNow(replicas.leading(awaited), offset, bytes, isolation), readers);
             poll.start(partition, timer, maxWait.compareTo(WAIT_MAX) > 0 ? WAIT_MAX : maxWait);
             var unused = poll.result().whenComplete((response, failure) -> waiting.decrementAndGet());
             return poll.result();
@@ -124,8 +126,8 @@ public final class FetchService {
      *
      * @throws LogException as {@link ReplicaLookup#leading} and {@link Partition#read}
      */
-    public FetchedBatches readNow(PartitionName name, long offset, int maxBytes) {
-        return readNow(replicas.leading(name), offset, maxBytes);
+    public FetchedBatches readNow(PartitionName name, long offset, int maxBytes, Isolation isolation) {
+        return readNow(replicas.leading(name), offset, maxBytes, isolation);
     }
 
     /**
@@ -134,17 +136,21 @@ public final class FetchService {
      * @param atLeastOneBatch whether the first batch may exceed {@code maxBytes}
      * @throws LogException as {@link Partition#locate}
      */
-    public LocatedBatches locateNow(Partition replica, long offset, int maxBytes, boolean atLeastOneBatch) {
+    public LocatedBatches locateNow(
+            Partition replica, long offset, int maxBytes, boolean atLeastOneBatch, Isolation isolation) {
         long beganNanos = System.nanoTime();
-        LocatedBatches found =
-                atLeastOneBatch ? replica.locate(offset, maxBytes) : replica.locateWithin(offset, maxBytes);
+        LocatedBatches found = isolation == Isolation.READ_COMMITTED
+                ? replica.locateCommitted(offset, maxBytes, atLeastOneBatch)
+                : atLeastOneBatch ? replica.locate(offset, maxBytes) : replica.locateWithin(offset, maxBytes);
         metrics.fetched(beganNanos, found.span().sizeInBytes(), found.span().nextOffset() - offset);
         return found;
     }
 
-    private FetchedBatches readNow(Partition leading, long offset, int maxBytes) {
+    private FetchedBatches readNow(Partition leading, long offset, int maxBytes, Isolation isolation) {
         long beganNanos = System.nanoTime();
-        FetchedBatches read = leading.read(offset, maxBytes);
+        FetchedBatches read = isolation == Isolation.READ_COMMITTED
+                ? leading.readCommitted(offset, maxBytes)
+                : leading.read(offset, maxBytes);
         metrics.fetched(beganNanos, read.batches().remaining(), read.nextOffset() - offset);
         return read;
     }

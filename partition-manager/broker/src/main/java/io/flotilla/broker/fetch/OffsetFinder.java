@@ -22,7 +22,7 @@ public final class OffsetFinder {
     public enum Position {
         /** The first record still readable. */
         EARLIEST,
-        /** The high watermark. */
+        /** The end of the log; see {@link Isolation#endOf}. */
         LATEST,
         /** The first record at or after a timestamp. */
         TIMESTAMP,
@@ -57,31 +57,33 @@ public final class OffsetFinder {
     }
 
     /** @param timestampMillis used for {@link Position#TIMESTAMP} only */
-    public CompletableFuture<Found> find(PartitionName name, Position position, long timestampMillis) {
+    public CompletableFuture<Found> find(
+            PartitionName name, Position position, long timestampMillis, Isolation isolation) {
         try {
             Partition partition = replicas.leading(name);
             return partition
                     .readBarrier()
-                    .thenApplyAsync(nothing -> found(partition, position, timestampMillis), readers);
+                    .thenApplyAsync(nothing -> found(partition, position, timestampMillis, isolation), readers);
         } catch (LogException refused) {
             return CompletableFuture.failedFuture(refused);
         }
     }
 
-    private static Found found(Partition partition, Position position, long timestampMillis) {
+    private static Found found(Partition partition, Position position, long timestampMillis, Isolation isolation) {
         return switch (position) {
             case EARLIEST -> Found.at(partition, partition.logStartOffset());
-            case LATEST -> Found.at(partition, partition.highWatermark());
-            case TIMESTAMP -> found(partition, () -> partition.firstAtOrAfter(timestampMillis));
-            case LATEST_BY_TIME -> found(partition, partition::latestByTime);
+            case LATEST -> Found.at(partition, isolation.endOf(partition));
+            case TIMESTAMP -> found(partition, isolation, () -> partition.firstAtOrAfter(timestampMillis));
+            case LATEST_BY_TIME -> found(partition, isolation, partition::latestByTime);
         };
     }
 
-    private static Found found(Partition partition, Supplier<Optional<TimestampedOffset>> search) {
+    private static Found found(Partition partition, Isolation isolation, Supplier<Optional<TimestampedOffset>> search) {
         // Read before the search: records that arrive during it are ordered after the request.
-        long highWatermark = partition.highWatermark();
+        long end = isolation.endOf(partition);
         return search.get()
+                .filter(record -> record.offset() < isolation.endOf(partition))
                 .map(record -> Found.of(partition, record))
-                .orElseGet(() -> Found.at(partition, highWatermark));
+                .orElseGet(() -> Found.at(partition, end));
     }
 }

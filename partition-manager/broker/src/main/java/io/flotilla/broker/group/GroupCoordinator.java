@@ -13,6 +13,7 @@ import io.flotilla.metadata.group.GroupMember;
 import io.flotilla.metadata.group.GroupResult;
 import io.flotilla.metadata.group.Groups;
 import io.flotilla.metadata.group.MemberInfo;
+import io.flotilla.metadata.transaction.Transactions;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.NotLeader;
 import io.flotilla.protocol.error.Refused;
@@ -105,6 +106,10 @@ public final class GroupCoordinator implements AutoCloseable {
         return coordinator;
     }
 
+    public SteadyClock clock() {
+        return clock;
+    }
+
     public GroupSettings settings() {
         return settings;
     }
@@ -176,6 +181,11 @@ public final class GroupCoordinator implements AutoCloseable {
         return store.groups();
     }
 
+    /** Returns the transactional ids as last applied on this broker. */
+    public Transactions transactions() {
+        return store.transactions();
+    }
+
     public MetadataImage image() {
         return store.image();
     }
@@ -204,6 +214,14 @@ public final class GroupCoordinator implements AutoCloseable {
     public CompletableFuture<Groups> read() {
         requireCoordinator();
         return store.readBarrier().thenApply(nothing -> store.groups());
+    }
+
+    /** The groups, and the transactions that may still change their offsets. */
+    public record StableRead(Transactions transactions, Groups groups) {}
+
+    /** Like {@link #read}. The groups are read last, so they have the offsets of every transaction that is no longer open. */
+    public CompletableFuture<StableRead> readStable() {
+        return read().thenApply(confirmed -> new StableRead(store.transactions(), store.groups()));
     }
 
     /** Returns a member's current state; empty if it is not a member. */

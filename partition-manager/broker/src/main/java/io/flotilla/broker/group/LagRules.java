@@ -105,7 +105,8 @@ final class LagRules {
                 known(reported.logStarts(), partition),
                 known(reported.highWatermarks(), partition),
                 records,
-                millis);
+                millis,
+                Optional.ofNullable(reported.openTransactions().get(partition)));
     }
 
     private static OptionalLong records(
@@ -123,7 +124,7 @@ final class LagRules {
             return OptionalLong.empty();
         }
         long next = Math.max(committed == null ? 0 : committed.offset(), first.orElse(0));
-        return OptionalLong.of(Math.max(0, end.getAsLong() - next));
+        return OptionalLong.of(Math.max(0, reported.recordsEnds().getOrDefault(partition, end.getAsLong()) - next));
     }
 
     private static OptionalLong known(Map<PartitionId, Long> offsets, PartitionId partition) {

@@ -1,6 +1,8 @@
 package io.flotilla.broker.group;
 
 import io.flotilla.raftlog.partition.PartitionId;
+import io.flotilla.raftlog.partition.rules.OpenTransaction;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -13,6 +15,7 @@ import java.util.OptionalLong;
  * @param records unprocessed records that still exist; 0 or more, empty if unknown
  * @param millis the age of the first of them, by the clocks of its producer and the coordinator; 0 if there is none or the
  *     producer's clock is ahead; empty if unknown
+ * @param openTransaction the oldest one, at which readers of committed records stop
  */
 public record PartitionLag(
         PartitionId partition,
@@ -20,4 +23,5 @@ public record PartitionLag(
         OptionalLong logStart,
         OptionalLong highWatermark,
         OptionalLong records,
-        OptionalLong millis) {}
+        OptionalLong millis,
+        Optional<OpenTransaction> openTransaction) {}

@@ -24,6 +24,7 @@ import io.flotilla.broker.grpc.data.ConsumerEndpoint;
 import io.flotilla.broker.grpc.data.Payloads;
 import io.flotilla.broker.grpc.data.ProducerEndpoint;
 import io.flotilla.broker.grpc.group.GroupEndpoint;
+import io.flotilla.broker.grpc.group.TransactionEndpoint;
 import io.flotilla.broker.grpc.wire.ErrorResponses;
 import io.flotilla.broker.metadata.BrokerMetadata;
 import io.flotilla.broker.metrics.ClientMetrics;
@@ -35,6 +36,8 @@ import io.flotilla.broker.peer.ReplicaSurvey;
 import io.flotilla.broker.produce.ByteBudget;
 import io.flotilla.broker.service.DataServices;
 import io.flotilla.broker.settings.SettingsAdmin;
+import io.flotilla.broker.transaction.HangingTransactions;
+import io.flotilla.broker.transaction.TransactionCoordinator;
 import io.flotilla.protocol.address.HostPort;
 import io.flotilla.raftlog.partition.replica.PartitionHost;
 import io.grpc.BindableService;
@@ -211,6 +214,7 @@ public final class GrpcListener implements AutoCloseable {
             DataServices services,
             PartitionHost partitions,
             CoordinatorLookup groups,
+            TransactionCoordinator transactions,
             PeerClient peerClient) {
         Limits limits = config.limits();
         PermissionTable permissionTable = RequiredPermissions.forClients(metadata::image);
@@ -258,6 +262,8 @@ public final class GrpcListener implements AutoCloseable {
                 new SettingsEndpoint(config.nodeId(), metadata, new SettingsAdmin(config, metadata), errors, executor));
         serve.accept(new OperationEndpoint(requests, errors, executor));
         serve.accept(new GroupEndpoint(groups, Clock.systemUTC(), errors, streams, executor));
+        serve.accept(new TransactionEndpoint(
+                transactions, new HangingTransactions(transactions, peerClient::readHighWatermarks), errors, executor));
         serve.accept(new AccessEndpoint(security.admin(), errors, executor));
         registry.complete();
         // Runs until the timer stops. A failed check is a bug that no caller could handle.

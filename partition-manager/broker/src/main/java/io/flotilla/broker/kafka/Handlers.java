@@ -6,12 +6,16 @@ import io.flotilla.broker.metrics.ClientMetrics;
 import io.flotilla.thirdparty.kafka.common.message.ApiVersionsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.ApiVersionsResponseData;
 import io.flotilla.thirdparty.kafka.common.message.ApiVersionsResponseData.ApiVersion;
+import io.flotilla.thirdparty.kafka.common.message.ApiVersionsResponseData.FinalizedFeatureKey;
+import io.flotilla.thirdparty.kafka.common.message.ApiVersionsResponseData.SupportedFeatureKey;
 import io.flotilla.thirdparty.kafka.common.protocol.ApiMessage;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * Dispatches each request to the handler of its API, like Kafka's {@code KafkaApis}. ApiVersions advertises exactly the APIs that
@@ -21,20 +25,33 @@ public final class Handlers {
     private final Map<Api, Handler<ApiMessage>> handlers = new EnumMap<>(Api.class);
 
     private final ClientMetrics metrics;
+    private volatile Supplier<Optional<Feature>> feature = Optional::empty;
+
+    /**
+     * A feature that ApiVersions reports as finalized (KIP-584).
+     *
+     * @param epoch clients keep what has the highest one
+     */
+    public record Feature(String name, short level, long epoch) {}
 
     public Handlers(ClientMetrics metrics) {
         this.metrics = metrics;
         with(
                 Api.API_VERSIONS,
                 ApiVersionsRequestData.class,
-                (request, context) ->
-                        CompletableFuture.completedFuture(Response.of(versions(List.copyOf(handlers.keySet())))));
+                (request, context) -> CompletableFuture.completedFuture(
+                        Response.of(withFeature(versions(List.copyOf(handlers.keySet()))))));
     }
 
     /** @param request the class of {@code api}'s requests */
     public <Q extends ApiMessage> Handlers with(Api api, Class<Q> request, Handler<Q> handler) {
         handlers.put(api, (message, context) -> handler.handle(request.cast(message), context));
         return this;
+    }
+
+    /** Makes ApiVersions report a feature whenever it is present. */
+    public void advertise(Supplier<Optional<Feature>> current) {
+        feature = current;
     }
 
     /** Authorizes and handles a request. The future fails only because of a bug. */
@@ -57,6 +74,23 @@ public final class Handlers {
         } catch (RuntimeException | Error bug) { // the connection relies on the future
             return CompletableFuture.failedFuture(bug);
         }
+    }
+
+    private ApiVersionsResponseData withFeature(ApiVersionsResponseData response) {
+        feature.get().ifPresent(known -> {
+            response.setFinalizedFeaturesEpoch(known.epoch());
+            response.supportedFeatures()
+                    .add(new SupportedFeatureKey()
+                            .setName(known.name())
+                            .setMinVersion((short) 1)
+                            .setMaxVersion(known.level()));
+            response.finalizedFeatures()
+                    .add(new FinalizedFeatureKey()
+                            .setName(known.name())
+                            .setMinVersionLevel(known.level())
+                            .setMaxVersionLevel(known.level()));
+        });
+        return response;
     }
 
     private static ApiVersionsResponseData versions(List<Api> apis) {

@@ -15,6 +15,7 @@ import io.flotilla.metadata.group.GroupLimits;
  * @param throttle of its connection
  * @param order of the batches that its connection has sent
  * @param listener that accepted its connection
+ * @param connectedNanos when that was, as by {@link System#nanoTime}
  */
 public record RequestContext(
         String clientId,
@@ -23,9 +24,21 @@ public record RequestContext(
         RequestAuthorizer authorizer,
         ConnectionThrottle throttle,
         ProduceOrder order,
-        ListenerName listener) {
+        ListenerName listener,
+        long connectedNanos) {
     /** Creates the context of an anonymous client without ACLs or quotas, as with {@code security=off}. */
     public RequestContext(String clientId, String host, short version, ProduceOrder order, ListenerName listener) {
+        this(clientId, host, version, order, listener, System.nanoTime());
+    }
+
+    /** As above, for a connection that was accepted earlier. */
+    public RequestContext(
+            String clientId,
+            String host,
+            short version,
+            ProduceOrder order,
+            ListenerName listener,
+            long connectedNanos) {
         this(
                 clientId,
                 host,
@@ -33,7 +46,8 @@ public record RequestContext(
                 RequestAuthorizer.unchecked(new Requester(Principal.ANONYMOUS, host, clientId)),
                 ConnectionThrottle.UNLIMITED,
                 order,
-                listener);
+                listener,
+                connectedNanos);
     }
 
     /** Returns the client id, truncated to the length that a consumer group stores for a member. */

@@ -77,6 +77,14 @@ final class RequiredPermissions {
                     ALTER_CLIENT_QUOTAS,
                     DESCRIBE_USER_SCRAM_CREDENTIALS,
                     ALTER_USER_SCRAM_CREDENTIALS -> Optional.empty();
+            // Their handlers authorize the transactional id, and each group and topic.
+            case ADD_PARTITIONS_TO_TXN,
+                    ADD_OFFSETS_TO_TXN,
+                    END_TXN,
+                    TXN_OFFSET_COMMIT,
+                    WRITE_TXN_MARKERS,
+                    DESCRIBE_TRANSACTIONS,
+                    LIST_TRANSACTIONS -> Optional.empty();
             case INIT_PRODUCER_ID -> ofProducerId((InitProducerIdRequestData) body, authorizer);
             case JOIN_GROUP ->
                 toRead(((JoinGroupRequestData) body).groupId(), authorizer)

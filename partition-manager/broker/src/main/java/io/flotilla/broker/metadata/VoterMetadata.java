@@ -5,6 +5,7 @@ import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome;
 import io.flotilla.metadata.group.Groups;
 import io.flotilla.metadata.replica.MetadataReplica;
+import io.flotilla.metadata.transaction.Transactions;
 import io.flotilla.raftlog.partition.Partition.Listening;
 import io.flotilla.raftlog.raft.GroupProgress;
 import io.flotilla.raftlog.raft.Leadership;
@@ -73,6 +74,11 @@ public final class VoterMetadata implements BrokerMetadata {
     @Override
     public CompletableFuture<Outcome> submit(MetadataCommand command) {
         return forwarder.submit(command);
+    }
+
+    /** Returns the transactional ids as of the newest applied entry. */
+    public Transactions transactions() {
+        return replica.transactions();
     }
 
     /** Returns the consumer groups as of the newest applied entry. */

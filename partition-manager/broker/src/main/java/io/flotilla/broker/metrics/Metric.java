@@ -181,6 +181,29 @@ public enum Metric {
             "1",
             "Entries in the metadata Raft log that this broker's offset commits have used."),
 
+    TRANSACTIONAL_IDS(
+            "flotilla_transactional_ids",
+            GAUGE,
+            "1",
+            "Transactional ids, of at most 200,000. Reported by the transaction coordinator, which is the metadata leader."),
+    TRANSACTIONS_OPEN(
+            "flotilla_transactions_open",
+            GAUGE,
+            "1",
+            "Transactions that are open or being completed. Reported by the transaction coordinator."),
+    TRANSACTIONS_ENDED(
+            "flotilla_transactions_ended_total",
+            COUNTER,
+            "1",
+            "Transactions that this broker has ended as coordinator, by outcome: commit, abort or timeout.",
+            "outcome"),
+    OPEN_TRANSACTION_AGE(
+            "flotilla_open_transaction_age_seconds",
+            GAUGE,
+            "s",
+            "The age of the oldest open transaction in the partitions that this broker leads, 0 if there is none."
+                    + " Readers of committed records wait for it."),
+
     PARTITIONS_UNTOLD(
             "flotilla_partitions_untold",
             GAUGE,

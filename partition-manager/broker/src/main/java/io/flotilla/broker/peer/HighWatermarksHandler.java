@@ -22,6 +22,7 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /**
  * Handles ReadHighWatermarks: reports partition offsets and record timestamps from the local replicas.
@@ -56,7 +57,11 @@ public final class HighWatermarksHandler {
         for (PartitionId partition : partitionsOf(request)) {
             Optional<Partition> replica = replicas.apply(partition);
             response.addLogStartOffsets(replica.map(Partition::logStartOffset).orElse(UNKNOWN));
+            response.addRecordsEndOffsets(
+                    replica.map(Partition::recordsEndOffset).orElse(UNKNOWN));
             response.addHighWatermarks(replica.map(Partition::highWatermark).orElse(UNKNOWN));
+            replica.flatMap(Partition::oldestOpenTransaction)
+                    .ifPresent(open -> response.addOpenTransactions(TransactionMessages.messageOf(partition, open)));
         }
         long begun = nanoTime.getAsLong();
         for (RecordPosition position : positionsOf(request)) { // read after the high watermarks, so never older
@@ -115,7 +120,13 @@ public final class HighWatermarksHandler {
         return new PartitionOffsets(
                 known(asked, response.getLogStartOffsetsList()),
                 known(asked, response.getHighWatermarksList()),
-                timestamps);
+                timestamps,
+                known(asked, response.getRecordsEndOffsetsList()),
+                response.getOpenTransactionsList().stream()
+                        .collect(Collectors.toMap(
+                                TransactionMessages::partitionOf,
+                                TransactionMessages::transactionOf,
+                                (first, again) -> first)));
     }
 
     private static Map<PartitionId, Long> known(List<PartitionId> asked, List<Long> offsets) {

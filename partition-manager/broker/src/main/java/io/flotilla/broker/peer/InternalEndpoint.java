@@ -5,6 +5,8 @@ import io.flotilla.broker.concurrent.OpenStreams;
 import io.flotilla.broker.config.BrokerConfig;
 import io.flotilla.broker.identity.DataDirectory;
 import io.flotilla.broker.identity.Identity;
+import io.flotilla.broker.internal.v1.AbortOpenTransactionRequest;
+import io.flotilla.broker.internal.v1.AbortOpenTransactionResponse;
 import io.flotilla.broker.internal.v1.AwaitImageRequest;
 import io.flotilla.broker.internal.v1.AwaitImageResponse;
 import io.flotilla.broker.internal.v1.ChangePeerRequest;
@@ -40,6 +42,8 @@ import io.flotilla.broker.internal.v1.ReadReplicaStatesResponse;
 import io.flotilla.broker.internal.v1.ReadSegmentRequest;
 import io.flotilla.broker.internal.v1.ReadSegmentResponse;
 import io.flotilla.broker.internal.v1.Voter;
+import io.flotilla.broker.internal.v1.WriteMarkersRequest;
+import io.flotilla.broker.internal.v1.WriteMarkersResponse;
 import io.flotilla.broker.metadata.ImageAwaiter;
 import io.flotilla.broker.metadata.VoterMetadata;
 import io.flotilla.manager.ClusterMetadata;
@@ -89,6 +93,7 @@ public final class InternalEndpoint extends InternalServiceImplBase {
     private volatile @Nullable DescribeVotersHandler voters;
     private volatile @Nullable LeaderRequestHandler leaders;
     private volatile @Nullable ClusterMetadata images;
+    private volatile @Nullable TransactionRequestHandler transactions;
     private volatile @Nullable Consumer<PeerId> heartbeats;
     private volatile Supplier<OptionalLong> steadyTime = OptionalLong::empty;
 
@@ -146,6 +151,11 @@ public final class InternalEndpoint extends InternalServiceImplBase {
     /** Starts serving ReadReplicaStates. */
     public void serve(ReplicaStatesHandler reported) {
         states = reported;
+    }
+
+    /** Starts serving the calls of transactions. */
+    public void serve(TransactionRequestHandler handler) {
+        transactions = handler;
     }
 
     /** Starts serving AwaitImage. */
@@ -329,6 +339,23 @@ public final class InternalEndpoint extends InternalServiceImplBase {
                             .setVersion(image.version())
                             .build());
         });
+    }
+
+    @Override
+    public void addTransactionPartitions(
+            ProposeMetadataRequest request, StreamObserver<ProposeMetadataResponse> observer) {
+        respond(observer, () -> opened(transactions).addPartitions(request));
+    }
+
+    @Override
+    public void writeMarkers(WriteMarkersRequest request, StreamObserver<WriteMarkersResponse> observer) {
+        respond(observer, () -> opened(transactions).writeMarkers(request));
+    }
+
+    @Override
+    public void abortOpenTransaction(
+            AbortOpenTransactionRequest request, StreamObserver<AbortOpenTransactionResponse> observer) {
+        respond(observer, () -> opened(transactions).abortOpen(request));
     }
 
     private ChangePeerHandler peerChanges() {

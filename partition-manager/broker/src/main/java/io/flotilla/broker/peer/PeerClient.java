@@ -82,8 +82,8 @@ import java.util.function.BiConsumer;
  * <p>Threading: every method may be called by any thread.
  */
 public final class PeerClient implements AutoCloseable {
-    /** Largest message between brokers: an image of some hundred thousand partitions. */
-    static final int MESSAGE_BYTES_MAX = 64 << 20;
+    /** Largest message between brokers: a snapshot of the metadata with as many groups and transactional ids as it can have. */
+    static final int MESSAGE_BYTES_MAX = 96 << 20;
 
     private static final Duration TRANSFER_DEADLINE = Duration.ofSeconds(10);
 
@@ -153,7 +153,7 @@ public final class PeerClient implements AutoCloseable {
                 .thenApply(response -> outcome(brokerId, response));
     }
 
-    private static Outcome outcome(int brokerId, ProposeMetadataResponse response) {
+    static Outcome outcome(int brokerId, ProposeMetadataResponse response) {
         try {
             return OutcomeFormat.decode(response.getOutcome().asReadOnlyByteBuffer());
         } catch (IOException undecodable) {
@@ -396,11 +396,11 @@ public final class PeerClient implements AutoCloseable {
                 brokerId, image, TRANSFER_DEADLINE, (stub, unaryObserver) -> stub.handOver(request, unaryObserver));
     }
 
-    private <T> CompletableFuture<T> call(
+    <T> CompletableFuture<T> call(
             int brokerId,
             MetadataImage image,
             Duration deadline,
-            BiConsumer<InternalServiceStub, UnaryObserver<T>> call) {
+            BiConsumer<InternalServiceStub, StreamObserver<T>> call) {
         Optional<HostPort> address = addressOf(brokerId, image);
         if (address.isEmpty()) {
             return CompletableFuture.failedFuture(

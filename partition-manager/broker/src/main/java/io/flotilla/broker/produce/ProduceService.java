@@ -15,6 +15,7 @@ import io.flotilla.raftlog.partition.Partition;
 import io.flotilla.raftlog.partition.PartitionSettings;
 import io.flotilla.raftlog.partition.ValidBatch;
 import io.flotilla.raftlog.partition.rules.ProducerStateEntry;
+import io.flotilla.raftlog.partition.rules.TransactionTable;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -35,6 +36,7 @@ public final class ProduceService {
     private final ReplicaLookup replicas;
     private final Supplier<Optional<Refused>> refusal;
     private final InstantSource clock;
+    private final TransactionVerifier verifier;
     private final GrowthBudget growth =
             new GrowthBudget(4 * PartitionSettings.BATCH_BYTES_LIMIT, Duration.ofSeconds(2));
 
@@ -56,7 +58,9 @@ public final class ProduceService {
             ClusterMetadata metadata,
             ReplicaLookup replicas,
             Supplier<Optional<Refused>> refusal,
-            InstantSource clock) {
+            InstantSource clock,
+            TransactionVerifier.Coordinator coordinator) {
+        this.verifier = new TransactionVerifier(coordinator);
         this.metadata = metadata;
         this.replicas = replicas;
         this.refusal = refusal;
@@ -82,22 +86,37 @@ public final class ProduceService {
      */
     public CompletableFuture<AppendResult> append(
             PartitionName name, Partition leading, ByteBuffer batch, AppendChain chain, Mode mode) {
+        return append(name, leading, batch, chain, mode, Optional.empty());
+    }
+
+    /** As above; a batch may be transactional if it has a sender. */
+    public CompletableFuture<AppendResult> append(
+            PartitionName name,
+            Partition leading,
+            ByteBuffer batch,
+            AppendChain chain,
+            Mode mode,
+            Optional<TransactionVerifier.Sender> sender) {
         try {
             Optional<Refused> refused = refusal.get().or(chain::refusal);
             if (refused.isPresent()) {
                 return CompletableFuture.failedFuture(refused.get());
             }
-            BatchRules rules = rulesOf(name, leading, mode);
+            BatchRules rules = rulesOf(name, leading, mode, sender.isPresent());
             ValidBatch checked = ValidBatch.check(batch, rules).in(chain);
             ValidBatch timed = rules.timestamps().replaced() ? checked.withLogAppendTime(clock) : checked;
             ValidBatch valid = mode == Mode.KAFKA_ANY_SEQUENCE ? timed.atAnySequence() : timed;
-            return growth.holding(valid.batch().sizeInBytes() - batch.remaining(), () -> leading.append(valid));
+            return growth.holding(
+                    valid.batch().sizeInBytes() - batch.remaining(),
+                    () -> valid.batch().isTransactional()
+                            ? verifier.append(leading, valid, sender.orElseThrow())
+                            : leading.append(valid));
         } catch (RuntimeException failure) { // the caller relies on the future, also for bugs
             return CompletableFuture.failedFuture(failure);
         }
     }
 
-    private BatchRules rulesOf(PartitionName name, Partition leading, Mode mode) {
+    private BatchRules rulesOf(PartitionName name, Partition leading, Mode mode, boolean transactional) {
         MetadataImage image = metadata.image();
         Topic topic = name.topicIn(image);
         int bytesMax = Math.min(leading.settings().batchBytesMax(), topic.batchBytesMax());
@@ -110,7 +129,8 @@ public final class ProduceService {
                 topic.isCompacted(),
                 mode != Mode.STRICT,
                 BatchSettings.timestampsOf(config, clock),
-                BatchSettings.encodingOf(config));
+                BatchSettings.encodingOf(config),
+                transactional);
     }
 
     /**
@@ -120,5 +140,10 @@ public final class ProduceService {
      */
     public List<ProducerStateEntry> producersOf(PartitionName name) {
         return replicas.replica(name).producers();
+    }
+
+    /** Like {@link #producersOf}, for their transactions. */
+    public TransactionTable.State transactionsOf(PartitionName name) {
+        return replicas.replica(name).transactions();
     }
 }

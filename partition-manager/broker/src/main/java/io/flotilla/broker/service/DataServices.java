@@ -5,6 +5,7 @@ import io.flotilla.broker.fetch.OffsetFinder;
 import io.flotilla.broker.metrics.ClientMetrics;
 import io.flotilla.broker.produce.ProduceService;
 import io.flotilla.broker.produce.ProducerIds;
+import io.flotilla.broker.produce.TransactionVerifier;
 import io.flotilla.broker.replica.ReplicaLookup;
 import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.protocol.error.Refused;
@@ -25,6 +26,7 @@ public record DataServices(
 
     /**
      * @param appendRefusal returns why this broker refuses appends at the moment, if it does
+     * @param coordinator confirms the first batches of transactions
      * @param readWaitingMax the most concurrent delayed fetches
      * @param executor runs offset searches and woken fetches
      * @param timer expires delayed fetches
@@ -33,6 +35,7 @@ public record DataServices(
             ClusterMetadata metadata,
             PartitionHost partitions,
             Supplier<Optional<Refused>> appendRefusal,
+            TransactionVerifier.Coordinator coordinator,
             ClientMetrics metrics,
             int readWaitingMax,
             Executor executor,
@@ -40,7 +43,7 @@ public record DataServices(
         ReplicaLookup replicas = new ReplicaLookup(metadata, partitions::find);
         return new DataServices(
                 replicas,
-                new ProduceService(metadata, replicas, appendRefusal, Clock.systemUTC()),
+                new ProduceService(metadata, replicas, appendRefusal, Clock.systemUTC(), coordinator),
                 new ProducerIds(metadata),
                 new FetchService(replicas, metrics, timer, executor, readWaitingMax),
                 new OffsetFinder(replicas, executor));

@@ -8,6 +8,7 @@ import io.flotilla.metadata.MetadataCommand;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome;
 import io.flotilla.metadata.group.Groups;
+import io.flotilla.metadata.transaction.Transactions;
 import io.flotilla.protocol.error.NotLeader;
 import io.flotilla.raftlog.raft.Leadership;
 import io.flotilla.raftlog.raft.PeerId;
@@ -37,6 +38,11 @@ final class VoterGroupStore implements GroupStore {
     @Override
     public Groups groups() {
         return voter.get().map(VoterMetadata::groups).orElse(Groups.NONE);
+    }
+
+    @Override
+    public Transactions transactions() {
+        return voter.get().map(VoterMetadata::transactions).orElse(Transactions.NONE);
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.flotilla.metadata.group.GroupCommand;
 import io.flotilla.metadata.group.GroupResult;
 import io.flotilla.metadata.group.GroupResult.CommitResult;
 import io.flotilla.metadata.group.Groups;
+import io.flotilla.metadata.transaction.Transactions;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.raftlog.partition.PartitionId;
@@ -67,6 +68,11 @@ class CommitBatcherTest {
         @Override
         public MetadataImage image() {
             return MetadataImage.empty("c");
+        }
+
+        @Override
+        public Transactions transactions() {
+            return Transactions.NONE;
         }
 
         @Override

@@ -10,6 +10,7 @@ import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.group.CommittedOffset;
 import io.flotilla.metadata.group.GroupEntry;
 import io.flotilla.metadata.group.Groups;
+import io.flotilla.metadata.transaction.Transactions;
 import io.flotilla.protocol.time.LeaseClock;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.raft.Leadership;
@@ -48,6 +49,11 @@ class GroupLagTest {
 
     /** The store of a coordinator whose groups do not change. */
     private record FixedStore(MetadataImage image, Groups groups) implements GroupStore {
+        @Override
+        public Transactions transactions() {
+            return Transactions.NONE;
+        }
+
         @Override
         public Leadership leadership() {
             return new Leadership(Leadership.Role.LEADER, 1, Optional.of(PeerId.of(1, "d1")), true);

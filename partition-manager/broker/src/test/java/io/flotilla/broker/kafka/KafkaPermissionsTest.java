@@ -19,6 +19,8 @@ import io.flotilla.metadata.access.AccessChange;
 import io.flotilla.metadata.access.Acl;
 import io.flotilla.metadata.access.Operation;
 import io.flotilla.metadata.access.Resource;
+import io.flotilla.protocol.record.BatchBuilder;
+import io.flotilla.protocol.record.Compression;
 import io.flotilla.thirdparty.kafka.common.Uuid;
 import io.flotilla.thirdparty.kafka.common.message.ConsumerGroupDescribeRequestData;
 import io.flotilla.thirdparty.kafka.common.message.ConsumerGroupDescribeResponseData;
@@ -36,7 +38,9 @@ import io.flotilla.thirdparty.kafka.common.message.OffsetFetchRequestData;
 import io.flotilla.thirdparty.kafka.common.protocol.ApiMessage;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -62,6 +66,7 @@ class KafkaPermissionsTest {
     private static final String USER = "probe";
     private static final Resource TOPIC = Resource.topic(SampleRequests.TOPIC);
     private static final Resource GROUP = Resource.group(SampleRequests.GROUP);
+    private static final Resource TRANSACTION = Resource.transactionalId(SampleRequests.TRANSACTION);
     private static final Resource ABSENT_TOPIC = Resource.topic(SampleRequests.ABSENT);
     private static final Resource ABSENT_GROUP = Resource.group(SampleRequests.ABSENT);
     private static final Map<Resource.Type, Errors> DENIALS = Map.of(
@@ -102,7 +107,8 @@ class KafkaPermissionsTest {
     /** A kind of request does not compile until it has a row here. */
     private static List<Acl> needsOf(Api api) {
         return switch (api) {
-            case API_VERSIONS, SASL_HANDSHAKE, SASL_AUTHENTICATE, DESCRIBE_CLUSTER, LIST_GROUPS -> List.of();
+            case API_VERSIONS, SASL_HANDSHAKE, SASL_AUTHENTICATE, DESCRIBE_CLUSTER, LIST_GROUPS, LIST_TRANSACTIONS ->
+                List.of();
             case PRODUCE -> List.of(may(WRITE, TOPIC));
             case FETCH, DESCRIBE_PRODUCERS -> List.of(may(READ, TOPIC));
             case LIST_OFFSETS, METADATA, OFFSET_FOR_LEADER_EPOCH, DESCRIBE_TOPIC_PARTITIONS ->
@@ -129,6 +135,12 @@ class KafkaPermissionsTest {
             case ELECT_LEADERS, ALTER_PARTITION_REASSIGNMENTS, CREATE_ACLS, DELETE_ACLS, ALTER_USER_SCRAM_CREDENTIALS ->
                 List.of(may(ALTER, CLUSTER));
             case LIST_CONFIG_RESOURCES, DESCRIBE_CLIENT_QUOTAS -> List.of(may(DESCRIBE_CONFIGS, CLUSTER));
+            case END_TXN -> List.of(may(WRITE, TRANSACTION));
+            case ADD_PARTITIONS_TO_TXN -> List.of(may(WRITE, TRANSACTION), may(WRITE, TOPIC));
+            case ADD_OFFSETS_TO_TXN -> List.of(may(WRITE, TRANSACTION), may(READ, GROUP));
+            case TXN_OFFSET_COMMIT -> List.of(may(WRITE, TRANSACTION), may(READ, GROUP), may(READ, TOPIC));
+            case DESCRIBE_TRANSACTIONS -> List.of(may(DESCRIBE, TRANSACTION));
+            case WRITE_TXN_MARKERS -> List.of(may(ALTER, CLUSTER));
             case ALTER_CLIENT_QUOTAS -> List.of(may(ALTER_CONFIGS, CLUSTER));
         };
     }
@@ -163,7 +175,8 @@ class KafkaPermissionsTest {
         }
         if (needs.size() > 1) {
             holdOnly();
-            assertDenials(api, Set.of(Errors.GROUP_AUTHORIZATION_FAILED));
+            assertDenials(
+                    api, Set.of(Objects.requireNonNull(DENIALS.get(needs.get(0).type()))));
         }
     }
 
@@ -195,6 +208,26 @@ class KafkaPermissionsTest {
 
         holdOnly(may(DESCRIBE_CONFIGS, CLUSTER));
         assertThat(errorsIn(client.ask(settings, 4))).isEmpty();
+    }
+
+    @Test
+    void shouldAskForTheTransactionalIdOfATransactionalBatch() throws IOException {
+        BatchBuilder batch = new BatchBuilder(Compression.NONE, 1_024);
+        assertThat(batch.tryAppend(0, null, new byte[1], List.of())).isTrue();
+        ByteBuffer bytes = batch.build(1, (short) 0, 0, true);
+        holdOnly(may(WRITE, TOPIC));
+        for (String id : Arrays.asList(SampleRequests.TRANSACTION, null)) {
+            assertThat(errorsIn(client.ask(
+                            WireKafka.produce(SampleRequests.TOPIC, -1, bytes).setTransactionalId(id), 9)))
+                    .containsOnly(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
+        }
+
+        holdOnly(may(WRITE, TOPIC), may(WRITE, TRANSACTION));
+        assertThat(errorsIn(client.ask(
+                        WireKafka.produce(SampleRequests.TOPIC, -1, bytes)
+                                .setTransactionalId(SampleRequests.TRANSACTION),
+                        9)))
+                .containsOnly(Errors.INVALID_PRODUCER_ID_MAPPING);
     }
 
     @Test

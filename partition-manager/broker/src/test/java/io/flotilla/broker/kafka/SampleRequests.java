@@ -3,6 +3,8 @@ package io.flotilla.broker.kafka;
 import io.flotilla.broker.kafka.codec.Api;
 import io.flotilla.thirdparty.kafka.common.Uuid;
 import io.flotilla.thirdparty.kafka.common.compress.Compression;
+import io.flotilla.thirdparty.kafka.common.message.AddOffsetsToTxnRequestData;
+import io.flotilla.thirdparty.kafka.common.message.AddPartitionsToTxnRequestData;
 import io.flotilla.thirdparty.kafka.common.message.AlterClientQuotasRequestData;
 import io.flotilla.thirdparty.kafka.common.message.AlterConfigsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.AlterUserScramCredentialsRequestData;
@@ -31,7 +33,9 @@ import io.flotilla.thirdparty.kafka.common.message.DescribeGroupsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.DescribeProducersRequestData;
 import io.flotilla.thirdparty.kafka.common.message.DescribeTopicPartitionsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.DescribeTopicPartitionsRequestData.TopicRequest;
+import io.flotilla.thirdparty.kafka.common.message.DescribeTransactionsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.ElectLeadersRequestData;
+import io.flotilla.thirdparty.kafka.common.message.EndTxnRequestData;
 import io.flotilla.thirdparty.kafka.common.message.FetchRequestData;
 import io.flotilla.thirdparty.kafka.common.message.FetchRequestData.FetchPartition;
 import io.flotilla.thirdparty.kafka.common.message.FetchRequestData.FetchTopic;
@@ -44,6 +48,7 @@ import io.flotilla.thirdparty.kafka.common.message.LeaveGroupRequestData;
 import io.flotilla.thirdparty.kafka.common.message.ListOffsetsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
 import io.flotilla.thirdparty.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
+import io.flotilla.thirdparty.kafka.common.message.ListTransactionsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.MetadataRequestData;
 import io.flotilla.thirdparty.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 import io.flotilla.thirdparty.kafka.common.message.OffsetCommitRequestData;
@@ -63,6 +68,8 @@ import io.flotilla.thirdparty.kafka.common.message.ProduceRequestData;
 import io.flotilla.thirdparty.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import io.flotilla.thirdparty.kafka.common.message.ProduceRequestData.TopicProduceData;
 import io.flotilla.thirdparty.kafka.common.message.SyncGroupRequestData;
+import io.flotilla.thirdparty.kafka.common.message.TxnOffsetCommitRequestData;
+import io.flotilla.thirdparty.kafka.common.message.WriteTxnMarkersRequestData;
 import io.flotilla.thirdparty.kafka.common.protocol.ApiMessage;
 import io.flotilla.thirdparty.kafka.common.record.internal.MemoryRecords;
 import io.flotilla.thirdparty.kafka.common.record.internal.SimpleRecord;
@@ -75,6 +82,7 @@ final class SampleRequests {
     static final String TOPIC = "orders";
     static final String ABSENT = "absent";
     static final String GROUP = "billing";
+    static final String TRANSACTION = "payments";
 
     private static final byte ANY = 1;
     private static final byte OF_TOPIC = 2;
@@ -148,6 +156,33 @@ final class SampleRequests {
                         .setTopics(List.of(new DescribeProducersRequestData.TopicRequest()
                                 .setName(TOPIC)
                                 .setPartitionIndexes(List.of(0))));
+            case ADD_PARTITIONS_TO_TXN ->
+                with(
+                        new AddPartitionsToTxnRequestData().setV3AndBelowTransactionalId(TRANSACTION),
+                        AddPartitionsToTxnRequestData::v3AndBelowTopics,
+                        new AddPartitionsToTxnRequestData.AddPartitionsToTxnTopic()
+                                .setName(TOPIC)
+                                .setPartitions(List.of(0)));
+            case ADD_OFFSETS_TO_TXN ->
+                new AddOffsetsToTxnRequestData().setTransactionalId(TRANSACTION).setGroupId(GROUP);
+            case END_TXN -> new EndTxnRequestData().setTransactionalId(TRANSACTION);
+            case TXN_OFFSET_COMMIT ->
+                new TxnOffsetCommitRequestData()
+                        .setTransactionalId(TRANSACTION)
+                        .setGroupId(GROUP)
+                        .setTopics(List.of(new TxnOffsetCommitRequestData.TxnOffsetCommitRequestTopic()
+                                .setName(TOPIC)
+                                .setPartitions(
+                                        List.of(new TxnOffsetCommitRequestData.TxnOffsetCommitRequestPartition()))));
+            case DESCRIBE_TRANSACTIONS ->
+                new DescribeTransactionsRequestData().setTransactionalIds(List.of(TRANSACTION));
+            case LIST_TRANSACTIONS -> new ListTransactionsRequestData();
+            case WRITE_TXN_MARKERS ->
+                new WriteTxnMarkersRequestData()
+                        .setMarkers(List.of(new WriteTxnMarkersRequestData.WritableTxnMarker()
+                                .setTopics(List.of(new WriteTxnMarkersRequestData.WritableTxnMarkerTopic()
+                                        .setName(TOPIC)
+                                        .setPartitionIndexes(List.of(0))))));
             case DESCRIBE_CONFIGS -> settingsOf(OF_TOPIC, TOPIC);
             case DELETE_GROUPS -> new DeleteGroupsRequestData().setGroupsNames(List.of(ABSENT));
             case INCREMENTAL_ALTER_CONFIGS ->

@@ -30,7 +30,11 @@ class ProduceServiceTest {
 
     private final FakeReplicas replicas = new FakeReplicas("a");
     private final ProduceService service = new ProduceService(
-            replicas, new ReplicaLookup(replicas, replicas::find), Optional::empty, Clock.systemUTC());
+            replicas,
+            new ReplicaLookup(replicas, replicas::find),
+            Optional::empty,
+            Clock.systemUTC(),
+            command -> new CompletableFuture<>());
 
     /** Retention and the search by time go by the batch's largest timestamp. */
     @ParameterizedTest

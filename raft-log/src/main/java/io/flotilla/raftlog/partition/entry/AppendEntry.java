@@ -17,7 +17,8 @@ import java.util.List;
  * <tr><th>At</th><th>Bytes</th><th>Field</th></tr>
  * <tr><td>48</td><td></td>
  *     <td>for each batch its size in bytes (4) and the batch, a RecordBatch v2 with its own CRC; in version 3
- *     the highest bit of the size is set if an unknown producer may begin with the batch at any sequence number</td></tr>
+ *     the highest bit of the size is set if an unknown producer may begin with the batch at any sequence number; a
+ *           transactional batch or marker has the number of its transaction in place of its base offset</td></tr>
  * </table>
  *
  * @param countsTime whether time tracking is enabled from this entry on
@@ -25,13 +26,15 @@ import java.util.List;
  * @param proposedAtMillis the proposer's cluster time, in milliseconds since the epoch
  * @param batches views of the entry's bytes
  * @param anySequence the indexes of the batches with which an unknown producer may begin at any sequence number
+ * @param transactions for each batch the number of its transaction, or 0; empty if no batch is transactional
  */
 public record AppendEntry(
         boolean countsTime,
         boolean keepsTimestamps,
         long proposedAtMillis,
         List<RecordBatch> batches,
-        BitSet anySequence)
+        BitSet anySequence,
+        List<Long> transactions)
         implements PartitionEntry {
     static final int ANY_SEQUENCE_BIT = Integer.MIN_VALUE;
     /** Returns views of the batches in the body, which starts at the buffer's position. */
@@ -72,7 +75,20 @@ public record AppendEntry(
                 hasBits,
                 header.proposedAtMillis(),
                 batches,
-                anySequence);
+                anySequence,
+                batches.stream().anyMatch(RecordBatch::isTransactional)
+                        ? batches.stream().map(AppendEntry::transactionIn).toList()
+                        : List.of());
+    }
+
+    /** Returns the transaction of a batch as an entry carries it, or 0. */
+    public static long transactionIn(RecordBatch batch) {
+        return batch.isTransactional() ? batch.baseOffset() : 0;
+    }
+
+    /** Returns the transaction of the batch with this index, or 0. */
+    public long transactionAt(int index) {
+        return transactions.isEmpty() ? 0 : transactions.get(index);
     }
 
     @Override

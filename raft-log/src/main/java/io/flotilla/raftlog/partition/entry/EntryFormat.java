@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.IntPredicate;
+import java.util.function.IntToLongFunction;
 import java.util.zip.CRC32C;
 
 /**
@@ -53,6 +54,16 @@ public final class EntryFormat {
      */
     public ByteBuffer append(
             int featureLevel, long proposedAtMillis, List<ByteBuffer> batches, IntPredicate anySequence) {
+        return append(featureLevel, proposedAtMillis, batches, anySequence, index -> 0);
+    }
+
+    /** As above; {@code transactions} returns the number of a batch's transaction by its index, or 0. */
+    public ByteBuffer append(
+            int featureLevel,
+            long proposedAtMillis,
+            List<ByteBuffer> batches,
+            IntPredicate anySequence,
+            IntToLongFunction transactions) {
         int bodyBytes = 0;
         for (ByteBuffer batch : batches) {
             bodyBytes = Math.addExact(bodyBytes, BATCH_OVERHEAD_BYTES + batch.remaining());
@@ -68,6 +79,9 @@ public final class EntryFormat {
             ByteBuffer batch = batches.get(i);
             int bit = hasBits && anySequence.test(i) ? AppendEntry.ANY_SEQUENCE_BIT : 0;
             entry.putInt(batch.remaining() | bit).put(batch.duplicate());
+            if (transactions.applyAsLong(i) != 0) {
+                entry.putLong(entry.position() - batch.remaining(), transactions.applyAsLong(i));
+            }
         }
         return entry.flip();
     }
@@ -77,7 +91,7 @@ public final class EntryFormat {
         int level = entry.keepsTimestamps() ? LEVEL_ANY_SEQUENCE : entry.countsTime() ? LEVEL_COUNTING_TIME : 1;
         List<ByteBuffer> batches =
                 entry.batches().stream().map(RecordBatch::buffer).toList();
-        return append(level, entry.proposedAtMillis(), batches, entry.anySequence()::get);
+        return append(level, entry.proposedAtMillis(), batches, entry.anySequence()::get, entry::transactionAt);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.flotilla.raftlog.partition.replica;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.record.LogRecord;
 import io.flotilla.raftlog.compaction.CompactionState;
+import io.flotilla.raftlog.index.AbortedTransaction;
 import io.flotilla.raftlog.partition.FetchedBatches;
 import io.flotilla.raftlog.partition.LocatedBatches;
 import io.flotilla.raftlog.partition.TimestampedOffset;
@@ -20,6 +21,7 @@ import io.flotilla.raftlog.segment.LogEnd;
 import io.flotilla.raftlog.segment.LogSlice;
 import io.flotilla.raftlog.segment.SegmentDescription;
 import io.flotilla.raftlog.segment.SegmentedLog;
+import io.flotilla.raftlog.transaction.LogTransactions;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -55,13 +57,26 @@ final class AppliedLog {
     private volatile AppendTimes appendTimes = AppendTimes.NONE;
     private volatile CompactionState compactions = CompactionState.NONE;
     private volatile @Nullable KeyLookup keys;
+    private volatile @Nullable LogTransactions transactions;
 
     AppliedLog(Owner owner) {
         this.owner = owner;
     }
 
+    void transactions(LogTransactions ofLog) {
+        transactions = ofLog;
+    }
+
+    /** Returns the transactions of the log that was opened last; empty before that. */
+    Optional<LogTransactions> transactions() {
+        return Optional.ofNullable(transactions);
+    }
+
     void opened(SegmentedLog opened, LogPosition position) {
-        keys = new KeyLookup(opened, () -> compactions.newest().tombstonesUpTo());
+        keys = new KeyLookup(
+                opened,
+                () -> compactions.newest().tombstonesUpTo(),
+                transactions().orElseThrow());
         segments = opened;
         startOffset = opened.startOffset();
         highWatermark = opened.end().endOffset();
@@ -102,6 +117,12 @@ final class AppliedLog {
         return highWatermark;
     }
 
+    long lastStableOffset() {
+        long end = highWatermark;
+        LogTransactions known = transactions;
+        return known == null ? end : Math.min(end, known.lastStableOffset());
+    }
+
     long appliedIndex() {
         return appliedIndex;
     }
@@ -118,19 +139,53 @@ final class AppliedLog {
     FetchedBatches read(long offset, int maxBytes) {
         SegmentedLog open = openSegments();
         try {
-            BatchSlice slice = open.read(offset, maxBytes);
-            long end = Math.max(open.end().endOffset(), slice.nextOffset());
-            return new FetchedBatches(slice.bytes(), slice.nextOffset(), end, open.startOffset());
+            return fetched(open, open.read(offset, maxBytes));
         } catch (IOException failed) {
             throw readFailed(open, failed);
         }
+    }
+
+    /** As {@code Partition.readCommitted}. */
+    FetchedBatches readCommitted(long offset, int maxBytes) {
+        SegmentedLog open = openSegments();
+        try {
+            return fetched(open, transactionsOf(open).readCommitted(offset, maxBytes));
+        } catch (IOException failed) {
+            throw readFailed(open, failed);
+        }
+    }
+
+    private FetchedBatches fetched(SegmentedLog open, BatchSlice slice) {
+        long stable = transactions().orElseThrow().lastStableOffset();
+        long end = Math.max(open.end().endOffset(), slice.nextOffset());
+        return new FetchedBatches(slice.bytes(), slice.nextOffset(), end, open.startOffset(), Math.min(stable, end));
+    }
+
+    /** As {@code Partition.locateCommitted}. */
+    LocatedBatches locateCommitted(long offset, int maxBytes, boolean atLeastOneBatch) {
+        SegmentedLog open = openSegments();
+        try {
+            LogTransactions.Located found = transactionsOf(open).locateCommitted(offset, maxBytes, atLeastOneBatch);
+            return located(open, found.slice(), found.aborted());
+        } catch (IOException failed) {
+            throw readFailed(open, failed);
+        }
+    }
+
+    /** Fails if the log has been closed, because the transactions may then be those of its successor. */
+    private LogTransactions transactionsOf(SegmentedLog open) {
+        LogTransactions known = transactions;
+        if (known == null || segments != open) {
+            throw owner.storageFailure();
+        }
+        return known;
     }
 
     /** As {@code Partition.locate}. */
     LocatedBatches locate(long offset, int maxBytes) {
         SegmentedLog open = openSegments();
         try {
-            return located(open, open.locate(offset, maxBytes));
+            return located(open, open.locate(offset, maxBytes), List.of());
         } catch (IOException failed) {
             throw readFailed(open, failed);
         }
@@ -140,14 +195,16 @@ final class AppliedLog {
     LocatedBatches locateWithin(long offset, int maxBytes) {
         SegmentedLog open = openSegments();
         try {
-            return located(open, open.locateWithin(offset, maxBytes));
+            return located(open, open.locateWithin(offset, maxBytes), List.of());
         } catch (IOException failed) {
             throw readFailed(open, failed);
         }
     }
 
-    private static LocatedBatches located(SegmentedLog open, LogSlice span) {
-        return new LocatedBatches(span, Math.max(open.end().endOffset(), span.nextOffset()), open.startOffset());
+    private LocatedBatches located(SegmentedLog open, LogSlice span, List<AbortedTransaction> aborted) {
+        long stable = transactions().orElseThrow().lastStableOffset();
+        long end = Math.max(open.end().endOffset(), span.nextOffset());
+        return new LocatedBatches(span, end, open.startOffset(), Math.min(stable, end), aborted);
     }
 
     Optional<TimestampedOffset> firstAtOrAfter(long timestampMillis) {
@@ -200,7 +257,7 @@ final class AppliedLog {
                         .filter(segment -> segment.maxTimestamp().isEmpty())
                         .findFirst();
                 if (inDoubt.isEmpty() || keep.retentionMillis() == RetentionSettings.UNLIMITED) {
-                    return Math.max(from, expiredByCompacted(open, keep, nowMillis));
+                    return Math.max(beforeOpenTransactions(open, from), expiredByCompacted(open, keep, nowMillis));
                 }
                 open.loadMaxTimestamp(from);
                 expiredUpTo = from;
@@ -208,6 +265,14 @@ final class AppliedLog {
         } catch (IOException failed) {
             throw readFailed(open, failed);
         }
+    }
+
+    /** Lowers an offset to the start of the segment in which the oldest open transaction begins. */
+    private long beforeOpenTransactions(SegmentedLog open, long offset) {
+        long stable = transactionsOf(open).lastStableOffset();
+        return offset <= stable
+                ? offset
+                : endingAfter(stable, open.segments()).get(0).baseOffset();
     }
 
     /** Returns the segments from the one that holds an offset on, and at least the last one. */
@@ -235,8 +300,15 @@ final class AppliedLog {
         CompactionState known = compactions;
         return settings.compacted() && cleaned().number() == known.newest().number()
                 ? CompactionDue.of(
-                        closedSegments(), known.keepingLastRecord(highWatermark), appendTimes, settings, nowMillis)
+                        stableSegments(), known.keepingLastRecord(highWatermark), appendTimes, settings, nowMillis)
                 : Optional.empty();
+    }
+
+    private List<SegmentDescription> stableSegments() {
+        long stable = lastStableOffset();
+        return closedSegments().stream()
+                .takeWhile(segment -> segment.endOffset() <= stable)
+                .toList();
     }
 
     LogEnd end() {

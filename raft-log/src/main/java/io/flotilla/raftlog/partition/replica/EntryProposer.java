@@ -57,15 +57,19 @@ final class EntryProposer {
     CompletableFuture<AppendOutcomes> append(List<ProposedBatch> batches) {
         ProposedBatch first = batches.get(0);
         CompletableFuture<AppendOutcomes> outcomes = needsParts(first.bytes(), storage)
-                ? proposeParts(RecordBatch.at(first.bytes(), 0), first.anySequence(), 0)
+                ? proposeParts(first.withTransactionNumber(), first.anySequence(), 0)
                 : propose(entryOf(batches), AppendOutcomes.class);
         return outcomes.thenApply(reply -> reply.inWallTime(clock));
     }
 
     private ByteBuffer entryOf(List<ProposedBatch> batches) {
         List<ByteBuffer> bytes = batches.stream().map(ProposedBatch::bytes).toList();
-        return entries.append(featureLevel.getAsInt(), clock.millis(), bytes, index -> batches.get(index)
-                .anySequence());
+        return entries.append(
+                featureLevel.getAsInt(),
+                clock.millis(),
+                bytes,
+                index -> batches.get(index).anySequence(),
+                index -> batches.get(index).transaction());
     }
 
     /** Proposes the parts from a position on, each after the previous one has been applied. */

@@ -17,7 +17,10 @@ import io.flotilla.raftlog.partition.TimestampedOffset;
 import io.flotilla.raftlog.partition.ValidBatch;
 import io.flotilla.raftlog.partition.rules.AppendTimes;
 import io.flotilla.raftlog.partition.rules.LeaderEpochs;
+import io.flotilla.raftlog.partition.rules.OpenTransaction;
+import io.flotilla.raftlog.partition.rules.PartitionRules;
 import io.flotilla.raftlog.partition.rules.ProducerStateEntry;
+import io.flotilla.raftlog.partition.rules.TransactionTable;
 import io.flotilla.raftlog.partition.state.PartitionStateMachine;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.Leadership;
@@ -27,6 +30,7 @@ import io.flotilla.raftlog.raft.PeerId;
 import io.flotilla.raftlog.raft.ReplicatedGroup;
 import io.flotilla.raftlog.segment.SegmentDescription;
 import io.flotilla.raftlog.segment.SegmentedLog;
+import io.flotilla.raftlog.transaction.LogTransactions;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -58,7 +62,7 @@ final class PartitionReplica implements Partition, PartitionStateMachine.Owner, 
     private final EntryProposer proposer;
     private final BatchCoalescer batchCoalescer;
     private volatile PartitionSettings settings;
-    private volatile Supplier<List<ProducerStateEntry>> producers = List::of;
+    private volatile Supplier<PartitionRules.State> rules = () -> PartitionRules.State.EMPTY;
     private volatile boolean listed;
     private volatile boolean abandoned;
 
@@ -201,15 +205,54 @@ final class PartitionReplica implements Partition, PartitionStateMachine.Owner, 
 
     @Override
     public List<ProducerStateEntry> producers() {
-        if (hasFailed()) {
-            throw storageFailure();
-        }
-        return producers.get();
+        return state().producers();
     }
 
     @Override
-    public void producersFrom(Supplier<List<ProducerStateEntry>> current) {
-        producers = current;
+    public TransactionTable.State transactions() {
+        return state().transactions();
+    }
+
+    private PartitionRules.State state() {
+        if (hasFailed()) {
+            throw storageFailure();
+        }
+        return rules.get();
+    }
+
+    @Override
+    public void stateFrom(Supplier<PartitionRules.State> current) {
+        rules = current;
+    }
+
+    @Override
+    public void transactions(LogTransactions transactions) {
+        applied.transactions(transactions);
+    }
+
+    @Override
+    public void abortsIndexed() {
+        notifyListeners();
+    }
+
+    @Override
+    public long lastStableOffset() {
+        return applied.lastStableOffset();
+    }
+
+    @Override
+    public long recordsEndOffset() {
+        return applied.transactions().map(LogTransactions::recordsEndOffset).orElseGet(this::highWatermark);
+    }
+
+    @Override
+    public Optional<OpenTransaction> oldestOpenTransaction() {
+        return applied.transactions().flatMap(LogTransactions::oldestOpen);
+    }
+
+    @Override
+    public Optional<OpenTransaction> openTransactionOf(long producerId) {
+        return applied.transactions().flatMap(known -> known.openOf(producerId));
     }
 
     @Override
@@ -230,6 +273,16 @@ final class PartitionReplica implements Partition, PartitionStateMachine.Owner, 
     @Override
     public FetchedBatches read(long offset, int maxBytes) {
         return applied.read(offset, maxBytes);
+    }
+
+    @Override
+    public FetchedBatches readCommitted(long offset, int maxBytes) {
+        return applied.readCommitted(offset, maxBytes);
+    }
+
+    @Override
+    public LocatedBatches locateCommitted(long offset, int maxBytes, boolean atLeastOneBatch) {
+        return applied.locateCommitted(offset, maxBytes, atLeastOneBatch);
     }
 
     @Override

@@ -3,6 +3,8 @@ package io.flotilla.raftlog.partition.replica;
 import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.partition.AppendResult;
 import io.flotilla.raftlog.partition.ValidBatch;
+import io.flotilla.raftlog.partition.entry.AppendEntry;
+import io.flotilla.raftlog.partition.rules.BatchInfo;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -13,10 +15,12 @@ import java.util.Optional;
  * @param bytes exactly the batch, from position 0
  * @param anySequence see {@link ValidBatch#atAnySequence}
  * @param logAppendClock see {@link ValidBatch#withLogAppendTime}
+ * @param transaction see {@link ValidBatch#inTransaction}
  */
-record ProposedBatch(ByteBuffer bytes, boolean anySequence, Optional<InstantSource> logAppendClock) {
+record ProposedBatch(ByteBuffer bytes, boolean anySequence, Optional<InstantSource> logAppendClock, long transaction) {
     static ProposedBatch of(ValidBatch valid) {
-        return new ProposedBatch(valid.batch().buffer(), valid.anySequence(), valid.logAppendClock());
+        return new ProposedBatch(
+                valid.batch().buffer(), valid.anySequence(), valid.logAppendClock(), valid.transaction());
     }
 
     /** Sets the log append time, if the batch needs one. Called in the order of the log, so that these times ascend. */
@@ -26,7 +30,18 @@ record ProposedBatch(ByteBuffer bytes, boolean anySequence, Optional<InstantSour
         }
         RecordBatch copy =
                 RecordBatch.at(bytes, 0).withLogAppendTime(logAppendClock.get().millis());
-        return new ProposedBatch(copy.buffer(), anySequence, logAppendClock);
+        return new ProposedBatch(copy.buffer(), anySequence, logAppendClock, transaction);
+    }
+
+    /** Returns the batch as the parts of an entry carry it; see {@link AppendEntry#transactionIn}. */
+    RecordBatch withTransactionNumber() {
+        return RecordBatch.at(
+                transaction == BatchInfo.NO_TRANSACTION
+                        ? bytes
+                        : ByteBuffer.allocate(bytes.remaining())
+                                .put(bytes.duplicate())
+                                .putLong(0, transaction),
+                0);
     }
 
     /** Adds the log append time of a {@link #stamped} batch to its result. */

@@ -34,7 +34,8 @@ public sealed interface AppendOutcome {
     /**
      * The batch is rejected.
      *
-     * @param code OUT_OF_ORDER_SEQUENCE, UNKNOWN_PRODUCER, PRODUCER_FENCED, or OVERLOADED if the producer table is full
+     * @param code OUT_OF_ORDER_SEQUENCE, UNKNOWN_PRODUCER, PRODUCER_FENCED, OVERLOADED if the producer table is full,
+     *     TRANSACTION_ABORTABLE if its transaction has ended, or INVALID_TRANSACTION_STATE if its producer has another one open
      * @param expected the sequence number that would have been accepted; for PRODUCER_FENCED the producer's latest
      *     epoch; for OVERLOADED the capacity of the table; for UNKNOWN_PRODUCER 0 or {@link #FORGOTTEN}
      * @param actual the sequence number or epoch of the batch; for OVERLOADED the number of producers in the table

@@ -9,6 +9,7 @@ package io.flotilla.raftlog.partition.rules;
  * @param offsetCount the number of offsets and of sequence numbers that the batch takes, 1 or more
  * @param maxTimestamp as in {@link BatchMetadata}
  * @param anySequence whether the batch may have any sequence number, not only 0, if its producer is unknown
+ * @param transaction the number of its transaction, 1 or more, or {@link #NO_TRANSACTION}
  */
 public record BatchInfo(
         long producerId,
@@ -16,8 +17,21 @@ public record BatchInfo(
         int baseSequence,
         int offsetCount,
         long maxTimestamp,
-        boolean anySequence) {
+        boolean anySequence,
+        long transaction) {
     public static final long NO_PRODUCER = -1;
+    public static final long NO_TRANSACTION = 0;
+
+    /** Describes a batch outside of any transaction. */
+    public BatchInfo(
+            long producerId,
+            short producerEpoch,
+            int baseSequence,
+            int offsetCount,
+            long maxTimestamp,
+            boolean anySequence) {
+        this(producerId, producerEpoch, baseSequence, offsetCount, maxTimestamp, anySequence, NO_TRANSACTION);
+    }
 
     /** Describes a batch of an entry from before feature level 5. */
     public BatchInfo(long producerId, short producerEpoch, int baseSequence, int offsetCount) {
@@ -32,5 +46,9 @@ public record BatchInfo(
 
     public boolean hasProducer() {
         return producerId != NO_PRODUCER;
+    }
+
+    boolean isTransactional() {
+        return transaction != NO_TRANSACTION;
     }
 }

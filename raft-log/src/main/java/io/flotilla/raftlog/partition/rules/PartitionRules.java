@@ -1,5 +1,6 @@
 package io.flotilla.raftlog.partition.rules;
 
+import io.flotilla.protocol.record.TransactionMarker;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,6 +12,7 @@ import java.util.Optional;
  */
 public final class PartitionRules {
     private final ProducerStateManager producers;
+    private final TransactionTable transactions;
     private LeaderEpochs epochs;
     private AppendTimes appendTimes;
     private long logStartOffset;
@@ -19,7 +21,10 @@ public final class PartitionRules {
     private PartitionRules(State state, ProducerLimits limits) {
         this.logStartOffset = state.logStartOffset();
         this.logEndOffset = state.logEndOffset();
-        this.producers = new ProducerStateManager(limits, state.producers(), state.age());
+        this.transactions = new TransactionTable(state.transactions());
+        this.producers = new ProducerStateManager(limits, state.producers(), state.age(), id -> transactions
+                .openOf(id)
+                .isPresent());
         this.epochs = state.epochs();
         this.appendTimes = state.appendTimes();
     }
@@ -48,12 +53,24 @@ public final class PartitionRules {
             LeaderEpochs epochs,
             List<ProducerStateEntry> producers,
             Optional<PartitionAge> age,
-            AppendTimes appendTimes) {
+            AppendTimes appendTimes,
+            TransactionTable.State transactions) {
         public static final State EMPTY = new State(0, 0, LeaderEpochs.NONE, List.of());
 
         /** Creates the state of a partition without time tracking. */
         public State(long logStartOffset, long logEndOffset, LeaderEpochs epochs, List<ProducerStateEntry> producers) {
             this(logStartOffset, logEndOffset, epochs, producers, Optional.empty(), AppendTimes.NONE);
+        }
+
+        /** Creates the state of a partition that never had a transaction. */
+        public State(
+                long logStartOffset,
+                long logEndOffset,
+                LeaderEpochs epochs,
+                List<ProducerStateEntry> producers,
+                Optional<PartitionAge> age,
+                AppendTimes appendTimes) {
+            this(logStartOffset, logEndOffset, epochs, producers, age, appendTimes, TransactionTable.State.NONE);
         }
 
         public State {
@@ -66,7 +83,14 @@ public final class PartitionRules {
 
     /** Returns a snapshot of the current state. */
     public State state() {
-        return new State(logStartOffset, logEndOffset, epochs, producers.oldestFirst(), producers.age(), appendTimes);
+        return new State(
+                logStartOffset,
+                logEndOffset,
+                epochs,
+                producers.oldestFirst(),
+                producers.age(),
+                appendTimes,
+                transactions.state());
     }
 
     public long logStartOffset() {
@@ -79,6 +103,10 @@ public final class PartitionRules {
 
     public LeaderEpochs epochs() {
         return epochs;
+    }
+
+    public TransactionTable transactions() {
+        return transactions;
     }
 
     /** Returns the append times of the records. */
@@ -108,15 +136,13 @@ public final class PartitionRules {
     public AppendOutcome apply(BatchInfo batch, int leaderEpoch, long appendTimeMillis) {
         producers.advanceTime(appendTimeMillis);
         if (batch.hasProducer()) {
-            Optional<AppendOutcome> rejection = producers.checkSequence(batch);
+            Optional<AppendOutcome> rejection = transactions.check(batch).or(() -> producers.checkSequence(batch));
             if (rejection.isPresent()) {
                 return rejection.get();
             }
         }
-        long baseOffset = logEndOffset;
-        logEndOffset = Math.addExact(logEndOffset, batch.offsetCount());
-        epochs = epochs.with(leaderEpoch, baseOffset);
-        appendTimes = appendTimes.with(logEndOffset, appendTimeMillis);
+        long baseOffset = assignOffsets(batch.offsetCount(), leaderEpoch, appendTimeMillis);
+        transactions.append(batch, baseOffset, appendTimeMillis);
         if (batch.hasProducer()) {
             producers.update(
                     batch,
@@ -129,6 +155,26 @@ public final class PartitionRules {
                             batch.maxTimestamp()));
         }
         return new AppendOutcome.Accepted(baseOffset, logEndOffset - 1);
+    }
+
+    /** Like {@link #apply}, for the marker of the producer's transaction with this number. */
+    public AppendOutcome applyMarker(TransactionMarker marker, long number, int leaderEpoch, long appendTimeMillis) {
+        producers.advanceTime(appendTimeMillis);
+        Optional<AppendOutcome> rejection = transactions.checkNumber(marker.producerId(), number);
+        if (rejection.isPresent()) {
+            return rejection.get();
+        }
+        long offset = assignOffsets(1, leaderEpoch, appendTimeMillis);
+        transactions.end(marker, number, offset, appendTimeMillis);
+        return new AppendOutcome.Accepted(offset, offset);
+    }
+
+    private long assignOffsets(int count, int leaderEpoch, long appendTimeMillis) {
+        long baseOffset = logEndOffset;
+        logEndOffset = Math.addExact(logEndOffset, count);
+        epochs = epochs.with(leaderEpoch, baseOffset);
+        appendTimes = appendTimes.with(logEndOffset, appendTimeMillis);
+        return baseOffset;
     }
 
     /**

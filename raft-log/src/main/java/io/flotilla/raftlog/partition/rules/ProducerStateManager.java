@@ -1,9 +1,11 @@
 package io.flotilla.raftlog.partition.rules;
 
 import io.flotilla.protocol.error.ErrorCode;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,10 +23,19 @@ import org.jspecify.annotations.Nullable;
 final class ProducerStateManager {
     private final ProducerLimits limits;
     private final LinkedHashMap<Long, ProducerStateEntry> producers = new LinkedHashMap<>();
+    private final LongPredicate inTransaction;
     private Optional<PartitionAge> age;
 
-    /** @param age empty while producers expire only by count */
-    ProducerStateManager(ProducerLimits limits, List<ProducerStateEntry> oldestFirst, Optional<PartitionAge> age) {
+    /**
+     * @param age empty while producers expire only by count
+     * @param inTransaction tells whether a producer has an open transaction, and so must not expire
+     */
+    ProducerStateManager(
+            ProducerLimits limits,
+            List<ProducerStateEntry> oldestFirst,
+            Optional<PartitionAge> age,
+            LongPredicate inTransaction) {
+        this.inTransaction = inTransaction;
         this.limits = limits;
         this.age = age;
         oldestFirst.forEach(producer -> producers.put(producer.producerId(), producer));
@@ -62,18 +73,30 @@ final class ProducerStateManager {
                 ? new ProducerStateEntry(batch.producerId(), batch.producerEpoch(), List.of(appended), seenMillis)
                 : before.with(batch.producerEpoch(), appended, seenMillis);
         producers.put(batch.producerId(), after);
-        while (producers.size() > limits.countMax() || (producers.size() > limits.countKept() && canExpireOldest())) {
-            producers.remove(producers.keySet().iterator().next());
+        while (producers.size() > limits.countMax()
+                || (producers.size() > limits.countKept()
+                        && canExpireOldest()
+                        && !inTransaction.test(oldest().producerId()))) {
+            producers.remove(oldest().producerId());
         }
     }
 
+    /** Returns the producer that expires next. It has an open transaction only if all producers have one. */
+    private ProducerStateEntry oldest() {
+        Iterator<ProducerStateEntry> oldestFirst = producers.values().iterator();
+        ProducerStateEntry producer = oldestFirst.next();
+        while (inTransaction.test(producer.producerId()) && oldestFirst.hasNext()) {
+            producer = oldestFirst.next();
+        }
+        return producer;
+    }
+
     private boolean canExpireOldest() {
-        return age.isEmpty()
-                || age.get().millis() - producers.values().iterator().next().seenMillis() >= limits.keptMillis();
+        return age.isEmpty() || age.get().millis() - oldest().seenMillis() >= limits.keptMillis();
     }
 
     private boolean canEvictOldest() {
-        long seenMillis = producers.values().iterator().next().lastBatch().appendTimeMillis();
+        long seenMillis = oldest().lastBatch().appendTimeMillis();
         long nowMillis = age.map(PartitionAge::stampMillis).orElse(seenMillis);
         long silentMillis = nowMillis - seenMillis; // negative on overflow
         return nowMillis > seenMillis && (silentMillis < 0 || silentMillis >= limits.keptMillis());

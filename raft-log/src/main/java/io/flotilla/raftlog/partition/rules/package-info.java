@@ -9,6 +9,9 @@
  * written within that hour, a new one is rejected with {@code OVERLOADED} until one expires. Replicas of the first
  * release know only the limit of 4,096, so the hour applies from the first entry of version 2 on, which leaders write
  * at feature level 2.
+ *
+ * <p>{@link io.flotilla.raftlog.partition.rules.TransactionTable} has the open transactions, and rejects the batches and markers of
+ * those that have ended.
  */
 @CheckReturnValue
 @NullMarked

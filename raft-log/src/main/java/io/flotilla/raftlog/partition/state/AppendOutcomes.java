@@ -87,6 +87,16 @@ public record AppendOutcomes(List<AppendOutcome> ofBatches, int leaderEpoch, lon
                             + ": it was silent for an hour while thousands of others wrote; begin with a new producer id",
                     Map.of("expected_sequence", "0", "actual_sequence", Integer.toString(actual), "forgotten", "true"));
         }
+        if (reason == ErrorCode.TRANSACTION_ABORTABLE) {
+            return new Refused(
+                    reason, "the batch's transaction has ended in this partition; abort it, and begin another one");
+        }
+        if (reason == ErrorCode.INVALID_TRANSACTION_STATE) {
+            return new Refused(
+                    reason,
+                    "the producer has an open transaction in this partition, and the batch is not part of it; end that one first,"
+                            + " or look for it with 'flotilla transaction list'");
+        }
         String what = reason == ErrorCode.PRODUCER_FENCED ? "epoch" : "sequence";
         return new Refused(
                 reason,

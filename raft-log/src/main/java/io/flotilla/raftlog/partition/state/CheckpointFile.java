@@ -12,6 +12,7 @@ import io.flotilla.raftlog.partition.rules.LeaderEpochs;
 import io.flotilla.raftlog.partition.rules.PartitionAge;
 import io.flotilla.raftlog.partition.rules.PartitionRules;
 import io.flotilla.raftlog.partition.rules.ProducerStateEntry;
+import io.flotilla.raftlog.partition.rules.TransactionTable;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.segment.CleanedRange;
 import io.flotilla.raftlog.segment.CorruptLog;
@@ -33,11 +34,11 @@ import java.util.zip.CRC32C;
  * The file {@code checkpoint} in a replica's directory, which is replaced atomically.
  *
  * <table>
- * <caption>Checkpoint, version 1 to 4; integers big-endian</caption>
+ * <caption>Checkpoint, version 1 to 5; integers big-endian</caption>
  * <tr><th>Bytes</th><th>Field</th></tr>
  * <tr><td>4</td><td>magic, "FLCP"</td></tr>
  * <tr><td>4</td>
- *     <td>version: 4, which has all fields of 3, if a producer's batch has a timestamp, from feature level 5 on;
+ *     <td>version: 5, which has all fields of 4, if the partition has had a transaction; 4, which has all fields of 3, if a producer's batch has a timestamp, from feature level 5 on;
  *     3, which has all fields of 2, if the partition is compacted or has a partial batch; 2 if it has an
  *     age ({@code PartitionAge}); else 1</td></tr>
  * <tr><td>4</td><td>bytes of the body</td></tr>
@@ -63,7 +64,8 @@ import java.util.zip.CRC32C;
  * <tr><td>8, 8, 4</td>
  *     <td>in version 3: number and end of the compaction that has been run; number of its files, then for each: base
  *     offset (8), bytes (4)</td></tr>
- * <tr><td>the rest</td><td>in version 3: the received parts of a split batch</td></tr>
+ * <tr><td></td><td>in version 5: the transactions, as {@link TransactionTableFormat} describes them</td></tr>
+ *   <tr><td>the rest</td><td>in version 3: the received parts of a split batch</td></tr>
  * <tr><td colspan="2">after the body:</td></tr>
  * <tr><td>4</td><td>CRC-32C of all bytes before</td></tr>
  * </table>
@@ -76,6 +78,7 @@ public final class CheckpointFile {
     private static final int VERSION_WITH_AGE = 2;
     private static final int VERSION_WITH_COMPACTION = 3;
     private static final int VERSION_WITH_TIMESTAMPS = 4;
+    private static final int VERSION_WITH_TRANSACTIONS = 5;
     private static final int COMPACTION_BYTES = 68;
     private static final int FILE_BYTES = 12;
     private static final int HEADER_BYTES = 12;
@@ -122,9 +125,12 @@ public final class CheckpointFile {
         if (age.isPresent()) {
             bodyBytes += AGE_BYTES + producers.size() * SEEN_BYTES + Integer.BYTES + appended.size() * MARK_BYTES;
         }
-        boolean hasTimestamps = producers.stream()
-                .flatMap(producer -> producer.batches().stream())
-                .anyMatch(batch -> batch.maxTimestamp() != BatchMetadata.NO_TIMESTAMP);
+        TransactionTable.State transactions = checkpoint.state().transactions();
+        boolean hasTransactions = !transactions.equals(TransactionTable.State.NONE);
+        boolean hasTimestamps = hasTransactions
+                || producers.stream()
+                        .flatMap(producer -> producer.batches().stream())
+                        .anyMatch(batch -> batch.maxTimestamp() != BatchMetadata.NO_TIMESTAMP);
         for (ProducerStateEntry producer : producers) {
             bodyBytes += PRODUCER_BYTES + producer.batches().size() * (BATCH_BYTES + (hasTimestamps ? Long.BYTES : 0));
         }
@@ -136,6 +142,10 @@ public final class CheckpointFile {
             bodyBytes += COMPACTION_BYTES
                     + checkpoint.cleaned().fileBytes().size() * FILE_BYTES
                     + checkpoint.partialBatch().remaining();
+        }
+        if (hasTransactions) {
+            version = VERSION_WITH_TRANSACTIONS;
+            bodyBytes += TransactionTableFormat.bytesOf(transactions);
         }
         ByteBuffer file = ByteBuffer.allocate(HEADER_BYTES + bodyBytes + CRC_BYTES);
         file.putInt(MAGIC).putInt(version).putInt(bodyBytes);
@@ -166,6 +176,9 @@ public final class CheckpointFile {
         }
         if (version >= VERSION_WITH_COMPACTION) {
             encodeCompaction(file, checkpoint.compactions(), checkpoint.cleaned());
+            if (hasTransactions) {
+                TransactionTableFormat.encode(file, transactions);
+            }
             file.put(checkpoint.partialBatch().duplicate());
         }
         return file.putInt(crcOf(file)).flip();
@@ -246,19 +259,30 @@ public final class CheckpointFile {
         Optional<PartitionAge> age =
                 hasAge ? Optional.of(new PartitionAge(file.getLong(), file.getLong())) : Optional.empty();
         AppendTimes appendTimes = hasAge ? decodeAppendTimes(file) : AppendTimes.NONE;
+        boolean hasCompaction = version >= VERSION_WITH_COMPACTION;
+        CompactionState compactions = hasCompaction ? decodeCompactions(file) : CompactionState.NONE;
+        CleanedRange cleaned = hasCompaction ? decodeCleaned(file) : CleanedRange.NONE;
         PartitionRules.State state = new PartitionRules.State(
-                startOffset, end.endOffset(), new LeaderEpochs(epochs), producers, age, appendTimes);
-        return version < VERSION_WITH_COMPACTION
-                ? new Checkpoint(partition, settings, position, end, state)
-                : new Checkpoint(
+                startOffset,
+                end.endOffset(),
+                new LeaderEpochs(epochs),
+                producers,
+                age,
+                appendTimes,
+                version >= VERSION_WITH_TRANSACTIONS
+                        ? TransactionTableFormat.decode(file)
+                        : TransactionTable.State.NONE);
+        return hasCompaction
+                ? new Checkpoint(
                         partition,
                         settings,
                         position,
                         end,
                         state,
-                        decodeCompactions(file),
-                        decodeCleaned(file),
-                        file.slice(file.position(), file.remaining() - CRC_BYTES));
+                        compactions,
+                        cleaned,
+                        file.slice(file.position(), file.remaining() - CRC_BYTES))
+                : new Checkpoint(partition, settings, position, end, state);
     }
 
     /** Returns the version. */
@@ -266,9 +290,9 @@ public final class CheckpointFile {
         int magic = file.getInt();
         int version = file.getInt();
         int bodyBytes = file.getInt();
-        if (magic != MAGIC || version < FIRST_VERSION || version > VERSION_WITH_TIMESTAMPS) {
+        if (magic != MAGIC || version < FIRST_VERSION || version > VERSION_WITH_TRANSACTIONS) {
             throw new IllegalArgumentException("magic " + Integer.toHexString(magic) + " and version " + version
-                    + "; this release knows magic 464c4350 and versions 1 to 4");
+                    + "; this release knows magic 464c4350 and versions 1 to 5");
         }
         if (bodyBytes != file.remaining() - CRC_BYTES) {
             throw new IllegalArgumentException(

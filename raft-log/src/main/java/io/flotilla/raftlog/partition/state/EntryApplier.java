@@ -1,6 +1,7 @@
 package io.flotilla.raftlog.partition.state;
 
 import io.flotilla.protocol.record.RecordBatch;
+import io.flotilla.protocol.record.TransactionMarker;
 import io.flotilla.raftlog.compaction.CompactionState;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.PartitionSettings;
@@ -16,9 +17,9 @@ import io.flotilla.raftlog.partition.rules.AppendOutcome;
 import io.flotilla.raftlog.partition.rules.BatchInfo;
 import io.flotilla.raftlog.partition.rules.BatchMetadata;
 import io.flotilla.raftlog.partition.rules.PartitionRules;
-import io.flotilla.raftlog.partition.rules.ProducerStateEntry;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.segment.SegmentedLog;
+import io.flotilla.raftlog.transaction.LogTransactions;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,13 +37,20 @@ final class EntryApplier implements PartitionEntry.Cases<Object> {
     private final PartitionStateMachine.Owner owner;
     private final SegmentSideloader sideloader;
     private final PartitionRules rules;
+    private final LogTransactions transactions;
     private final PartialBatch partialBatch;
     private volatile CompactionState compactions;
     private PartitionSettings settings;
     private int leaderEpoch;
     private long index;
 
-    EntryApplier(Checkpoint base, SegmentedLog log, SegmentSideloader sideloader, PartitionStateMachine.Owner owner) {
+    EntryApplier(
+            Checkpoint base,
+            SegmentedLog log,
+            LogTransactions transactions,
+            SegmentSideloader sideloader,
+            PartitionStateMachine.Owner owner) {
+        this.transactions = transactions;
         this.sideloader = sideloader;
         this.partition = base.partition();
         this.settings = base.settings();
@@ -75,8 +83,8 @@ final class EntryApplier implements PartitionEntry.Cases<Object> {
         return compactions;
     }
 
-    List<ProducerStateEntry> producers() {
-        return rules.state().producers();
+    PartitionRules.State state() {
+        return rules.state();
     }
 
     Checkpoint capture(LogPosition applied) {
@@ -106,9 +114,13 @@ final class EntryApplier implements PartitionEntry.Cases<Object> {
         List<AppendOutcome> outcomes = new ArrayList<>(batches.size());
         List<RecordBatch> accepted = new ArrayList<>(batches.size());
         for (RecordBatch batch : batches) {
-            BatchInfo info = infoOf(batch, keepsTimestamps, anySequence.test(outcomes.size()));
-            AppendOutcome appendOutcome = rules.apply(info, leaderEpoch, atMillis);
-            if (appendOutcome instanceof AppendOutcome.Accepted) {
+            AppendOutcome appendOutcome = batch.isControl()
+                    ? rules.applyMarker(
+                            TransactionMarker.of(batch), AppendEntry.transactionIn(batch), leaderEpoch, atMillis)
+                    : rules.apply(
+                            infoOf(batch, keepsTimestamps, anySequence.test(outcomes.size())), leaderEpoch, atMillis);
+            if (appendOutcome instanceof AppendOutcome.Accepted at) {
+                transactions.appended(batch, at.baseOffset(), rules.transactions());
                 accepted.add(batch);
             }
             outcomes.add(appendOutcome);
@@ -134,7 +146,8 @@ final class EntryApplier implements PartitionEntry.Cases<Object> {
                 batch.baseSequence(),
                 batch.lastOffsetDelta() + 1,
                 keepsTimestamps ? batch.maxTimestamp() : BatchMetadata.NO_TIMESTAMP,
-                anySequence);
+                anySequence,
+                AppendEntry.transactionIn(batch));
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.partition.entry.AppendEntry;
 import io.flotilla.raftlog.segment.Extent;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
@@ -15,16 +16,22 @@ import java.util.List;
  * <tr><th>Bytes</th><th>Field</th></tr>
  * <tr><td>8, 4, 4, 8, 8, 4</td><td>the components of the {@link Extent}</td></tr>
  * <tr><td>4</td><td>the size at which its segment rolls</td></tr>
- * <tr><td>1, 1, 8</td><td>whether the entry counts time, whether it keeps timestamps, and its time</td></tr>
+ * <tr><td>1, 1, 8</td><td>whether the entry counts time, flags (1: it keeps timestamps, 2: it has transactions), and its time</td></tr>
+ *   <tr><td>4, 8 each</td><td>with flag 2: the number of batches, and the transaction of each</td></tr>
  * <tr><td>the rest</td><td>the bits of the batches that may begin at any sequence number</td></tr>
  * </table>
  */
 record EntryPointer(Extent extent, int segmentBytesMax, AppendEntry fields) {
     private static final int FIXED_BYTES = 36 + 4 + 10;
+    private static final int KEEPS_TIMESTAMPS = 1;
+    private static final int HAS_TRANSACTIONS = 2;
 
     ByteBuffer encode() {
         byte[] bits = fields.anySequence().toByteArray();
-        return ByteBuffer.allocate(FIXED_BYTES + bits.length)
+        List<Long> transactions = fields.transactions();
+        int flags = (fields.keepsTimestamps() ? KEEPS_TIMESTAMPS : 0) | (transactions.isEmpty() ? 0 : HAS_TRANSACTIONS);
+        ByteBuffer out = ByteBuffer.allocate(
+                        FIXED_BYTES + Integer.BYTES + transactions.size() * Long.BYTES + bits.length)
                 .putLong(extent.segmentBase())
                 .putInt(extent.position())
                 .putInt(extent.bytes())
@@ -33,18 +40,36 @@ record EntryPointer(Extent extent, int segmentBytesMax, AppendEntry fields) {
                 .putInt(extent.crc())
                 .putInt(segmentBytesMax)
                 .put((byte) (fields.countsTime() ? 1 : 0))
-                .put((byte) (fields.keepsTimestamps() ? 1 : 0))
-                .putLong(fields.proposedAtMillis())
-                .put(bits)
-                .flip();
+                .put((byte) flags)
+                .putLong(fields.proposedAtMillis());
+        if (!transactions.isEmpty()) {
+            out.putInt(transactions.size());
+            transactions.forEach(out::putLong);
+        }
+        return out.put(bits).flip();
     }
 
     static EntryPointer decode(ByteBuffer pointer) {
         ByteBuffer in = pointer.slice();
+        Extent extent = new Extent(in.getLong(), in.getInt(), in.getInt(), in.getLong(), in.getLong(), in.getInt());
+        int segmentBytesMax = in.getInt();
+        boolean countsTime = in.get() != 0;
+        int flags = in.get();
+        long proposedAtMillis = in.getLong();
+        List<Long> transactions = new ArrayList<>();
+        for (int left = (flags & HAS_TRANSACTIONS) == 0 ? 0 : in.getInt(); left > 0; left--) {
+            transactions.add(in.getLong());
+        }
         return new EntryPointer(
-                new Extent(in.getLong(), in.getInt(), in.getInt(), in.getLong(), in.getLong(), in.getInt()),
-                in.getInt(),
-                new AppendEntry(in.get() != 0, in.get() != 0, in.getLong(), List.of(), BitSet.valueOf(in)));
+                extent,
+                segmentBytesMax,
+                new AppendEntry(
+                        countsTime,
+                        (flags & KEEPS_TIMESTAMPS) != 0,
+                        proposedAtMillis,
+                        List.of(),
+                        BitSet.valueOf(in),
+                        transactions));
     }
 
     AppendEntry with(List<RecordBatch> batches) {
@@ -53,6 +78,7 @@ record EntryPointer(Extent extent, int segmentBytesMax, AppendEntry fields) {
                 fields.keepsTimestamps(),
                 fields.proposedAtMillis(),
                 batches,
-                fields.anySequence());
+                fields.anySequence(),
+                fields.transactions());
     }
 }

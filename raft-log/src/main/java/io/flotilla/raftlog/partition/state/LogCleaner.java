@@ -7,7 +7,7 @@ import io.flotilla.raftlog.partition.repair.Damage;
 import io.flotilla.raftlog.segment.CleanedFiles;
 import io.flotilla.raftlog.segment.CleanedRange;
 import io.flotilla.raftlog.segment.SegmentedLog;
-import io.flotilla.raftlog.segment.VerifyingBatchReader;
+import io.flotilla.raftlog.transaction.LogTransactions;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
@@ -44,6 +44,7 @@ public final class LogCleaner {
     private final PartitionSettings settings;
     private final IntSupplier featureLevel;
     private final SegmentedLog log;
+    private final LogTransactions transactions;
     private final Supplier<Compaction> newest;
     private final BooleanSupplier held;
     private final Checkpointer checkpointer;
@@ -56,12 +57,14 @@ public final class LogCleaner {
     private volatile long notBeforeNanos;
     private volatile boolean stopped;
 
-    /** @param held whether the files must stay as they are for now, because a catch-up compares them */
+    /** @param held whether the files must stay as they are for now, because a catch-up compares them or their abort
+     *     markers are being indexed */
     LogCleaner(
             Path directory,
             PartitionSettings settings,
             IntSupplier featureLevel,
             SegmentedLog log,
+            LogTransactions transactions,
             Supplier<Compaction> newest,
             BooleanSupplier held,
             Checkpointer checkpointer,
@@ -72,6 +75,7 @@ public final class LogCleaner {
         this.settings = settings;
         this.featureLevel = featureLevel;
         this.log = log;
+        this.transactions = transactions;
         this.newest = newest;
         this.held = held;
         this.checkpointer = checkpointer;
@@ -116,12 +120,12 @@ public final class LogCleaner {
         if (isTrimmed(compaction)) {
             return CleanedRange.trimmed(compaction.number(), compaction.upTo());
         }
-        VerifyingBatchReader batches = new VerifyingBatchReader(log);
+        Compactor.Source batches = transactions.batchesToCompact(compaction.upTo());
         Compactor.Source source = offset -> {
             if (stopped || owner.hasFailed()) {
                 throw new InterruptedIOException("the replica has stopped");
             }
-            return batches.at(offset);
+            return batches.batchAt(offset);
         };
         try (CleanedFiles files = new CleanedFiles(
                 directory, compaction.number(), log.segmentBytesMax(), flushScheduler.spaceAvailableIn(directory))) {
@@ -130,7 +134,8 @@ public final class LogCleaner {
                     source,
                     KEY_BYTES_MAX,
                     ThreadLocalRandom.current().nextLong());
-            if (featureLevel.getAsInt() >= LEVEL_RECOMPRESSING) {
+            // A transaction proves that level, even if this broker has not learned of it yet.
+            if (featureLevel.getAsInt() >= LEVEL_RECOMPRESSING || transactions.hasAnyFrom(0)) {
                 compactor.filterTo(files::add, settings.batchBytesMax());
             } else {
                 compactor.writeTo(files::add);

@@ -11,7 +11,7 @@ import io.flotilla.raftlog.partition.StorageSettings;
 import io.flotilla.raftlog.partition.entry.PartitionEntry;
 import io.flotilla.raftlog.partition.rules.AppendTimes;
 import io.flotilla.raftlog.partition.rules.LeaderEpochs;
-import io.flotilla.raftlog.partition.rules.ProducerStateEntry;
+import io.flotilla.raftlog.partition.rules.PartitionRules;
 import io.flotilla.raftlog.raft.CatchUp;
 import io.flotilla.raftlog.raft.DamagedState;
 import io.flotilla.raftlog.raft.GroupId;
@@ -22,12 +22,12 @@ import io.flotilla.raftlog.raft.Sideloader;
 import io.flotilla.raftlog.segment.CorruptLog;
 import io.flotilla.raftlog.segment.SegmentFileCache;
 import io.flotilla.raftlog.segment.SegmentedLog;
+import io.flotilla.raftlog.transaction.LogTransactions;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntSupplier;
@@ -66,8 +66,14 @@ public final class PartitionStateMachine implements ReplicatedState {
         /** Reports the log's compaction commands, at the same points as the epochs. */
         default void compactions(CompactionState compactions) {}
 
-        /** Provides the idempotent producers on demand, before {@link #opened}. Any thread may call the supplier. */
-        default void producersFrom(Supplier<List<ProducerStateEntry>> current) {}
+        /** Provides the state of the rules on demand, before {@link #opened}. Any thread may call the supplier. */
+        default void stateFrom(Supplier<PartitionRules.State> current) {}
+
+        /** Provides the transactions of the log, before {@link #opened}. */
+        default void transactions(LogTransactions transactions) {}
+
+        /** Reads that were waiting for the index of aborted transactions can be repeated. */
+        default void abortsIndexed() {}
 
         void leadershipChanged(Leadership leadership);
 
@@ -106,8 +112,13 @@ public final class PartitionStateMachine implements ReplicatedState {
     private final SegmentSideloader sideloader;
     private final AtomicBoolean checkpointRequested = new AtomicBoolean();
     private final Object lock = new Object();
+    private final AtomicBoolean indexStepQueued = new AtomicBoolean();
+
+    /** Held while abort markers are indexed, so that the log is not closed meanwhile. */
+    private final Object indexLock = new Object();
+
     private volatile LogPosition applied = LogPosition.NONE;
-    private @Nullable Open open;
+    private volatile @Nullable Open open;
 
     /**
      * @param group the Raft group of this state machine
@@ -190,7 +201,9 @@ public final class PartitionStateMachine implements ReplicatedState {
                     sideloader.extentsAfter(base.position().index()),
                     segmentFileCache);
             log.advanceStart(base.logStartOffset());
-            EntryApplier applier = new EntryApplier(base, log, sideloader, owner);
+            LogTransactions transactions =
+                    new LogTransactions(log, index, base.state().transactions());
+            EntryApplier applier = new EntryApplier(base, log, transactions, sideloader, owner);
             Checkpointer checkpointer =
                     new Checkpointer(directory, log, base, () -> capture(applier), sideloader, settings, nanoTime);
             LogCleaner logCleaner = new LogCleaner(
@@ -198,8 +211,9 @@ public final class PartitionStateMachine implements ReplicatedState {
                     base.settings(),
                     featureLevel,
                     log,
+                    transactions,
                     () -> applier.compactions().newest(),
-                    () -> owner.isBeingCopied() || catchUp.isRepeating(),
+                    () -> owner.isBeingCopied() || catchUp.isRepeating() || transactions.needsIndexing(),
                     checkpointer,
                     flushScheduler,
                     nanoTime,
@@ -208,6 +222,7 @@ public final class PartitionStateMachine implements ReplicatedState {
             sideloader.applied(applied.index(), log);
             Work repeated = () -> {
                 checkpointer.flush(applied);
+                buildAbortIndex(log, transactions);
                 logCleaner.maybeCompact();
             };
             open = new Open(
@@ -217,7 +232,8 @@ public final class PartitionStateMachine implements ReplicatedState {
                     logCleaner,
                     flushScheduler.schedulePeriodic(() -> background(repeated), partition.hashCode()));
             applier.notifyOwner();
-            owner.producersFrom(() -> producersOf(applier));
+            owner.stateFrom(() -> stateOf(applier));
+            owner.transactions(transactions);
             owner.opened(log, base.position());
             return base.position();
         } catch (CorruptLog | EOFException | NoSuchFileException damage) {
@@ -235,9 +251,28 @@ public final class PartitionStateMachine implements ReplicatedState {
         }
     }
 
-    private List<ProducerStateEntry> producersOf(EntryApplier applier) {
+    /** Each step is a task of its own, so that other replicas are flushed in between. */
+    private void buildAbortIndex(SegmentedLog log, LogTransactions transactions) throws IOException {
+        synchronized (indexLock) {
+            Open now = open;
+            if (now == null || now.log != log || !transactions.needsIndexing()) {
+                return;
+            }
+            transactions.buildIndex();
+        }
+        if (!transactions.needsIndexing()) {
+            owner.abortsIndexed();
+        } else if (indexStepQueued.compareAndSet(false, true)) {
+            flushScheduler.execute(() -> {
+                indexStepQueued.set(false);
+                background(() -> buildAbortIndex(log, transactions));
+            });
+        }
+    }
+
+    private PartitionRules.State stateOf(EntryApplier applier) {
         synchronized (lock) {
-            return applier.producers();
+            return applier.state();
         }
     }
 
@@ -355,7 +390,9 @@ public final class PartitionStateMachine implements ReplicatedState {
     }
 
     private void closeFiles(Open closing, boolean lastCheckpoint) throws IOException {
-        open = null;
+        synchronized (indexLock) {
+            open = null;
+        }
         sideloader.suspend();
         closing.flushing.stop();
         closing.cleaner.stop();

@@ -59,7 +59,7 @@ class BatchCoalescerTest {
     }
 
     private static ProposedBatch plain(ByteBuffer batch) {
-        return new ProposedBatch(batch, false, Optional.empty());
+        return new ProposedBatch(batch, false, Optional.empty(), 0);
     }
 
     /** A stand-in for a batch; the coalescer does not look inside. */
@@ -110,7 +110,7 @@ class BatchCoalescerTest {
         InstantSource clock = () -> Instant.ofEpochMilli(millis.get());
         var unused = append(batch(1));
         CompletableFuture<AppendResult> result = batchCoalescer.append(
-                new ProposedBatch(TestBatches.of(1_000, "a"), false, Optional.of(clock)), new AppendChain());
+                new ProposedBatch(TestBatches.of(1_000, "a"), false, Optional.of(clock), 0), new AppendChain());
 
         millis.set(6_000);
         proposals.get(0).accept();

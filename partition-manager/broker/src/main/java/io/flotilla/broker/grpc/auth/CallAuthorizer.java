@@ -59,6 +59,11 @@ public final class CallAuthorizer {
         raise(authorize(operation, resource));
     }
 
+    /** Authorizes a batch that names this transactional id, or none if it is empty. */
+    public Optional<Refused> authorizeTransaction(String id) {
+        return id.isEmpty() ? Optional.empty() : authorize(Operation.WRITE, Resource.transactionalId(id));
+    }
+
     void requireProducerId() {
         raise(authorizer.authorizeProducerId(requester));
     }
@@ -71,7 +76,7 @@ public final class CallAuthorizer {
         raise(authorizer.authorizeAdministration(requester, operation));
     }
 
-    private static void raise(Optional<Refused> refusal) {
+    static void raise(Optional<Refused> refusal) {
         if (refusal.isPresent()) {
             throw refusal.get();
         }

@@ -34,6 +34,7 @@ import io.flotilla.protocol.v1.ProducerServiceGrpc;
 import io.flotilla.protocol.v1.SettingsServiceGrpc;
 import io.flotilla.protocol.v1.TopicPartition;
 import io.flotilla.protocol.v1.TopicServiceGrpc;
+import io.flotilla.protocol.v1.TransactionServiceGrpc;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -50,6 +51,7 @@ public final class RequiredPermissions {
         addRecords(permissionTable);
         addTopics(permissionTable, image);
         addGroups(permissionTable);
+        addTransactions(permissionTable);
         addCluster(permissionTable);
         addAccess(permissionTable);
         return permissionTable;
@@ -84,6 +86,7 @@ public final class RequiredPermissions {
                         (authorizer, request) -> authorizer.requireProducerId())
                 .of(ProducerServiceGrpc.getAppendMethod(), (authorizer, request) -> {
                     authorizer.require(WRITE, topicOf(request.getPartition()));
+                    CallAuthorizer.raise(authorizer.authorizeTransaction(request.getTransactionalId()));
                     authorizer.requireWithinQuota(QuotaKey.PRODUCER_BYTE_RATE);
                     authorizer.charge(QuotaKey.PRODUCER_BYTE_RATE, request.getSerializedSize());
                 })
@@ -182,6 +185,36 @@ public final class RequiredPermissions {
                 .checkedByMethod(GroupServiceGrpc.getJoinGroupMethod(), GroupServiceGrpc.getListGroupsMethod());
     }
 
+    private static void addTransactions(PermissionTable permissionTable) {
+        permissionTable
+                .of(
+                        TransactionServiceGrpc.getInitTransactionsMethod(),
+                        onTransaction(WRITE, request -> request.getTransactionalId()))
+                .of(
+                        TransactionServiceGrpc.getEndTransactionMethod(),
+                        onTransaction(WRITE, request -> request.getProducer().getTransactionalId()))
+                .of(
+                        TransactionServiceGrpc.getDescribeTransactionMethod(),
+                        onTransaction(DESCRIBE, request -> request.getTransactionalId()))
+                .of(TransactionServiceGrpc.getStageOffsetsMethod(), (authorizer, request) -> {
+                    authorizer.require(
+                            WRITE,
+                            Resource.transactionalId(request.getProducer().getTransactionalId()));
+                    authorizer.require(READ, Resource.group(request.getCommit().getGroup()));
+                    request.getCommit()
+                            .getOffsetsList()
+                            .forEach(offset -> authorizer.require(READ, topicOf(offset.getPartition())));
+                })
+                .of(TransactionServiceGrpc.getAbortTransactionMethod(), (authorizer, request) -> {
+                    if (request.hasPartition()) {
+                        authorizer.require(ALTER, Resource.CLUSTER);
+                    } else {
+                        authorizer.require(WRITE, Resource.transactionalId(request.getTransactionalId()));
+                    }
+                })
+                .checkedByMethod(TransactionServiceGrpc.getListTransactionsMethod());
+    }
+
     private static void addCluster(PermissionTable permissionTable) {
         // Every client needs it to find the brokers, like Kafka's Metadata request.
         permissionTable
@@ -244,6 +277,10 @@ public final class RequiredPermissions {
 
     private static <Q> BiConsumer<CallAuthorizer, Q> onGroup(Operation operation, Function<Q, String> name) {
         return (authorizer, request) -> authorizer.require(operation, Resource.group(name.apply(request)));
+    }
+
+    private static <Q> BiConsumer<CallAuthorizer, Q> onTransaction(Operation operation, Function<Q, String> id) {
+        return (authorizer, request) -> authorizer.require(operation, Resource.transactionalId(id.apply(request)));
     }
 
     private static <Q> BiConsumer<CallAuthorizer, Q> onCluster(Operation operation) {

@@ -183,8 +183,9 @@ final class AppendSession implements StreamObserver<AppendStreamRequest>, OpenSt
         if (lane == null) {
             return;
         }
-        Optional<Refused> revoked =
-                authorizer.authorize(Operation.WRITE, Resource.topic(lane.name().topic()));
+        Optional<Refused> revoked = authorizer
+                .authorize(Operation.WRITE, Resource.topic(lane.name().topic()))
+                .or(() -> authorizer.authorizeTransaction(batch.getTransactionalId()));
         if (revoked.isPresent()) {
             refuse(number, lane.name(), revoked.get());
             return;

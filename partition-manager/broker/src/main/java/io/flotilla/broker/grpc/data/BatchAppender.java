@@ -3,6 +3,7 @@ package io.flotilla.broker.grpc.data;
 import io.flotilla.broker.metrics.ClientMetrics;
 import io.flotilla.broker.produce.ByteBudget;
 import io.flotilla.broker.produce.ProduceService;
+import io.flotilla.broker.produce.TransactionVerifier;
 import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
@@ -13,6 +14,7 @@ import io.flotilla.raftlog.partition.AppendChain;
 import io.flotilla.raftlog.partition.AppendResult;
 import io.flotilla.raftlog.partition.Partition;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -64,7 +66,13 @@ public final class BatchAppender {
         }
         // A copy, so that a disconnecting client cancels only its response, not the append or the accounting.
         return counted(
-                        service.append(name, leading, batch, new AppendChain(), ProduceService.Mode.STRICT),
+                        service.append(
+                                name,
+                                leading,
+                                batch,
+                                new AppendChain(),
+                                ProduceService.Mode.STRICT,
+                                senderOf(request.getTransactionalId())),
                         beganNanos,
                         bytes)
                 .copy();
@@ -87,11 +95,23 @@ public final class BatchAppender {
         try {
             ByteBuffer batch = payloads.batchOf(request, opened.settings().batchBytesMax());
             chain = AppendChain.isNeededBy(batch) ? lane : chain;
-            result = service.append(name, service.leading(name), batch, chain, ProduceService.Mode.STRICT);
+            result = service.append(
+                    name,
+                    service.leading(name),
+                    batch,
+                    chain,
+                    ProduceService.Mode.STRICT,
+                    senderOf(request.getTransactionalId()));
         } catch (RuntimeException failure) { // the caller relies on the future, also for bugs
             result = CompletableFuture.failedFuture(failure);
         }
         return counted(reportedTo(chain, result), beganNanos, bytes);
+    }
+
+    private static Optional<TransactionVerifier.Sender> senderOf(String transactionalId) {
+        return transactionalId.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new TransactionVerifier.Sender(transactionalId, true));
     }
 
     private static CompletableFuture<AppendResult> reportedTo(

@@ -3,6 +3,7 @@ package io.flotilla.broker.grpc.data;
 import com.google.protobuf.Message;
 import io.flotilla.broker.concurrent.OpenStreams;
 import io.flotilla.broker.fetch.FetchService;
+import io.flotilla.broker.fetch.Isolation;
 import io.flotilla.broker.fetch.OffsetFinder;
 import io.flotilla.broker.fetch.OffsetFinder.Found;
 import io.flotilla.broker.fetch.OffsetFinder.Position;
@@ -77,7 +78,12 @@ public final class ConsumerEndpoint extends ConsumerServiceImplBase {
         responder.send(
                 observer,
                 request.getPartition(),
-                name -> service.read(name, request.getOffset(), maxBytes(request.getMaxBytes()), maxWait(request)),
+                name -> service.read(
+                        name,
+                        request.getOffset(),
+                        maxBytes(request.getMaxBytes()),
+                        maxWait(request),
+                        Isolation.of(request.getReadUncommitted())),
                 read -> charged(authorizer, response(request, read)));
     }
 
@@ -127,8 +133,9 @@ public final class ConsumerEndpoint extends ConsumerServiceImplBase {
                     ErrorCode.INVALID_REQUEST,
                     request.getQueriesCount() + " queries are more than " + QUERIES_MAX + "; ask in several calls");
         }
-        List<CompletableFuture<OffsetAnswer>> all =
-                request.getQueriesList().stream().map(this::result).toList();
+        List<CompletableFuture<OffsetAnswer>> all = request.getQueriesList().stream()
+                .map(query -> result(query, Isolation.of(request.getReadUncommitted())))
+                .toList();
         return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new))
                 .thenApply(nothing -> ListOffsetsResponse.newBuilder()
                         .addAllAnswers(all.stream().map(CompletableFuture::join).toList())
@@ -150,9 +157,9 @@ public final class ConsumerEndpoint extends ConsumerServiceImplBase {
                         .orElse(GetResponse.getDefaultInstance()));
     }
 
-    private CompletableFuture<OffsetAnswer> result(OffsetQuery query) {
+    private CompletableFuture<OffsetAnswer> result(OffsetQuery query, Isolation isolation) {
         PartitionName name = WireIds.partition(query.getPartition());
-        return find(name, query).handle((found, failure) -> {
+        return find(name, query, isolation).handle((found, failure) -> {
             OffsetAnswer.Builder result = OffsetAnswer.newBuilder().setPartition(query.getPartition());
             if (failure != null) {
                 return result.setError(errors.status(failure, name)).build();
@@ -162,16 +169,16 @@ public final class ConsumerEndpoint extends ConsumerServiceImplBase {
         });
     }
 
-    private CompletableFuture<Found> find(PartitionName name, OffsetQuery query) {
+    private CompletableFuture<Found> find(PartitionName name, OffsetQuery query, Isolation isolation) {
         Optional<Refused> refusal =
                 CallAuthorizer.current().authorize(Operation.DESCRIBE, Resource.topic(name.topic()));
         if (refusal.isPresent()) {
             return CompletableFuture.failedFuture(refusal.get());
         }
         return switch (query.getPositionCase()) {
-            case EARLIEST -> offsets.find(name, Position.EARLIEST, 0);
-            case LATEST -> offsets.find(name, Position.LATEST, 0);
-            case TIMESTAMP_MILLIS -> offsets.find(name, Position.TIMESTAMP, query.getTimestampMillis());
+            case EARLIEST -> offsets.find(name, Position.EARLIEST, 0, isolation);
+            case LATEST -> offsets.find(name, Position.LATEST, 0, isolation);
+            case TIMESTAMP_MILLIS -> offsets.find(name, Position.TIMESTAMP, query.getTimestampMillis(), isolation);
             case POSITION_NOT_SET ->
                 CompletableFuture.failedFuture(new Refused(
                         ErrorCode.INVALID_REQUEST,

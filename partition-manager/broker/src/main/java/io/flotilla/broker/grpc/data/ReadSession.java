@@ -3,6 +3,7 @@ package io.flotilla.broker.grpc.data;
 import io.flotilla.broker.concurrent.OpenStreams;
 import io.flotilla.broker.concurrent.WakeableTask;
 import io.flotilla.broker.fetch.FetchService;
+import io.flotilla.broker.fetch.Isolation;
 import io.flotilla.broker.grpc.auth.CallAuthorizer;
 import io.flotilla.broker.grpc.wire.ErrorResponses;
 import io.flotilla.broker.grpc.wire.WireIds;
@@ -292,7 +293,11 @@ final class ReadSession implements StreamObserver<ReadStreamRequest>, OpenStream
             return false;
         }
         try {
-            FetchedBatches read = service.readNow(reading.name(), reading.nextOffset(), chunkBytesMax);
+            FetchedBatches read = service.readNow(
+                    reading.name(),
+                    reading.nextOffset(),
+                    chunkBytesMax,
+                    Isolation.of(open != null && open.getReadUncommitted()));
             if (!read.batches().hasRemaining()) {
                 return false;
             }

@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /** Converts consumer groups to their gRPC messages. */
 final class GroupDescriptions {
@@ -48,7 +49,11 @@ final class GroupDescriptions {
     }
 
     static GroupDescription describe(
-            GroupView seen, MetadataImage image, GroupCoordinator coordinator, List<PartitionLag> lags) {
+            GroupView seen,
+            MetadataImage image,
+            GroupCoordinator coordinator,
+            List<PartitionLag> lags,
+            Function<PartitionLag, Optional<io.flotilla.protocol.v1.OpenTransaction>> openTransactions) {
         GroupEntry entry = seen.stored();
         GroupStatus status = seen.status();
         ConsumerGroup group = entry.group();
@@ -83,7 +88,7 @@ final class GroupDescriptions {
         }
         lags.stream()
                 .filter(lag -> image.topic(lag.partition().topicId()).isPresent()) // a deleted one is not read
-                .map(lag -> name(image, lag.partition()).map(name -> partition(name, lag)))
+                .map(lag -> name(image, lag.partition()).map(name -> partition(name, lag, openTransactions.apply(lag))))
                 .flatMap(Optional::stream)
                 .sorted(Comparator.comparing((GroupPartition partition) ->
                                 partition.getPartition().getTopic())
@@ -98,8 +103,10 @@ final class GroupDescriptions {
                 info, new TreeSet<>(), 0, 0, new TreeMap<>(GroupMember.ORDER), new TreeMap<>(GroupMember.ORDER), false);
     }
 
-    private static GroupPartition partition(TopicPartition name, PartitionLag lag) {
+    private static GroupPartition partition(
+            TopicPartition name, PartitionLag lag, Optional<io.flotilla.protocol.v1.OpenTransaction> open) {
         GroupPartition.Builder partition = GroupPartition.newBuilder().setPartition(name);
+        open.ifPresent(partition::setOpenTransaction);
         lag.committed().ifPresent(partition::setCommittedOffset);
         lag.logStart().ifPresent(partition::setLogStartOffset);
         lag.highWatermark().ifPresent(partition::setHighWatermark);

@@ -51,6 +51,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -125,8 +126,29 @@ public final class GroupEndpoint extends GroupServiceImplBase {
         CallAuthorizer authorizer = CallAuthorizer.current();
         responder.send(observer, null, () -> {
             GroupCoordinator coordinator = access.coordinator();
-            return coordinator.read().thenApply(groups -> fetch(request, groups, coordinator.image(), authorizer));
+            return coordinator.readStable().thenApply(read -> {
+                if (request.getRequireStable()) {
+                    requireStable(
+                            request, read.transactions().unstableOffsetsOf(request.getGroup()), coordinator.image());
+                }
+                return fetch(request, read.groups(), coordinator.image(), authorizer);
+            });
         });
+    }
+
+    private static void requireStable(FetchOffsetsRequest request, Set<PartitionId> unstable, MetadataImage image) {
+        boolean isAsked = request.getPartitionsCount() == 0
+                || request.getPartitionsList().stream()
+                        .anyMatch(wanted -> wanted.getPartition() >= 0
+                                && image.topic(wanted.getTopic())
+                                        .filter(topic -> unstable.contains(topic.partitionId(wanted.getPartition())))
+                                        .isPresent());
+        if (isAsked && !unstable.isEmpty()) {
+            throw new Refused(
+                    ErrorCode.UNSTABLE_OFFSETS,
+                    "an open transaction has offsets of group '" + request.getGroup()
+                            + "'; retry, or find it with 'flotilla transaction list'");
+        }
     }
 
     private static FetchOffsetsResponse fetch(
@@ -203,9 +225,16 @@ public final class GroupEndpoint extends GroupServiceImplBase {
                                 "there is no consumer group '" + request.getGroup()
                                         + "'; list the groups to find its name",
                                 Map.of("group", request.getGroup())));
+                TransactionDescriptions transactions = new TransactionDescriptions(
+                        coordinator.image(),
+                        coordinator.transactions(),
+                        coordinator.clock().millis(),
+                        authorizer);
                 return access.lag(group.stored()).thenApply(lags -> DescribeGroupResponse.newBuilder()
                         .setDescription(GroupDescriptionFilter.of(
-                                GroupDescriptions.describe(group, coordinator.image(), coordinator, lags),
+                                GroupDescriptions.describe(
+                                        group, coordinator.image(), coordinator, lags, lag -> lag.openTransaction()
+                                                .flatMap(open -> transactions.open(lag.partition(), open))),
                                 authorizer::mayDescribeTopic))
                         .build());
             });

@@ -10,8 +10,13 @@ final class GrpcCodes {
     static Status.Code of(ErrorCode code) {
         return switch (code) { // no default: a new code must be placed to compile
             case INTERNAL -> Status.Code.INTERNAL;
-            case UNKNOWN_TOPIC, UNKNOWN_PARTITION, UNKNOWN_BROKER, UNKNOWN_OPERATION, UNKNOWN_GROUP, UNKNOWN_USER ->
-                Status.Code.NOT_FOUND;
+            case UNKNOWN_TOPIC,
+                    UNKNOWN_PARTITION,
+                    UNKNOWN_BROKER,
+                    UNKNOWN_OPERATION,
+                    UNKNOWN_GROUP,
+                    UNKNOWN_USER,
+                    UNKNOWN_TRANSACTIONAL_ID -> Status.Code.NOT_FOUND;
             case TOPIC_ALREADY_EXISTS -> Status.Code.ALREADY_EXISTS;
             case INVALID_TOPIC_NAME,
                     INVALID_PARTITION_COUNT,
@@ -22,10 +27,16 @@ final class GrpcCodes {
                     INVALID_RECORD,
                     UNSUPPORTED_COMPRESSION,
                     RECORD_TOO_LARGE,
-                    OFFSET_METADATA_TOO_LARGE -> Status.Code.INVALID_ARGUMENT;
+                    OFFSET_METADATA_TOO_LARGE,
+                    INVALID_TRANSACTION_TIMEOUT -> Status.Code.INVALID_ARGUMENT;
             // Generic retry policies retry UNAVAILABLE only; the NotLeader detail beside it names the leader to ask.
-            case NOT_LEADER, LEADER_NOT_READY, NO_QUORUM, BROKER_NOT_AVAILABLE, STORAGE_FAILURE ->
-                Status.Code.UNAVAILABLE;
+            case NOT_LEADER,
+                    LEADER_NOT_READY,
+                    NO_QUORUM,
+                    BROKER_NOT_AVAILABLE,
+                    STORAGE_FAILURE,
+                    CONCURRENT_TRANSACTIONS,
+                    UNSTABLE_OFFSETS -> Status.Code.UNAVAILABLE;
             case TIMEOUT -> Status.Code.DEADLINE_EXCEEDED;
             case OFFSET_OUT_OF_RANGE -> Status.Code.OUT_OF_RANGE;
             case OUT_OF_ORDER_SEQUENCE,
@@ -37,7 +48,9 @@ final class GrpcCodes {
                     GROUP_NOT_EMPTY,
                     GROUP_FULL,
                     INSTANCE_IN_USE,
-                    SECURITY_DISABLED -> Status.Code.FAILED_PRECONDITION;
+                    SECURITY_DISABLED,
+                    INVALID_TRANSACTION_STATE,
+                    TRANSACTION_ABORTABLE -> Status.Code.FAILED_PRECONDITION;
             case NOT_AUTHENTICATED -> Status.Code.UNAUTHENTICATED;
             case NOT_AUTHORIZED -> Status.Code.PERMISSION_DENIED;
             case OVERLOADED, DISK_FULL -> Status.Code.RESOURCE_EXHAUSTED;

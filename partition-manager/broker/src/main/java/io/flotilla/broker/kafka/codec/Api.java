@@ -57,7 +57,15 @@ public enum Api {
     DESCRIBE_CLIENT_QUOTAS(ApiMessageType.DESCRIBE_CLIENT_QUOTAS, 0, 0, 1),
     ALTER_CLIENT_QUOTAS(ApiMessageType.ALTER_CLIENT_QUOTAS, 0, 0, 1),
     DESCRIBE_USER_SCRAM_CREDENTIALS(ApiMessageType.DESCRIBE_USER_SCRAM_CREDENTIALS, 0, 0, 0),
-    ALTER_USER_SCRAM_CREDENTIALS(ApiMessageType.ALTER_USER_SCRAM_CREDENTIALS, 0, 0, 0);
+    ALTER_USER_SCRAM_CREDENTIALS(ApiMessageType.ALTER_USER_SCRAM_CREDENTIALS, 0, 0, 0),
+    /** Later versions are for calls between Kafka's brokers. */
+    ADD_PARTITIONS_TO_TXN(ApiMessageType.ADD_PARTITIONS_TO_TXN, 0, 0, 3),
+    ADD_OFFSETS_TO_TXN(ApiMessageType.ADD_OFFSETS_TO_TXN, 0, 0, 4),
+    END_TXN(ApiMessageType.END_TXN, 0, 0, 5),
+    WRITE_TXN_MARKERS(ApiMessageType.WRITE_TXN_MARKERS, 1, 1, 2),
+    TXN_OFFSET_COMMIT(ApiMessageType.TXN_OFFSET_COMMIT, 0, 0, 5),
+    DESCRIBE_TRANSACTIONS(ApiMessageType.DESCRIBE_TRANSACTIONS, 0, 0, 0),
+    LIST_TRANSACTIONS(ApiMessageType.LIST_TRANSACTIONS, 0, 0, 2);
 
     private static final Map<Short, Api> BY_KEY =
             Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(Api::key, Function.identity()));

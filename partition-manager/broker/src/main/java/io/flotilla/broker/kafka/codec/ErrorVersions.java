@@ -5,6 +5,7 @@ import static io.flotilla.thirdparty.kafka.common.protocol.Errors.GROUP_ID_NOT_F
 import static io.flotilla.thirdparty.kafka.common.protocol.Errors.ILLEGAL_GENERATION;
 import static io.flotilla.thirdparty.kafka.common.protocol.Errors.INVALID_PRODUCER_EPOCH;
 import static io.flotilla.thirdparty.kafka.common.protocol.Errors.INVALID_REQUEST;
+import static io.flotilla.thirdparty.kafka.common.protocol.Errors.INVALID_TXN_STATE;
 import static io.flotilla.thirdparty.kafka.common.protocol.Errors.KAFKA_STORAGE_ERROR;
 import static io.flotilla.thirdparty.kafka.common.protocol.Errors.LEADER_NOT_AVAILABLE;
 import static io.flotilla.thirdparty.kafka.common.protocol.Errors.LISTENER_NOT_FOUND;
@@ -12,14 +13,18 @@ import static io.flotilla.thirdparty.kafka.common.protocol.Errors.NOT_LEADER_OR_
 import static io.flotilla.thirdparty.kafka.common.protocol.Errors.PRODUCER_FENCED;
 import static io.flotilla.thirdparty.kafka.common.protocol.Errors.STALE_MEMBER_EPOCH;
 import static io.flotilla.thirdparty.kafka.common.protocol.Errors.TOPIC_DELETION_DISABLED;
+import static io.flotilla.thirdparty.kafka.common.protocol.Errors.TRANSACTION_ABORTABLE;
 import static io.flotilla.thirdparty.kafka.common.protocol.Errors.UNKNOWN_MEMBER_ID;
 import static io.flotilla.thirdparty.kafka.common.protocol.Errors.UNKNOWN_TOPIC_ID;
 import static io.flotilla.thirdparty.kafka.common.protocol.Errors.UNKNOWN_TOPIC_OR_PARTITION;
 
+import io.flotilla.thirdparty.kafka.common.message.AddOffsetsToTxnResponseData;
+import io.flotilla.thirdparty.kafka.common.message.AddPartitionsToTxnResponseData;
 import io.flotilla.thirdparty.kafka.common.message.AlterConfigsResponseData;
 import io.flotilla.thirdparty.kafka.common.message.CreatePartitionsResponseData;
 import io.flotilla.thirdparty.kafka.common.message.DeleteRecordsResponseData;
 import io.flotilla.thirdparty.kafka.common.message.DeleteTopicsResponseData;
+import io.flotilla.thirdparty.kafka.common.message.EndTxnResponseData;
 import io.flotilla.thirdparty.kafka.common.message.FetchResponseData;
 import io.flotilla.thirdparty.kafka.common.message.HeartbeatResponseData;
 import io.flotilla.thirdparty.kafka.common.message.IncrementalAlterConfigsResponseData;
@@ -32,6 +37,7 @@ import io.flotilla.thirdparty.kafka.common.message.OffsetCommitResponseData;
 import io.flotilla.thirdparty.kafka.common.message.OffsetFetchResponseData;
 import io.flotilla.thirdparty.kafka.common.message.ProduceResponseData;
 import io.flotilla.thirdparty.kafka.common.message.SyncGroupResponseData;
+import io.flotilla.thirdparty.kafka.common.message.TxnOffsetCommitResponseData;
 import io.flotilla.thirdparty.kafka.common.protocol.ApiMessage;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
 import java.util.List;
@@ -65,6 +71,12 @@ final class ErrorVersions {
             new Rule(Api.INCREMENTAL_ALTER_CONFIGS, UNKNOWN_TOPIC_ID, NEVER, UNKNOWN_TOPIC_OR_PARTITION),
             new Rule(Api.METADATA, LISTENER_NOT_FOUND, 6, LEADER_NOT_AVAILABLE),
             new Rule(Api.INIT_PRODUCER_ID, PRODUCER_FENCED, 4, INVALID_PRODUCER_EPOCH),
+            new Rule(Api.ADD_PARTITIONS_TO_TXN, PRODUCER_FENCED, 2, INVALID_PRODUCER_EPOCH),
+            new Rule(Api.ADD_OFFSETS_TO_TXN, PRODUCER_FENCED, 2, INVALID_PRODUCER_EPOCH),
+            new Rule(Api.END_TXN, PRODUCER_FENCED, 2, INVALID_PRODUCER_EPOCH),
+            new Rule(Api.TXN_OFFSET_COMMIT, PRODUCER_FENCED, NEVER, INVALID_PRODUCER_EPOCH),
+            new Rule(Api.TXN_OFFSET_COMMIT, TRANSACTION_ABORTABLE, 4, INVALID_TXN_STATE),
+            new Rule(Api.PRODUCE, TRANSACTION_ABORTABLE, 11, INVALID_TXN_STATE),
             new Rule(Api.DELETE_TOPICS, TOPIC_DELETION_DISABLED, 3, INVALID_REQUEST),
             new Rule(Api.OFFSET_COMMIT, STALE_MEMBER_EPOCH, 9, ILLEGAL_GENERATION),
             new Rule(Api.OFFSET_COMMIT, GROUP_ID_NOT_FOUND, 9, ILLEGAL_GENERATION),
@@ -145,6 +157,19 @@ final class ErrorVersions {
             case INIT_PRODUCER_ID ->
                 ((InitProducerIdResponseData) response)
                         .setErrorCode(code.of(((InitProducerIdResponseData) response).errorCode()));
+            case ADD_PARTITIONS_TO_TXN ->
+                ((AddPartitionsToTxnResponseData) response)
+                        .resultsByTopicV3AndBelow()
+                        .forEach(topic -> topic.resultsByPartition()
+                                .forEach(each -> each.setPartitionErrorCode(code.of(each.partitionErrorCode()))));
+            case ADD_OFFSETS_TO_TXN ->
+                ((AddOffsetsToTxnResponseData) response)
+                        .setErrorCode(code.of(((AddOffsetsToTxnResponseData) response).errorCode()));
+            case END_TXN ->
+                ((EndTxnResponseData) response).setErrorCode(code.of(((EndTxnResponseData) response).errorCode()));
+            case TXN_OFFSET_COMMIT ->
+                ((TxnOffsetCommitResponseData) response).topics().forEach(topic -> topic.partitions()
+                        .forEach(each -> each.setErrorCode(code.of(each.errorCode()))));
             case JOIN_GROUP ->
                 ((JoinGroupResponseData) response)
                         .setErrorCode(code.of(((JoinGroupResponseData) response).errorCode()));

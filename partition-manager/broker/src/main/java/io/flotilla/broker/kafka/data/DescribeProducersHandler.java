@@ -9,7 +9,11 @@ import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.access.Operation;
 import io.flotilla.metadata.access.Resource;
 import io.flotilla.protocol.error.LogException;
+import io.flotilla.protocol.record.RecordBatch;
+import io.flotilla.raftlog.partition.rules.EndedTransaction;
+import io.flotilla.raftlog.partition.rules.OpenTransaction;
 import io.flotilla.raftlog.partition.rules.ProducerStateEntry;
+import io.flotilla.raftlog.partition.rules.TransactionTable;
 import io.flotilla.thirdparty.kafka.common.message.DescribeProducersRequestData;
 import io.flotilla.thirdparty.kafka.common.message.DescribeProducersRequestData.TopicRequest;
 import io.flotilla.thirdparty.kafka.common.message.DescribeProducersResponseData;
@@ -17,7 +21,9 @@ import io.flotilla.thirdparty.kafka.common.message.DescribeProducersResponseData
 import io.flotilla.thirdparty.kafka.common.message.DescribeProducersResponseData.ProducerState;
 import io.flotilla.thirdparty.kafka.common.message.DescribeProducersResponseData.TopicResponse;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** Handles DescribeProducers. As in Kafka, a follower responds too, with what it has applied. */
@@ -60,14 +66,33 @@ public final class DescribeProducersHandler implements Handler<DescribeProducers
         }
         try {
             context.authorizer().require(Operation.READ, Resource.topic(name.topic()));
-            List<ProducerStateEntry> producers = service.producersOf(name);
             return new PartitionResponse()
-                    .setActiveProducers(producers.stream()
-                            .map(DescribeProducersHandler::stateOf)
-                            .toList());
+                    .setActiveProducers(statesOf(service.producersOf(name), service.transactionsOf(name)));
         } catch (LogException refused) {
             return failure(DataErrors.ofRead(refused));
         }
+    }
+
+    /** A marker can raise a producer's epoch, and can be all that the partition has of it. */
+    private static List<ProducerState> statesOf(
+            List<ProducerStateEntry> producers, TransactionTable.State transactions) {
+        Map<Long, ProducerState> states = new LinkedHashMap<>();
+        producers.forEach(producer -> states.put(producer.producerId(), stateOf(producer)));
+        for (EndedTransaction ended : transactions.ended()) {
+            ProducerState state = states.computeIfAbsent(ended.producerId(), id -> new ProducerState()
+                    .setProducerId(id)
+                    .setProducerEpoch(NO_TRANSACTION)
+                    .setCurrentTxnStartOffset(NO_TRANSACTION));
+            if (ended.epoch() > state.producerEpoch()) {
+                state.setProducerEpoch(ended.epoch()).setLastSequence(RecordBatch.NO_PRODUCER);
+            }
+            state.setCoordinatorEpoch(ended.coordinatorEpoch());
+        }
+        for (OpenTransaction open : transactions.open()) {
+            states.computeIfPresent(
+                    open.producerId(), (id, state) -> state.setCurrentTxnStartOffset(open.firstOffset()));
+        }
+        return List.copyOf(states.values());
     }
 
     private static ProducerState stateOf(ProducerStateEntry producer) {

@@ -1,5 +1,6 @@
 package io.flotilla.broker.kafka.data;
 
+import io.flotilla.broker.fetch.Isolation;
 import io.flotilla.broker.kafka.ListenerName;
 import io.flotilla.broker.kafka.RequestContext;
 import io.flotilla.thirdparty.kafka.common.message.FetchRequestData;
@@ -13,7 +14,7 @@ import io.flotilla.thirdparty.kafka.common.message.FetchRequestData;
 record FetchingConsumer(
         String clientId, String rack, ListenerName listener, boolean acceptsFollowers, boolean readCommitted) {
     private static final int VERSION_WITH_RACKS = 11;
-    private static final byte READ_COMMITTED = 1;
+    static final byte READ_COMMITTED = 1;
 
     static FetchingConsumer of(FetchRequestData request, RequestContext context) {
         return new FetchingConsumer(
@@ -22,6 +23,10 @@ record FetchingConsumer(
                 context.listener(),
                 context.version() >= VERSION_WITH_RACKS,
                 request.isolationLevel() == READ_COMMITTED);
+    }
+
+    Isolation isolation() {
+        return Isolation.of(!readCommitted);
     }
 
     /**

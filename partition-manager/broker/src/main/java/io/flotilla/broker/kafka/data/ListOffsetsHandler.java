@@ -1,6 +1,7 @@
 package io.flotilla.broker.kafka.data;
 
 import io.flotilla.broker.fetch.FetchService;
+import io.flotilla.broker.fetch.Isolation;
 import io.flotilla.broker.fetch.OffsetFinder;
 import io.flotilla.broker.fetch.OffsetFinder.Found;
 import io.flotilla.broker.fetch.OffsetFinder.Position;
@@ -78,7 +79,12 @@ public final class ListOffsetsHandler implements Handler<ListOffsetsRequestData>
                 ListOffsetsPartitionResponse result =
                         new ListOffsetsPartitionResponse().setPartitionIndex(partition.partitionIndex());
                 topicResponse.partitions().add(result);
-                searches.add(search(topic.name(), partition, result, context));
+                searches.add(search(
+                        topic.name(),
+                        partition,
+                        Isolation.of(request.isolationLevel() != FetchingConsumer.READ_COMMITTED),
+                        result,
+                        context));
             }
         }
         return CompletableFuture.allOf(searches.toArray(CompletableFuture[]::new))
@@ -86,7 +92,11 @@ public final class ListOffsetsHandler implements Handler<ListOffsetsRequestData>
     }
 
     private CompletableFuture<?> search(
-            String topic, ListOffsetsPartition asked, ListOffsetsPartitionResponse result, RequestContext context) {
+            String topic,
+            ListOffsetsPartition asked,
+            Isolation isolation,
+            ListOffsetsPartitionResponse result,
+            RequestContext context) {
         int version = context.version();
         PartitionName name = new PartitionName(topic, asked.partitionIndex());
         Optional<Special> special = Special.of(asked.timestamp(), version);
@@ -105,20 +115,21 @@ public final class ListOffsetsHandler implements Handler<ListOffsetsRequestData>
             return CompletableFuture.completedFuture(
                     result.setErrorCode(DataErrors.ofRead(refused).code()));
         }
-        return special.map(position -> find(name, position))
-                .orElseGet(() -> byTime(name, Position.TIMESTAMP, asked.timestamp()))
+        return special.map(position -> find(name, position, isolation))
+                .orElseGet(() -> byTime(name, Position.TIMESTAMP, asked.timestamp(), isolation))
                 .handle((found, failure) -> fill(result, found, failure, version));
     }
 
-    private CompletableFuture<Found> find(PartitionName name, Special special) {
+    private CompletableFuture<Found> find(PartitionName name, Special special, Isolation isolation) {
         return switch (special) {
-            case LATEST -> offsets.find(name, Position.LATEST, 0).thenApply(end -> inCurrentEpoch(name, end));
+            case LATEST ->
+                offsets.find(name, Position.LATEST, 0, isolation).thenApply(end -> inCurrentEpoch(name, end));
             case EARLIEST, EARLIEST_LOCAL ->
-                offsets.find(name, Position.EARLIEST, 0)
+                offsets.find(name, Position.EARLIEST, 0, isolation)
                         .thenApply(start -> start.leaderEpoch().isPresent() ? start : inCurrentEpoch(name, start));
-            case MAX_TIMESTAMP -> byTime(name, Position.LATEST_BY_TIME, 0);
+            case MAX_TIMESTAMP -> byTime(name, Position.LATEST_BY_TIME, 0, isolation);
             case LATEST_TIERED, EARLIEST_PENDING_UPLOAD ->
-                offsets.find(name, Position.LATEST, 0).thenApply(end -> nothing());
+                offsets.find(name, Position.LATEST, 0, isolation).thenApply(end -> nothing());
         };
     }
 
@@ -128,8 +139,9 @@ public final class ListOffsetsHandler implements Handler<ListOffsetsRequestData>
         return new Found(found.offset(), found.timestampMillis(), OptionalInt.of(epoch));
     }
 
-    private CompletableFuture<Found> byTime(PartitionName name, Position position, long timestamp) {
-        return offsets.find(name, position, timestamp)
+    private CompletableFuture<Found> byTime(
+            PartitionName name, Position position, long timestamp, Isolation isolation) {
+        return offsets.find(name, position, timestamp, isolation)
                 .thenApply(found -> found.timestampMillis().isPresent() ? found : nothing());
     }
 

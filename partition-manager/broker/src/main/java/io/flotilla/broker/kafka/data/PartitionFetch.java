@@ -14,13 +14,16 @@ import io.flotilla.raftlog.raft.Leadership;
 import io.flotilla.raftlog.raft.PeerId;
 import io.flotilla.raftlog.segment.LogSlice;
 import io.flotilla.thirdparty.kafka.common.message.FetchRequestData.FetchPartition;
+import io.flotilla.thirdparty.kafka.common.message.FetchResponseData.AbortedTransaction;
 import io.flotilla.thirdparty.kafka.common.message.FetchResponseData.PartitionData;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
 import io.flotilla.thirdparty.kafka.common.record.internal.MemoryRecords;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,10 +45,12 @@ final class PartitionFetch implements AutoCloseable {
     private final int leaderEpoch;
     private final ByteBudget budget;
     private final List<LogSlice> found = new ArrayList<>();
+    private final Set<AbortedTransaction> aborted = new LinkedHashSet<>();
     private long next;
     private int bytes;
     private int bytesInMemory;
     private long highWatermark = UNKNOWN;
+    private long lastStableOffset = UNKNOWN;
     private long logStartOffset = UNKNOWN;
     private int preferredReplica = UNKNOWN;
 
@@ -110,6 +115,7 @@ final class PartitionFetch implements AutoCloseable {
 
     private int findIn(Partition replica, boolean leads, int bytesMax, boolean atLeastOneBatch) {
         boolean isFirstAttempt = highWatermark == UNKNOWN;
+        lastStableOffset = replica.lastStableOffset();
         long end = replica.highWatermark();
         highWatermark = end;
         logStartOffset = replica.logStartOffset();
@@ -128,15 +134,17 @@ final class PartitionFetch implements AutoCloseable {
         }
         int remaining = Math.min(bytesMax, partitionBytesMax - bytes);
         int taken = remaining > 0 || !inRange // the read reports an offset that is out of range
-                ? take(service.locateNow(replica, next, Math.max(1, remaining), atLeastOneBatch && remaining > 0))
+                ? take(service.locateNow(
+                        replica, next, Math.max(1, remaining), atLeastOneBatch && remaining > 0, consumer.isolation()))
                 : 0;
-        hasMore = next < end;
+        hasMore = next < (consumer.readCommitted() ? lastStableOffset : end);
         return taken;
     }
 
     private int take(LocatedBatches more) {
         LogSlice span = more.span();
         highWatermark = more.highWatermark();
+        lastStableOffset = more.lastStableOffset();
         logStartOffset = more.logStartOffset();
         next = span.nextOffset();
         boolean isEmptyBatch = span.sizeInBytes() == RecordBatch.HEADER_BYTES;
@@ -145,6 +153,10 @@ final class PartitionFetch implements AutoCloseable {
             return 0;
         }
         found.add(span);
+        more.aborted()
+                .forEach(each -> aborted.add(new AbortedTransaction()
+                        .setProducerId(each.producerId())
+                        .setFirstOffset(each.firstOffset())));
         int copied = span.bytes().map(ByteBuffer::remaining).orElse(0);
         budget.take(copied);
         bytesInMemory += copied;
@@ -227,9 +239,10 @@ final class PartitionFetch implements AutoCloseable {
         return new PartitionData()
                 .setPartitionIndex(name.partition())
                 .setHighWatermark(highWatermark)
-                .setLastStableOffset(highWatermark)
+                .setLastStableOffset(lastStableOffset)
                 .setLogStartOffset(logStartOffset)
-                .setAbortedTransactions(consumer.readCommitted() && preferredReplica == UNKNOWN ? List.of() : null)
+                .setAbortedTransactions(
+                        consumer.readCommitted() && preferredReplica == UNKNOWN ? List.copyOf(aborted) : null)
                 .setPreferredReadReplica(preferredReplica)
                 .setRecords(new SpanRecords(List.copyOf(found)));
     }

@@ -82,6 +82,8 @@ final class ProduceErrors {
             case UNSUPPORTED_COMPRESSION -> Errors.UNSUPPORTED_COMPRESSION_TYPE;
             case RECORD_TOO_LARGE -> Errors.MESSAGE_TOO_LARGE;
             case PRODUCER_FENCED -> Errors.INVALID_PRODUCER_EPOCH;
+            case INVALID_TRANSACTION_STATE, TRANSACTION_ABORTABLE, UNKNOWN_TRANSACTIONAL_ID ->
+                Errors.forCode((short) refused.code().kafkaCode());
             case OUT_OF_ORDER_SEQUENCE -> Errors.OUT_OF_ORDER_SEQUENCE_NUMBER;
             case UNKNOWN_PRODUCER -> unknownProducer(refused);
             default -> Errors.UNKNOWN_SERVER_ERROR;

@@ -1,5 +1,6 @@
 package io.flotilla.broker.kafka.data;
 
+import io.flotilla.broker.kafka.Denial;
 import io.flotilla.broker.kafka.Handler;
 import io.flotilla.broker.kafka.ProduceOrder.Ticket;
 import io.flotilla.broker.kafka.RequestContext;
@@ -8,11 +9,13 @@ import io.flotilla.broker.kafka.SequenceOrder;
 import io.flotilla.broker.metrics.ClientMetrics;
 import io.flotilla.broker.produce.ProduceService;
 import io.flotilla.broker.produce.ProduceService.Mode;
+import io.flotilla.broker.produce.TransactionVerifier;
 import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.access.Operation;
 import io.flotilla.metadata.access.QuotaKey;
+import io.flotilla.metadata.access.Resource;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.NotLeader;
@@ -56,6 +59,9 @@ public final class ProduceHandler implements Handler<ProduceRequestData> {
      */
     private static final int VERSION_THAT_OVERTAKES = 9;
 
+    /** From this version on a batch adds its partition to its transaction (KIP-890). */
+    private static final int VERSION_THAT_ADDS_PARTITIONS = 12;
+
     private final ClusterMetadata metadata;
     private final ProduceService service;
     private final ClientMetrics metrics;
@@ -73,7 +79,15 @@ public final class ProduceHandler implements Handler<ProduceRequestData> {
         ProduceResponseData response = new ProduceResponseData()
                 .setThrottleTimeMs(context.charge(QuotaKey.PRODUCER_BYTE_RATE, bytesOf(request)));
         Call call = new Call(
-                context, request.acks(), image, new ProduceErrors(image.featureLevel()), new ArrayList<>(), response);
+                context,
+                request.acks(),
+                Optional.ofNullable(request.transactionalId())
+                        .map(id ->
+                                new TransactionVerifier.Sender(id, context.version() >= VERSION_THAT_ADDS_PARTITIONS)),
+                image,
+                new ProduceErrors(image.featureLevel()),
+                new ArrayList<>(),
+                response);
         List<CompletableFuture<?>> appends = new ArrayList<>();
         for (TopicProduceData topic : request.topicData()) {
             TopicProduceResponse topicResponse =
@@ -98,6 +112,7 @@ public final class ProduceHandler implements Handler<ProduceRequestData> {
     private record Call(
             RequestContext context,
             short acks,
+            Optional<TransactionVerifier.Sender> sender,
             MetadataImage image,
             ProduceErrors errors,
             List<Ticket> tickets,
@@ -146,6 +161,7 @@ public final class ProduceHandler implements Handler<ProduceRequestData> {
 
     /** Makes the checks that need no leader, in Kafka's order, and returns the batch. */
     private static ByteBuffer check(Call call, PartitionName name, TopicProduceData topic, ByteBuffer records) {
+        authorizeTransaction(call, records);
         call.context().authorizer().requireOnTopic(Operation.WRITE, name.topic(), topic.topicId());
         var unused = name.assignmentIn(name.topicIn(call.image()));
         ByteBuffer batch = ProducedBatch.in(records);
@@ -153,6 +169,18 @@ public final class ProduceHandler implements Handler<ProduceRequestData> {
             throw new Refused(ErrorCode.INVALID_REQUEST, "acks is " + call.acks() + "; use 0, 1 or all");
         }
         return batch;
+    }
+
+    private static void authorizeTransaction(Call call, ByteBuffer records) {
+        if (ProducedBatch.isTransactional(records)) {
+            String id = call.sender()
+                    .orElseThrow(() -> new Denial(
+                                    Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED,
+                                    "the batch is transactional; name its transactional id in the request")
+                            .asFailure())
+                    .transactionalId();
+            call.context().authorizer().require(Operation.WRITE, Resource.transactionalId(id));
+        }
     }
 
     private CompletableFuture<AppendResult> append(
@@ -171,11 +199,12 @@ public final class ProduceHandler implements Handler<ProduceRequestData> {
             Mode mode = sequence.isPresent() && sequence.get().isOldest(mayHaveOvertaken)
                     ? Mode.KAFKA_ANY_SEQUENCE
                     : Mode.KAFKA;
-            return service.append(name, leading, batch, ticket.chain(), mode).whenComplete((stored, failure) -> {
-                if (failure != null) {
-                    ticket.failed(failure);
-                }
-            });
+            return service.append(name, leading, batch, ticket.chain(), mode, call.sender())
+                    .whenComplete((stored, failure) -> {
+                        if (failure != null) {
+                            ticket.failed(failure);
+                        }
+                    });
         } catch (LogException refused) {
             ticket.failed(refused);
             throw refused;

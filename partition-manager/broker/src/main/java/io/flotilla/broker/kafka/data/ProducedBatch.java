@@ -42,6 +42,15 @@ final class ProducedBatch {
         return records.slice(0, size);
     }
 
+    /** Returns whether the records begin with a transactional batch. */
+    static boolean isTransactional(ByteBuffer records) {
+        try {
+            return RecordBatch.at(records, 0).isTransactional();
+        } catch (Refused malformed) {
+            return false;
+        }
+    }
+
     private static int sizeAt(ByteBuffer records, int position) {
         int available = records.limit() - position;
         if (available < LENGTH_END) {

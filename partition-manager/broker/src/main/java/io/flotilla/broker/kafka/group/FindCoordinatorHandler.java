@@ -8,6 +8,8 @@ import io.flotilla.broker.kafka.RequestContext;
 import io.flotilla.broker.kafka.Response;
 import io.flotilla.broker.kafka.data.KafkaNodes;
 import io.flotilla.broker.metadata.BrokerMetadata;
+import io.flotilla.broker.transaction.TransactionCoordinator;
+import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.access.Operation;
 import io.flotilla.metadata.access.Resource;
 import io.flotilla.thirdparty.kafka.common.message.FindCoordinatorRequestData;
@@ -17,7 +19,7 @@ import io.flotilla.thirdparty.kafka.common.protocol.Errors;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Handles FindCoordinator. The coordinator of every group is the leader of the metadata group. */
+/** Handles FindCoordinator. The coordinator of every group and transaction is the leader of the metadata group. */
 public final class FindCoordinatorHandler implements Handler<FindCoordinatorRequestData> {
     private static final byte GROUP = 0;
     private static final byte TRANSACTION = 1;
@@ -66,9 +68,14 @@ public final class FindCoordinatorHandler implements Handler<FindCoordinatorRequ
     }
 
     private Coordinator coordinator(byte keyType, ListenerName listener) {
-        if (keyType != GROUP) { // no transactions; all clients treat this error as fatal
+        int level = metadata.image().featureLevel();
+        if (keyType == TRANSACTION && level < FeatureLevels.FIFTH) { // all clients treat this error as fatal
+            return noCoordinator(Errors.INVALID_REQUEST).setErrorMessage(TransactionCoordinator.needsUpgrade(level));
+        }
+        if (keyType != GROUP && keyType != TRANSACTION) {
             return noCoordinator(Errors.INVALID_REQUEST)
-                    .setErrorMessage("only consumer groups have a coordinator, and key type " + keyType + " has none");
+                    .setErrorMessage("only consumer groups and transactions have a coordinator, and key type " + keyType
+                            + " has none");
         }
         Optional<KafkaNodes.Node> leader =
                 metadata.quorum().leader().flatMap(id -> KafkaNodes.node(metadata.image(), id, listener));

@@ -77,6 +77,7 @@ final class PipelineInitializer {
     /** Serves the requests of {@code channel} with {@code handlers}. */
     void serve(Channel channel, Handlers handlers) {
         ReadingClock reading = new ReadingClock(channel.eventLoop().ticker()::nanoTime);
+        long connectedNanos = System.nanoTime();
         ProduceOrder order = new ProduceOrder(reading::elapsedNanos);
         FrameDecoder decoder = new FrameDecoder(budget, overdraft, limits.requestBytesMax(), reading);
         channel.pipeline()
@@ -85,7 +86,9 @@ final class PipelineInitializer {
         String host = Connection.hostOf(channel);
         if (security.isEmpty()) {
             Dispatcher dispatcher = request -> handlers.handle(
-                    request, new RequestContext(request.clientId(), host, request.version(), order, policy.listener()));
+                    request,
+                    new RequestContext(
+                            request.clientId(), host, request.version(), order, policy.listener(), connectedNanos));
             channel.pipeline().addLast(decoder, connection(channel, decoder, dispatcher, ConnectionThrottle.UNLIMITED));
             return;
         }
@@ -103,7 +106,8 @@ final class PipelineInitializer {
                             RequestAuthorizer.of(client.requester(principal, request.clientId()), checks.authorizer()),
                             throttle,
                             order,
-                            policy.listener()));
+                            policy.listener(),
+                            connectedNanos));
             Dispatcher dispatcher = login.isEmpty()
                     ? served
                     : new ExpiringSession(login.get(), served, why -> log.refused(host, why), System::nanoTime);

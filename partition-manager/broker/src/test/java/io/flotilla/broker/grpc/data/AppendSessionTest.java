@@ -29,6 +29,7 @@ import io.flotilla.protocol.v1.GoAwayReason;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -53,7 +54,12 @@ class AppendSessionTest {
                 call,
                 OpenAuthorizer.ofAnybody(),
                 new BatchAppender(
-                        new ProduceService(replicas, lookup, Optional::empty, Clock.systemUTC()),
+                        new ProduceService(
+                                replicas,
+                                lookup,
+                                Optional::empty,
+                                Clock.systemUTC(),
+                                command -> new CompletableFuture<>()),
                         budget,
                         new Payloads(Clock.systemUTC()),
                         metrics.clients()),

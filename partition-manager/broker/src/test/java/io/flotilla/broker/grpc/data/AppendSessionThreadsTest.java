@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.LongStream;
@@ -98,7 +99,11 @@ class AppendSessionThreadsTest {
             ExecutorService pool) {
         ByteBudget budget = new ByteBudget(BUDGET_BYTES);
         ProduceService service = new ProduceService(
-                replicas, new ReplicaLookup(replicas, replicas::find), Optional::empty, Clock.systemUTC());
+                replicas,
+                new ReplicaLookup(replicas, replicas::find),
+                Optional::empty,
+                Clock.systemUTC(),
+                command -> new CompletableFuture<>());
         AppendSession session = new AppendSession(
                 call,
                 OpenAuthorizer.ofAnybody(),

@@ -207,7 +207,8 @@ public final class FakeReplicas implements ClusterMetadata {
 
         @Override
         public LocatedBatches locate(long offset, int maxBytes) {
-            return new LocatedBatches(LogSlice.of(new BatchSlice(stored, highWatermark)), highWatermark, 0);
+            return new LocatedBatches(
+                    LogSlice.of(new BatchSlice(stored, highWatermark)), highWatermark, 0, highWatermark, List.of());
         }
 
         @Override

@@ -27,6 +27,7 @@ import io.flotilla.protocol.v1.ReadStreamResponse;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.stream.IntStream;
@@ -173,7 +174,8 @@ class StreamBoundsTest {
 
     private BatchAppender intake(ByteBudget budget) {
         return new BatchAppender(
-                new ProduceService(replicas, lookup, Optional::empty, Clock.systemUTC()),
+                new ProduceService(
+                        replicas, lookup, Optional::empty, Clock.systemUTC(), command -> new CompletableFuture<>()),
                 budget,
                 new Payloads(Clock.systemUTC()),
                 metrics.clients());

@@ -36,7 +36,8 @@ class ErrorVersionsTest {
 
             ErrorVersions.downgrade(rule.api(), version, response);
 
-            assertThat(response.toString().matches(".*errorCode=" + rule.older().code() + "\\b.*"))
+            assertThat(response.toString()
+                            .matches(".*[eE]rrorCode=" + rule.older().code() + "\\b.*"))
                     .as("version %d: %s", version, response)
                     .isEqualTo(version < rule.since());
         }
@@ -65,7 +66,7 @@ class ErrorVersionsTest {
     /** Adds one element to each list of messages, and sets every error code. */
     private static void fill(Object message, Errors error) throws ReflectiveOperationException {
         for (Method method : message.getClass().getDeclaredMethods()) {
-            if (method.getName().equals("setErrorCode")) {
+            if (method.getName().matches("set(Partition)?ErrorCode")) {
                 method.invoke(message, error.code());
             } else if (method.getParameterCount() == 0 && Collection.class.isAssignableFrom(method.getReturnType())) {
                 Type list = method.getReturnType() == List.class

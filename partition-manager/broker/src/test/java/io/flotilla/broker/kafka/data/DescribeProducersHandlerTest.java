@@ -21,6 +21,7 @@ import java.time.Clock;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class DescribeProducersHandlerTest {
@@ -61,7 +62,11 @@ class DescribeProducersHandlerTest {
                         ? Collections.nCopies(PRODUCERS, producer)
                         : method.invoke(replicas.of("a"), arguments));
         var service = new ProduceService(
-                replicas, new ReplicaLookup(replicas, id -> Optional.of(crowded)), Optional::empty, Clock.systemUTC());
+                replicas,
+                new ReplicaLookup(replicas, id -> Optional.of(crowded)),
+                Optional::empty,
+                Clock.systemUTC(),
+                command -> new CompletableFuture<>());
         var request = new DescribeProducersRequestData()
                 .setTopics(List.of(new TopicRequest().setName(topic).setPartitionIndexes(partitions)));
         var context = new RequestContext(

@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -221,7 +222,11 @@ class PipelinedProduceTest {
 
     private EmbeddedChannel connect() {
         ProduceService service = new ProduceService(
-                replicas, new ReplicaLookup(replicas, replicas::find), () -> diskRefusal, Clock.systemUTC());
+                replicas,
+                new ReplicaLookup(replicas, replicas::find),
+                () -> diskRefusal,
+                Clock.systemUTC(),
+                command -> new CompletableFuture<>());
         Handlers handlers = new Handlers(metrics.clients())
                 .with(Api.PRODUCE, ProduceRequestData.class, new ProduceHandler(replicas, service, metrics.clients()));
         EmbeddedChannel channel = new EmbeddedChannel();

@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -35,8 +36,13 @@ final class GroupOffsets {
 
     private GroupOffsets() {}
 
+    /** @param unstable the partitions whose offsets the caller must wait for, because a transaction may change them */
     static OffsetFetchResponseGroup of(
-            GroupCoordinator coordinator, Groups all, OffsetFetchRequestGroup asked, RequestAuthorizer authorizer) {
+            GroupCoordinator coordinator,
+            Groups all,
+            Set<PartitionId> unstable,
+            OffsetFetchRequestGroup asked,
+            RequestAuthorizer authorizer) {
         MetadataImage image = coordinator.image();
         Optional<GroupEntry> entry = all.group(asked.groupId());
         Errors refusal = authorizer
@@ -54,11 +60,11 @@ final class GroupOffsets {
                 .setGroupId(asked.groupId())
                 .setTopics(
                         topics == null
-                                ? everything(image, offsets).stream()
+                                ? everything(image, offsets, unstable).stream()
                                         .filter(topic -> authorizer.mayDescribeTopic(topic.name()))
                                         .toList()
                                 : topics.stream()
-                                        .map(topic -> told(image, offsets, topic, authorizer))
+                                        .map(topic -> told(image, offsets, unstable, topic, authorizer))
                                         .toList());
     }
 
@@ -86,20 +92,24 @@ final class GroupOffsets {
     }
 
     private static List<OffsetFetchResponseTopics> everything(
-            MetadataImage image, Map<PartitionId, CommittedOffset> offsets) {
+            MetadataImage image, Map<PartitionId, CommittedOffset> offsets, Set<PartitionId> unstable) {
         Map<UUID, OffsetFetchResponseTopics> topics = new LinkedHashMap<>();
         offsets.forEach((partition, offset) -> image.topic(partition.topicId())
                 .ifPresent(topic -> topics.computeIfAbsent(topic.id(), id -> new OffsetFetchResponseTopics()
                                 .setName(topic.name())
                                 .setTopicId(RequestedPartition.idOf(topic)))
                         .partitions()
-                        .add(told(partition.partition(), offset))));
+                        .add(
+                                unstable.contains(partition)
+                                        ? unstable(partition.partition())
+                                        : told(partition.partition(), offset))));
         return List.copyOf(topics.values());
     }
 
     private static OffsetFetchResponseTopics told(
             MetadataImage image,
             Map<PartitionId, CommittedOffset> offsets,
+            Set<PartitionId> unstable,
             OffsetFetchRequestTopics asked,
             RequestAuthorizer authorizer) {
         Uuid id = asked.topicId();
@@ -118,17 +128,22 @@ final class GroupOffsets {
                                 return told(partition, null)
                                         .setErrorCode(denial.get().code());
                             }
-                            OffsetFetchResponsePartitions result = told(
-                                    partition,
-                                    topic.filter(known ->
-                                                    known.partition(partition).isPresent())
-                                            .map(known -> offsets.get(known.partitionId(partition)))
-                                            .orElse(null));
+                            Optional<PartitionId> existing = topic.filter(
+                                            known -> known.partition(partition).isPresent())
+                                    .map(known -> known.partitionId(partition));
+                            OffsetFetchResponsePartitions result = existing.filter(unstable::contains)
+                                            .isPresent()
+                                    ? unstable(partition)
+                                    : told(partition, existing.map(offsets::get).orElse(null));
                             return byId && topic.isEmpty()
                                     ? result.setErrorCode(Errors.UNKNOWN_TOPIC_ID.code())
                                     : result;
                         })
                         .toList());
+    }
+
+    private static OffsetFetchResponsePartitions unstable(int partition) {
+        return told(partition, null).setErrorCode(Errors.UNSTABLE_OFFSET_COMMIT.code());
     }
 
     private static OffsetFetchResponsePartitions told(int partition, @Nullable CommittedOffset offset) {

@@ -54,6 +54,35 @@ public final class OffsetCommitHandler implements Handler<OffsetCommitRequestDat
         this.members = members;
     }
 
+    /** Where the offsets of a request go. */
+    public interface Target {
+        CompletableFuture<CommitResult> commit(GroupCoordinator coordinator, GroupCommand.Commit commit);
+
+        Errors errorOf(Throwable failure);
+
+        /** Returns whether a sender that names no member may commit although the group has members. */
+        boolean acceptsOutsiders();
+    }
+
+    private enum Committed implements Target {
+        INSTANCE;
+
+        @Override
+        public CompletableFuture<CommitResult> commit(GroupCoordinator coordinator, GroupCommand.Commit commit) {
+            return coordinator.commit(commit);
+        }
+
+        @Override
+        public Errors errorOf(Throwable failure) {
+            return GroupErrors.of(failure);
+        }
+
+        @Override
+        public boolean acceptsOutsiders() {
+            return false;
+        }
+    }
+
     /** An offset to commit, with its entry in the response. */
     private record PendingOffset(GroupCommand.Position position, OffsetCommitResponsePartition result) {
         void refuse(Errors error) {
@@ -63,6 +92,13 @@ public final class OffsetCommitHandler implements Handler<OffsetCommitRequestDat
 
     @Override
     public CompletableFuture<Response> handle(OffsetCommitRequestData request, RequestContext context) {
+        return handle(request, context.version(), context.authorizer(), Committed.INSTANCE)
+                .thenApply(Response::of);
+    }
+
+    /** Validates the offsets and the member of a request of this version, and gives what is valid to the target. */
+    public CompletableFuture<OffsetCommitResponseData> handle(
+            OffsetCommitRequestData request, short version, RequestAuthorizer authorizer, Target target) {
         OffsetCommitResponseData response = new OffsetCommitResponseData();
         for (OffsetCommitRequestTopic topic : request.topics()) {
             response.topics()
@@ -75,17 +111,14 @@ public final class OffsetCommitHandler implements Handler<OffsetCommitRequestDat
                                     .toList()));
         }
         return groups.call(coordinator -> commit(
-                        coordinator,
-                        request,
-                        context.version(),
-                        existing(coordinator, request, response, context.authorizer())))
+                        coordinator, request, version, existing(coordinator, request, response, authorizer), target))
                 .handle((done, failure) -> {
                     if (failure != null) { // some may be committed, but a retry is harmless
-                        short error = GroupErrors.of(failure).code();
+                        short error = target.errorOf(failure).code();
                         response.topics().forEach(topic -> topic.partitions()
                                 .forEach(partition -> partition.setErrorCode(error)));
                     }
-                    return Response.of(response);
+                    return response;
                 });
     }
 
@@ -161,7 +194,11 @@ public final class OffsetCommitHandler implements Handler<OffsetCommitRequestDat
     }
 
     private CompletableFuture<Void> commit(
-            GroupCoordinator coordinator, OffsetCommitRequestData request, short version, List<PendingOffset> offsets) {
+            GroupCoordinator coordinator,
+            OffsetCommitRequestData request,
+            short version,
+            List<PendingOffset> offsets,
+            Target target) {
         String group = request.groupId();
         int epoch = request.generationIdOrMemberEpoch();
         Optional<GroupMember> serverAssigned = coordinator
@@ -172,8 +209,12 @@ public final class OffsetCommitHandler implements Handler<OffsetCommitRequestDat
         Errors outdated = serverAssigned.map(GroupErrors::ofOutdatedEpoch).orElse(Errors.ILLEGAL_GENERATION);
         Errors refusal = outdated == Errors.STALE_MEMBER_EPOCH && version < EPOCHS
                 ? Errors.UNSUPPORTED_VERSION
-                : members.validateCommit(
-                        coordinator, group, MemberIdentifier.of(request.memberId(), request.groupInstanceId(), epoch));
+                : target.acceptsOutsiders() && epoch < 0 && request.memberId().isEmpty()
+                        ? Errors.NONE
+                        : members.validateCommit(
+                                coordinator,
+                                group,
+                                MemberIdentifier.of(request.memberId(), request.groupInstanceId(), epoch));
         List<PendingOffset> valid = new ArrayList<>();
         for (PendingOffset offset : offsets) {
             Errors error = refusal == Errors.NONE ? validate(coordinator, offset.position()) : refusal;
@@ -187,12 +228,15 @@ public final class OffsetCommitHandler implements Handler<OffsetCommitRequestDat
                 : Optional.of(new GroupCommand.Committer(request.memberId(), epoch));
         Optional<GroupCommand.KafkaCommit> rules = rulesOf(coordinator, request);
         return CompletableFuture.allOf(parts(valid).stream()
-                .map(part -> coordinator
-                        .commit(new GroupCommand.Commit(
-                                group,
-                                committer,
-                                part.stream().map(PendingOffset::position).toList(),
-                                rules))
+                .map(part -> target.commit(
+                                coordinator,
+                                new GroupCommand.Commit(
+                                        group,
+                                        committer,
+                                        part.stream()
+                                                .map(PendingOffset::position)
+                                                .toList(),
+                                        rules))
                         .thenAccept(result -> take(result, part, outdated)))
                 .toArray(CompletableFuture[]::new));
     }

@@ -16,6 +16,7 @@ import io.flotilla.thirdparty.kafka.common.message.OffsetFetchResponseData.Offse
 import io.flotilla.thirdparty.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseTopic;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -37,8 +38,15 @@ public final class OffsetFetchHandler implements Handler<OffsetFetchRequestData>
     public CompletableFuture<Response> handle(OffsetFetchRequestData request, RequestContext context) {
         List<OffsetFetchRequestGroup> asked = context.version() < MANY ? List.of(only(request)) : request.groups();
         RequestAuthorizer authorizer = context.authorizer();
-        return groups.call(coordinator -> coordinator.read().thenApply(all -> asked.stream()
-                        .map(group -> GroupOffsets.of(coordinator, all, group, authorizer))
+        return groups.call(coordinator -> coordinator.readStable().thenApply(all -> asked.stream()
+                        .map(group -> GroupOffsets.of(
+                                coordinator,
+                                all.groups(),
+                                request.requireStable()
+                                        ? all.transactions().unstableOffsetsOf(group.groupId())
+                                        : Set.of(),
+                                group,
+                                authorizer))
                         .toList()))
                 .exceptionally(failure -> asked.stream()
                         .map(group -> new OffsetFetchResponseGroup()

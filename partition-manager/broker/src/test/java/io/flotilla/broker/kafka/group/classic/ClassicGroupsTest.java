@@ -13,6 +13,7 @@ import io.flotilla.metadata.Outcome;
 import io.flotilla.metadata.group.GroupLimits;
 import io.flotilla.metadata.group.Groups;
 import io.flotilla.metadata.group.OpaqueBytes;
+import io.flotilla.metadata.transaction.Transactions;
 import io.flotilla.raftlog.raft.Leadership;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
 import java.time.Duration;
@@ -34,6 +35,11 @@ class ClassicGroupsTest {
         @Override
         public MetadataImage image() {
             return image;
+        }
+
+        @Override
+        public Transactions transactions() {
+            return Transactions.NONE;
         }
 
         @Override

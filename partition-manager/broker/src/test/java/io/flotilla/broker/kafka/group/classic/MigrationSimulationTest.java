@@ -21,6 +21,7 @@ import io.flotilla.metadata.core.Applied;
 import io.flotilla.metadata.core.Transition;
 import io.flotilla.metadata.group.GroupEntry;
 import io.flotilla.metadata.group.Groups;
+import io.flotilla.metadata.transaction.Transactions;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.raftlog.partition.PartitionId;
@@ -105,6 +106,11 @@ class MigrationSimulationTest {
         @Override
         public MetadataImage image() {
             return image;
+        }
+
+        @Override
+        public Transactions transactions() {
+            return Transactions.NONE;
         }
 
         @Override

@@ -15,6 +15,7 @@ import io.flotilla.metadata.core.Applied;
 import io.flotilla.metadata.core.Transition;
 import io.flotilla.metadata.group.Groups;
 import io.flotilla.metadata.group.MemberInfo;
+import io.flotilla.metadata.transaction.Transactions;
 import io.flotilla.raftlog.raft.Leadership;
 import java.time.Duration;
 import java.util.Optional;
@@ -37,6 +38,11 @@ class ConsumerGroupMembersTest {
         @Override
         public MetadataImage image() {
             return image;
+        }
+
+        @Override
+        public Transactions transactions() {
+            return Transactions.NONE;
         }
 
         @Override

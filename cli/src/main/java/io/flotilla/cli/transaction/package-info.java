@@ -1,0 +1,5 @@
+/** The {@code flotilla transaction} commands. */
+@NullMarked
+package io.flotilla.cli.transaction;
+
+import org.jspecify.annotations.NullMarked;

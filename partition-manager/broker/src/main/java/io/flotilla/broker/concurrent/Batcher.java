@@ -1,0 +1,130 @@
+package io.flotilla.broker.concurrent;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.protocol.error.Refused;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
+
+/**
+ * Combines requests into calls: while one call is in flight, new requests accumulate for the next one. Calls begin in the order of
+ * their requests. A slow call holds the next one back only briefly, so one request that hangs does not delay later ones.
+ *
+ * <p>Threading: every method may be called by any thread. Calls begin, and results are delivered, on the executor.
+ *
+ * @param <Q> a request
+ * @param <R> its result
+ */
+public final class Batcher<Q, R> {
+    /** A call has about this many bytes at most, or one larger request. */
+    static final int CALL_BYTES = 512 << 10;
+
+    /** The bytes of all requests that have no result yet. */
+    static final int PENDING_BYTES_MAX = 32 << 20;
+
+    private static final Duration HOLD_MAX = Duration.ofMillis(20);
+
+    private final Function<List<Q>, CompletableFuture<List<R>>> call;
+    private final ToIntFunction<Q> bytesOf;
+    private final Executor executor;
+
+    @GuardedBy("this")
+    private final Queue<Pending<Q, R>> queue = new ArrayDeque<>();
+
+    @GuardedBy("this")
+    private long pendingBytes;
+
+    @GuardedBy("this")
+    private boolean busy;
+
+    private record Pending<Q, R>(Q request, int bytes, CompletableFuture<R> result) {}
+
+    /**
+     * @param call returns one result for each request, in their order
+     * @param bytesOf returns an upper bound of a request's size, 1 or more
+     */
+    public Batcher(Function<List<Q>, CompletableFuture<List<R>>> call, ToIntFunction<Q> bytesOf, Executor executor) {
+        this.call = call;
+        this.bytesOf = bytesOf;
+        this.executor = executor;
+    }
+
+    /** Fails as the call does, or with OVERLOADED if too many requests are pending. */
+    public CompletableFuture<R> submit(Q request) {
+        Pending<Q, R> pending = new Pending<>(request, bytesOf.applyAsInt(request), new CompletableFuture<>());
+        synchronized (this) {
+            if (pendingBytes >= PENDING_BYTES_MAX) {
+                return CompletableFuture.failedFuture(new Refused(
+                        ErrorCode.OVERLOADED,
+                        "requests of " + pendingBytes + " bytes are waiting, and the limit is " + PENDING_BYTES_MAX
+                                + "; retry after a pause"));
+            }
+            pendingBytes += pending.bytes();
+            queue.add(pending);
+            if (busy) {
+                return pending.result();
+            }
+            busy = true;
+        }
+        execute(this::callNext);
+        return pending.result();
+    }
+
+    private void callNext() {
+        List<Pending<Q, R>> batch = take();
+        if (batch.isEmpty()) {
+            return;
+        }
+        CompletableFuture<List<R>> results = CompletableFuture.completedFuture(
+                        batch.stream().map(Pending::request).toList())
+                .thenCompose(call);
+        var unused = results.handle((done, failure) -> true)
+                .completeOnTimeout(true, HOLD_MAX.toMillis(), TimeUnit.MILLISECONDS)
+                .thenRun(() -> execute(this::callNext));
+        var unusedToo = results.whenComplete((done, failure) -> execute(() -> complete(batch, results)));
+    }
+
+    private synchronized List<Pending<Q, R>> take() {
+        List<Pending<Q, R>> batch = new ArrayList<>();
+        long bytes = 0;
+        for (Pending<Q, R> next = queue.peek();
+                next != null && (batch.isEmpty() || bytes + next.bytes() <= CALL_BYTES);
+                next = queue.peek()) {
+            bytes += next.bytes();
+            batch.add(queue.remove());
+        }
+        busy = !batch.isEmpty();
+        return batch;
+    }
+
+    private void complete(List<Pending<Q, R>> batch, CompletableFuture<List<R>> results) {
+        synchronized (this) {
+            batch.forEach(pending -> pendingBytes -= pending.bytes());
+        }
+        for (int i = 0; i < batch.size(); i++) {
+            CompletableFuture<R> result = batch.get(i).result();
+            try {
+                result.complete(results.join().get(i));
+            } catch (RuntimeException failure) {
+                result.completeExceptionally(failure);
+            }
+        }
+    }
+
+    private void execute(Runnable task) {
+        try {
+            executor.execute(task);
+        } catch (RejectedExecutionException stopping) { // the call then fails by itself
+            task.run();
+        }
+    }
+}

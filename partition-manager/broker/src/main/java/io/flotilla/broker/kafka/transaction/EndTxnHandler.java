@@ -1,0 +1,63 @@
+package io.flotilla.broker.kafka.transaction;
+
+import io.flotilla.broker.kafka.Handler;
+import io.flotilla.broker.kafka.RequestContext;
+import io.flotilla.broker.kafka.Response;
+import io.flotilla.broker.transaction.TransactionCoordinator;
+import io.flotilla.metadata.transaction.ProducerEpoch;
+import io.flotilla.metadata.transaction.TransactionResult;
+import io.flotilla.thirdparty.kafka.common.message.EndTxnRequestData;
+import io.flotilla.thirdparty.kafka.common.message.EndTxnResponseData;
+import io.flotilla.thirdparty.kafka.common.protocol.Errors;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Handles EndTxn. The response does not wait for the markers. */
+final class EndTxnHandler implements Handler<EndTxnRequestData> {
+    private static final int VERSION_THAT_BUMPS_EPOCHS = 5;
+
+    private final TransactionCoordinator coordinator;
+    private final EndTxnOrder order;
+
+    EndTxnHandler(TransactionCoordinator coordinator, EndTxnOrder order) {
+        this.coordinator = coordinator;
+        this.order = order;
+    }
+
+    @Override
+    public CompletableFuture<Response> handle(EndTxnRequestData request, RequestContext context) {
+        Optional<Errors> denied = TransactionErrors.ofSender(request.transactionalId(), context);
+        if (denied.isPresent()) {
+            return CompletableFuture.completedFuture(refusal(denied.get()));
+        }
+        boolean bumpsEpoch = context.version() >= VERSION_THAT_BUMPS_EPOCHS;
+        if (bumpsEpoch
+                || coordinator.transactions().get(request.transactionalId()).isEmpty()) {
+            return end(request, bumpsEpoch);
+        }
+        if (!coordinator.isCoordinator()) {
+            return CompletableFuture.completedFuture(refusal(Errors.NOT_COORDINATOR));
+        }
+        return order.end(request.transactionalId(), context.connectedNanos(), () -> end(request, false))
+                .orElseGet(() -> CompletableFuture.completedFuture(Response.CLOSE));
+    }
+
+    private CompletableFuture<Response> end(EndTxnRequestData request, boolean bumpsEpoch) {
+        return coordinator
+                .endTransaction(
+                        request.transactionalId(),
+                        new ProducerEpoch(request.producerId(), request.producerEpoch()),
+                        request.committed(),
+                        bumpsEpoch)
+                .thenApply(TransactionResult::orThrow)
+                .handle((result, failure) -> failure == null
+                        ? Response.of(new EndTxnResponseData()
+                                .setProducerId(result.producer().producerId())
+                                .setProducerEpoch(result.producer().epoch()))
+                        : refusal(TransactionErrors.of(failure)));
+    }
+
+    private static Response refusal(Errors error) {
+        return Response.of(new EndTxnResponseData().setErrorCode(error.code()));
+    }
+}

@@ -1,0 +1,69 @@
+package io.flotilla.broker.kafka.transaction;
+
+import io.flotilla.broker.kafka.Handlers;
+import io.flotilla.broker.kafka.codec.Api;
+import io.flotilla.broker.kafka.group.offsets.OffsetCommitHandler;
+import io.flotilla.broker.metadata.BrokerMetadata;
+import io.flotilla.broker.service.DataServices;
+import io.flotilla.broker.transaction.TransactionCoordinator;
+import io.flotilla.broker.transaction.TransactionRouter;
+import io.flotilla.broker.transaction.TransactionSettings;
+import io.flotilla.metadata.FeatureLevels;
+import io.flotilla.thirdparty.kafka.common.message.AddOffsetsToTxnRequestData;
+import io.flotilla.thirdparty.kafka.common.message.AddPartitionsToTxnRequestData;
+import io.flotilla.thirdparty.kafka.common.message.DescribeTransactionsRequestData;
+import io.flotilla.thirdparty.kafka.common.message.EndTxnRequestData;
+import io.flotilla.thirdparty.kafka.common.message.InitProducerIdRequestData;
+import io.flotilla.thirdparty.kafka.common.message.ListTransactionsRequestData;
+import io.flotilla.thirdparty.kafka.common.message.TxnOffsetCommitRequestData;
+import io.flotilla.thirdparty.kafka.common.message.WriteTxnMarkersRequestData;
+import java.util.Optional;
+
+/** Registers the handlers of this package. */
+public final class TransactionHandlers {
+    private TransactionHandlers() {}
+
+    public static void add(
+            Handlers handlers,
+            TransactionSettings settings,
+            BrokerMetadata metadata,
+            DataServices services,
+            TransactionRouter router,
+            OffsetCommitHandler commits) {
+        TransactionCoordinator coordinator = router.local();
+        EndTxnOrder order = new EndTxnOrder(coordinator::term, System::nanoTime);
+        handlers.with(
+                        Api.INIT_PRODUCER_ID,
+                        InitProducerIdRequestData.class,
+                        new InitProducerIdHandler(services.producerIds(), coordinator))
+                .with(
+                        Api.ADD_PARTITIONS_TO_TXN,
+                        AddPartitionsToTxnRequestData.class,
+                        new AddPartitionsToTxnHandler(coordinator, order))
+                .with(
+                        Api.ADD_OFFSETS_TO_TXN,
+                        AddOffsetsToTxnRequestData.class,
+                        new AddOffsetsToTxnHandler(coordinator, order))
+                .with(
+                        Api.TXN_OFFSET_COMMIT,
+                        TxnOffsetCommitRequestData.class,
+                        new TxnOffsetCommitHandler(coordinator, commits))
+                .with(Api.END_TXN, EndTxnRequestData.class, new EndTxnHandler(coordinator, order))
+                .with(
+                        Api.DESCRIBE_TRANSACTIONS,
+                        DescribeTransactionsRequestData.class,
+                        new DescribeTransactionsHandler(coordinator))
+                .with(
+                        Api.LIST_TRANSACTIONS,
+                        ListTransactionsRequestData.class,
+                        new ListTransactionsHandler(coordinator, metadata))
+                .with(
+                        Api.WRITE_TXN_MARKERS,
+                        WriteTxnMarkersRequestData.class,
+                        new WriteTxnMarkersHandler(services.replicas(), router))
+                .advertise(() -> Optional.of(metadata.image())
+                        .filter(image -> image.featureLevel() >= FeatureLevels.FIFTH)
+                        .map(image -> new Handlers.Feature(
+                                "transaction.version", (short) settings.kafkaVersion(), image.version())));
+    }
+}

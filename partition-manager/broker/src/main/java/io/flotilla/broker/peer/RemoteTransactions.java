@@ -1,0 +1,82 @@
+package io.flotilla.broker.peer;
+
+import com.google.protobuf.UnsafeByteOperations;
+import io.flotilla.broker.internal.v1.AbortOpenTransactionRequest;
+import io.flotilla.broker.internal.v1.AbortOpenTransactionResponse;
+import io.flotilla.broker.internal.v1.ProposeMetadataRequest;
+import io.flotilla.broker.internal.v1.ProposeMetadataResponse;
+import io.flotilla.broker.internal.v1.WriteMarkersRequest;
+import io.flotilla.broker.internal.v1.WriteMarkersResponse;
+import io.flotilla.broker.transaction.Marker;
+import io.flotilla.broker.transaction.TransactionPeers;
+import io.flotilla.metadata.MetadataCommand;
+import io.flotilla.metadata.MetadataImage;
+import io.flotilla.metadata.Result;
+import io.flotilla.metadata.store.CommandFormat;
+import io.flotilla.metadata.transaction.TransactionCommand;
+import io.flotilla.metadata.transaction.TransactionResult;
+import io.flotilla.raftlog.partition.PartitionId;
+import io.flotilla.raftlog.partition.rules.OpenTransaction;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** Makes the calls of transactions to other brokers, where a {@link TransactionRequestHandler} serves them. */
+public final class RemoteTransactions implements TransactionPeers {
+    /** Longer than the called broker waits for a partition or for a previous transaction. */
+    private static final Duration DEADLINE = Duration.ofSeconds(3);
+
+    private final PeerClient client;
+    private final Supplier<MetadataImage> image;
+
+    public RemoteTransactions(PeerClient client, Supplier<MetadataImage> image) {
+        this.client = client;
+        this.image = image;
+    }
+
+    @Override
+    public CompletableFuture<List<TransactionResult>> addPartitions(
+            int brokerId, List<TransactionCommand.AddPartitions> commands) {
+        ProposeMetadataRequest request = ProposeMetadataRequest.newBuilder()
+                .setClusterId(image.get().clusterId())
+                .setCommand(UnsafeByteOperations.unsafeWrap(
+                        CommandFormat.encode(new MetadataCommand.ChangeTransactions(List.copyOf(commands), 0))))
+                .build();
+        return client.<ProposeMetadataResponse>call(
+                        brokerId,
+                        image.get(),
+                        DEADLINE,
+                        (stub, observer) -> stub.addTransactionPartitions(request, observer))
+                .thenApply(response -> PeerClient.outcome(brokerId, response)
+                        .resultAs(Result.TransactionsChanged.class)
+                        .results());
+    }
+
+    @Override
+    public CompletableFuture<List<Boolean>> writeMarkers(int brokerId, List<Marker> markers) {
+        WriteMarkersRequest.Builder request =
+                WriteMarkersRequest.newBuilder().setClusterId(image.get().clusterId());
+        markers.forEach(marker -> request.addMarkers(TransactionMessages.messageOf(marker)));
+        return client.<WriteMarkersResponse>call(
+                        brokerId,
+                        image.get(),
+                        DEADLINE,
+                        (stub, observer) -> stub.writeMarkers(request.build(), observer))
+                .thenApply(WriteMarkersResponse::getWrittenList);
+    }
+
+    @Override
+    public CompletableFuture<Void> abortOpen(int brokerId, PartitionId partition, OpenTransaction open) {
+        AbortOpenTransactionRequest request = AbortOpenTransactionRequest.newBuilder()
+                .setClusterId(image.get().clusterId())
+                .setTransaction(TransactionMessages.messageOf(partition, open))
+                .build();
+        return client.<AbortOpenTransactionResponse>call(
+                        brokerId,
+                        image.get(),
+                        DEADLINE,
+                        (stub, observer) -> stub.abortOpenTransaction(request, observer))
+                .thenAccept(aborted -> {});
+    }
+}
