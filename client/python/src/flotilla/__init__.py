@@ -70,6 +70,8 @@ from flotilla.producer import Producer
 from flotilla.rebalance_listener import RebalanceListener
 from flotilla.security import Security
 from flotilla.settings import ClientSettings, ConsumerSettings, OutOfRangePolicy, ProducerSettings
+from flotilla.transaction_settings import TransactionSettings
+from flotilla.transactional_producer import Transaction, TransactionalProducer
 from flotilla.types import (
     BrokerAddress,
     ConsumerRecord,
@@ -136,6 +138,9 @@ __all__ = [
     "TopicDescription",
     "TopicPartition",
     "TopicSummary",
+    "Transaction",
+    "TransactionSettings",
+    "TransactionalProducer",
     "UnknownUser",
     "WakeupException",
 ]

@@ -18,6 +18,8 @@ from flotilla.group_settings import GroupSettings
 from flotilla.producer import Producer
 from flotilla.rebalance_listener import RebalanceListener
 from flotilla.settings import Bootstrap, ClientSettings, ConsumerSettings, ProducerSettings
+from flotilla.transaction_settings import TransactionSettings
+from flotilla.transactional_producer import TransactionalProducer
 
 
 class FlotillaClient:
@@ -49,6 +51,12 @@ class FlotillaClient:
         """The caller closes the producer. Raises LogException UNSUPPORTED_COMPRESSION if its codec is not installed."""
         used = ProducerSettings() if settings is None else settings
         return Producer(self._thread.call(lambda: self._client.producer(used)), used, self._thread)
+
+    def transactional_producer(self, settings: str | TransactionSettings) -> TransactionalProducer:
+        """Takes over a transactional id: its former producer is fenced, and that one's open transaction is aborted. `settings`
+        is the id, or TransactionSettings. The caller closes the producer."""
+        producer = self._thread.call(lambda: self._client.transactional_producer(settings))
+        return TransactionalProducer(self._thread.run(producer.__aenter__()), self._thread)
 
     def consumer(self, settings: ConsumerSettings | None = None) -> Consumer:
         """The caller closes the consumer."""

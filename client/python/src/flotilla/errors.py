@@ -57,6 +57,12 @@ class ErrorCode(Enum):
     NOT_AUTHORIZED = (61, 31, False)
     SECURITY_DISABLED = (62, 54, False)
     UNKNOWN_USER = (63, 91, False)
+    INVALID_TRANSACTION_STATE = (70, 48, False)
+    CONCURRENT_TRANSACTIONS = (71, 51, True)
+    UNKNOWN_TRANSACTIONAL_ID = (72, 49, False)
+    INVALID_TRANSACTION_TIMEOUT = (73, 50, False)
+    TRANSACTION_ABORTABLE = (74, 120, False)
+    UNSTABLE_OFFSETS = (75, 88, True)
 
     def __init__(self, number: int, kafka_code: int, retriable: bool) -> None:
         self.number = number

@@ -169,6 +169,7 @@ class ConsumerSettings:
     - `heartbeat_interval`: how often an idle broker says that it lives and how far its partitions are, in seconds; 0.1 to
       30. A broker silent for three of these is left
     - `check_crc`: whether to verify the checksum of each batch read
+    - `read_uncommitted`: whether to get the records of open and aborted transactions too
     """
 
     prefetch_bytes: int = 8 * _MIB
@@ -177,6 +178,7 @@ class ConsumerSettings:
     out_of_range: OutOfRangePolicy | str = OutOfRangePolicy.FAIL
     heartbeat_interval: float = 1.0
     check_crc: bool = True
+    read_uncommitted: bool = False
 
     def __post_init__(self) -> None:
         options.count(self, "prefetch_bytes", 64 * _KIB, 1024 * _MIB)
@@ -185,3 +187,4 @@ class ConsumerSettings:
         options.seconds(self, "heartbeat_interval", 0.1, 30)
         options.choice(self, "out_of_range", OutOfRangePolicy)
         options.flag(self, "check_crc")
+        options.flag(self, "read_uncommitted")

@@ -48,7 +48,9 @@ class BrokerStream:
         self.heard_at = self._now()
         self._reader = reader
         opening = consumer_service_pb2.ReadOpen(
-            format=consumer_service_pb2.RECORD_FORMAT_BATCHES, max_chunk_bytes=settings.chunk_bytes
+            format=consumer_service_pb2.RECORD_FORMAT_BATCHES,
+            max_chunk_bytes=settings.chunk_bytes,
+            read_uncommitted=settings.read_uncommitted,
         )
         opening.heartbeat_interval.FromMilliseconds(round(settings.heartbeat_interval * 1000))
         first = consumer_service_pb2.ReadStreamRequest(open=opening)

@@ -26,11 +26,19 @@ class CommittedOffsets:
             return {}
         return await self._ask(list(partitions))
 
+    async def stable(self, partitions: Collection[TopicPartition]) -> dict[TopicPartition, CommittedOffset]:
+        """As `of`, but waits for the transactions that have offsets of these partitions."""
+        return await self._ask(list(partitions), require_stable=True) if partitions else {}
+
     async def all(self) -> dict[TopicPartition, CommittedOffset]:
         return await self._ask([])
 
-    async def _ask(self, partitions: list[TopicPartition]) -> dict[TopicPartition, CommittedOffset]:
-        request = groups.FetchOffsetsRequest(group=self._group, partitions=map(wire.to_wire, partitions))
+    async def _ask(
+        self, partitions: list[TopicPartition], require_stable: bool = False
+    ) -> dict[TopicPartition, CommittedOffset]:
+        request = groups.FetchOffsetsRequest(
+            group=self._group, partitions=map(wire.to_wire, partitions), require_stable=require_stable
+        )
         answer = await self._calls.ask(methods.FETCH_OFFSETS, request)
         return {
             partition_told(one.partition): CommittedOffset(

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from itertools import count, islice
 
 from flotilla._admin import wire
+from flotilla._arguments import places
 from flotilla._group.assignment import Tenure
 from flotilla._group.coordinator import CoordinatorCalls
 from flotilla._transport import failure as failures
@@ -63,20 +64,13 @@ class OffsetCommitter:
         self._waiting += 1
         try:
             async with self._turn:
-                left = iter(offsets.items())
-                while part := dict(islice(left, _CALL_PARTITIONS_MAX)):
-                    await self._send(committer, part)
+                for request in commit_requests(self._group, committer, offsets):
+                    await self._send(request)
         finally:
             self._waiting -= 1
 
-    async def _send(self, committer: Committer, offsets: dict[TopicPartition, CommittedOffset]) -> None:
-        request = groups.CommitOffsetsRequest(
-            group=self._group,
-            member_id=committer.member_id,
-            member_epoch=committer.member_epoch,
-            offsets=[_offset(committer, partition, at) for partition, at in offsets.items()],
-            sequence=next(self._sequences),
-        )
+    async def _send(self, request: groups.CommitOffsetsRequest) -> None:
+        request.sequence = next(self._sequences)
         answer = await self._calls.ask(methods.COMMIT_OFFSETS, request)
         for result in answer.results:
             if result.HasField("error"):
@@ -89,10 +83,31 @@ class OffsetCommitter:
         return failures.refusal(cause.code, f"{partition}: {cause.message}", details)
 
 
-def _offset(committer: Committer, partition: TopicPartition, at: CommittedOffset) -> groups.OffsetToCommit:
+def offsets_to_commit(offsets: Mapping[TopicPartition, CommittedOffset | int]) -> dict[TopicPartition, CommittedOffset]:
+    return {
+        where: at if isinstance(at, CommittedOffset) else CommittedOffset(at)
+        for where, at in places.by_partition("offsets", offsets).items()
+    }
+
+
+def commit_requests(
+    group: str, committer: Committer | None, offsets: Mapping[TopicPartition, CommittedOffset]
+) -> Iterator[groups.CommitOffsetsRequest]:
+    """The requests that commit these offsets. Without a committer, they name no member."""
+    left = iter(offsets.items())
+    while part := list(islice(left, _CALL_PARTITIONS_MAX)):
+        yield groups.CommitOffsetsRequest(
+            group=group,
+            member_id=committer.member_id if committer else "",
+            member_epoch=committer.member_epoch if committer else 0,
+            offsets=[_offset(committer, partition, at) for partition, at in part],
+        )
+
+
+def _offset(committer: Committer | None, partition: TopicPartition, at: CommittedOffset) -> groups.OffsetToCommit:
     offset = groups.OffsetToCommit(
         partition=wire.to_wire(partition),
-        topic_id=committer.held[partition].topic_id,
+        topic_id=committer.held[partition].topic_id if committer else "",
         offset=at.offset,
         metadata=at.metadata,
     )

@@ -49,6 +49,9 @@ class Coordinator:
 
     def failed(self, broker: BrokerAddress, failure: Failure) -> bool:
         """Returns whether the failed broker named another one, which is to be asked at once."""
+        if failure.code in (ErrorCode.CONCURRENT_TRANSACTIONS, ErrorCode.UNSTABLE_OFFSETS):  # only a coordinator says so
+            self.is_at(broker)
+            return False
         other = failure.leader_other_than(broker)
         if other is not None:
             self._known = other
@@ -68,10 +71,12 @@ class CoordinatorCalls:
         self._calls = calls
         self.coordinator = coordinator
 
-    async def ask(self, method: Method[Q, R], request: Q) -> R:
-        """Raises the first LogException that no retry can change, or TIMEOUT after the request timeout."""
+    async def ask(self, method: Method[Q, R], request: Q, timeout: float | None = None) -> R:
+        """Raises the first LogException that no retry can change, or TIMEOUT after the timeout, by default the request
+        timeout."""
+        timeout = self._settings.request_timeout if timeout is None else timeout
         now = asyncio.get_running_loop().time
-        deadline = now() + self._settings.request_timeout
+        deadline = now() + timeout
         schedule = self._calls.schedule()
         last: LogException | None = None
         while (left := deadline - now()) > 0:
@@ -89,6 +94,6 @@ class CoordinatorCalls:
                 return answer
         raise Refused(
             ErrorCode.TIMEOUT,
-            f"{method.name} got no answer within {self._settings.request_timeout:g} s from the coordinator of groups"
+            f"{method.name} got no answer within {timeout:g} s from the coordinator of groups"
             + (f"; last: {last.message}" if last else ""),
         )

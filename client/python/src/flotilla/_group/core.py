@@ -13,9 +13,10 @@ from flotilla._consumer.core import ConsumerCore
 from flotilla._group.assignment import Assignment, Tenure
 from flotilla._group.commits import Commits
 from flotilla._group.committed import CommittedOffsets
-from flotilla._group.committer import Committer, OffsetCommitter
+from flotilla._group.committer import Committer, OffsetCommitter, commit_requests
 from flotilla._group.coordinator import CoordinatorCalls
 from flotilla._group.membership import Membership
+from flotilla._group.polled import Polled
 from flotilla._group.progress import Progress
 from flotilla._group.ready import ReadyRecords
 from flotilla._group.starting import StartingPartitions
@@ -80,6 +81,8 @@ class GroupCore:
         self._settling: asyncio.Task[None] | None = None
         self._taken: ConsumerRecord | None = None
         """The record that an iteration is at."""
+        self._in_doubt: dict[TopicPartition, int] = {}
+        """The partitions whose last transaction has an unknown outcome, with the offsets that it would have committed."""
         self._inside = False
         self._closed = False
 
@@ -116,6 +119,7 @@ class GroupCore:
                 self.reader.raise_wakeup()
                 self._membership.polled()
                 await self._settle()
+                await self._resolve_doubts()
                 self._commits.send_if_due(self._committer())
                 if self.ready:
                     return
@@ -229,6 +233,7 @@ class GroupCore:
         if gone:
             for partition in gone:
                 del self.held[partition]
+                self._in_doubt.pop(partition, None)
             self.ready.drop(gone)
             self._progress.forget(gone)
             self._read({})
@@ -295,6 +300,32 @@ class GroupCore:
         self.require_open()
         return await self._starting.offsets.of(partitions)
 
+    # ---- transactions
+
+    def stop_auto_commit(self) -> None:
+        self._progress.stop_auto_commit()
+
+    def polled(self, records: list[ConsumerRecord]) -> Polled:
+        """What a transaction needs to commit the records of the last poll, or to have them polled again."""
+        returned = self._returned()
+        starts = {record.partition: record.offset for record in reversed(records)}
+        ends = {record.partition: returned.get(record.partition, record.offset + 1) for record in records}
+        offsets = {partition: CommittedOffset(end) for partition, end in ends.items()}
+
+        def rewind(may_have_committed: bool) -> None:
+            for partition in () if self._closed else starts.keys() & self.held.keys():
+                self.seek(partition, AtOffset(starts[partition]))
+                if may_have_committed:
+                    self._in_doubt[partition] = ends[partition]
+
+        return Polled(records, list(commit_requests(self._settings.group, self._committer(), offsets)), rewind)
+
+    async def _resolve_doubts(self) -> None:
+        for partition, committed in (await self._starting.offsets.stable(self._in_doubt)).items():
+            if self._in_doubt.get(partition) == committed.offset:
+                self.seek(partition, AtOffset(committed.offset))
+        self._in_doubt.clear()
+
     # ---- reading
 
     def subscribe(self, topics: Collection[str], topic_pattern: str | None) -> None:
@@ -304,6 +335,7 @@ class GroupCore:
     def seek(self, partition: TopicPartition, position: Position) -> None:
         self.require_open()
         self._read_from(partition, position)
+        self._in_doubt.pop(partition, None)
         self._progress.follow_position((partition,))
 
     def _read_from(self, partition: TopicPartition, position: Position) -> None:

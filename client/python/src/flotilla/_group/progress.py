@@ -51,6 +51,10 @@ class Progress:
         """When the next commit of its own is due; None if none ever is."""
         return self._due_at if self.commits_itself else None
 
+    def stop_auto_commit(self) -> None:
+        """Turns automatic commits off, because they could undo the commit of a transaction."""
+        self._interval = 0
+
     def takes_turn(self, now: float) -> bool:
         """Whether a commit of its own is due; if so, the next one is an interval later."""
         if not self.commits_itself or now < self._due_at:

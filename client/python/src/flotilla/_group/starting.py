@@ -60,7 +60,7 @@ class StartingPartitions:
             self._question = None
             found = self._answered(question)
         if self._question is None and self._waiting:
-            answer = self._tasks.start(self.offsets.of(list(self._waiting)))
+            answer = self._tasks.start(self.offsets.stable(list(self._waiting)))
             answer.add_done_callback(lambda _: self._found())
             self._question = _Question(dict(self._waiting), answer)
         return found

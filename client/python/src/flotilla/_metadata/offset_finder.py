@@ -28,7 +28,10 @@ class FoundOffset(NamedTuple):
 class OffsetFinder:
     """Confined to its event loop."""
 
-    def __init__(self, settings: ClientSettings, calls: BrokerCalls, metadata: MetadataCache) -> None:
+    def __init__(
+        self, settings: ClientSettings, calls: BrokerCalls, metadata: MetadataCache, read_uncommitted: bool = False
+    ) -> None:
+        self._read_uncommitted = read_uncommitted
         self._settings = settings
         self._calls = calls
         self._metadata = metadata
@@ -42,7 +45,7 @@ class OffsetFinder:
         self, positions: Mapping[TopicPartition, Position], timeout: float
     ) -> dict[TopicPartition, FoundOffset]:
         """As `find`."""
-        return await _Search(self._settings, self._calls, self._metadata, positions, timeout).run()
+        return await _Search(self._settings, self._calls, self._metadata, positions, timeout, self._read_uncommitted).run()
 
 
 class _Search:
@@ -55,7 +58,9 @@ class _Search:
         metadata: MetadataCache,
         positions: Mapping[TopicPartition, Position],
         timeout: float,
+        read_uncommitted: bool,
     ) -> None:
+        self._read_uncommitted = read_uncommitted
         self._settings = settings
         self._calls = calls
         self._metadata = metadata
@@ -108,7 +113,8 @@ class _Search:
     async def _ask(self, leader: BrokerAddress, partitions: list[TopicPartition]) -> None:
         topic_ids = [topic.topic_id if (topic := self._metadata.topic(at.topic)) else "" for at in partitions]
         request = consumer_service_pb2.ListOffsetsRequest(
-            queries=[_query(at, topic_id, self._open[at]) for at, topic_id in zip(partitions, topic_ids)]
+            queries=[_query(at, topic_id, self._open[at]) for at, topic_id in zip(partitions, topic_ids)],
+            read_uncommitted=self._read_uncommitted,
         )
         timeout = max(0.001, min(self._left(), self._settings.attempt_timeout))
         try:

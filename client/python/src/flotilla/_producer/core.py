@@ -17,7 +17,7 @@ from flotilla._producer.lanes import AppendStreams
 from flotilla._producer.partitioner import Partitioner
 from flotilla._producer.pending import NOT_APPENDED, Delivery, PendingBatch, failed_send
 from flotilla._producer.sender import PartitionSender
-from flotilla._producer.surroundings import Surroundings
+from flotilla._producer.surroundings import Surroundings, TransactionSource
 from flotilla._producer.window import ProducerIdentity
 from flotilla._record.compression import Compression
 from flotilla._transport import methods
@@ -25,7 +25,7 @@ from flotilla._transport.calls import BrokerCalls
 from flotilla._transport.channels import Channels
 from flotilla._transport.failure import fault
 from flotilla._transport.tasks import Tasks
-from flotilla.errors import ErrorCode, LogException
+from flotilla.errors import ErrorCode, LogException, Refused
 from flotilla.settings import ClientSettings, ProducerSettings
 from flotilla.types import ProducerRecord, TopicPartition
 from flotilla.v1 import producer_service_pb2
@@ -51,6 +51,7 @@ class ProducerCore:
         channels: Channels,
         calls: BrokerCalls,
         metadata: MetadataCache,
+        transactions: TransactionSource | None = None,
     ) -> None:
         Compression(settings.compression).require_package()
         self.loop = asyncio.get_running_loop()
@@ -82,6 +83,7 @@ class ProducerCore:
             self._identity,
             self._settled,
             self._forget,
+            transactions,
         )
 
     def submit(self, sent: Sent) -> None:
@@ -223,12 +225,20 @@ class ProducerCore:
             self._abandon()
             await self._tasks.close()
 
+    def end_transaction(self) -> None:
+        """Fails the records that have no result yet. Later records belong to the next transaction."""
+        aborted = Refused(ErrorCode.TRANSACTION_ABORTABLE, "the record's transaction was aborted")
+        self._refuse_waiting(aborted.code, aborted.message)
+        for sender in self._senders.values():
+            sender.end_transaction(aborted)
+
+    def _refuse_waiting(self, code: ErrorCode, message: str) -> None:
+        for waiting in list(self._waiting.values()):
+            while waiting:
+                self._refuse(waiting.popleft(), failed_send(code, message, NOT_APPENDED))
+
     def _abandon(self) -> None:
-        closed = failed_send(ErrorCode.BROKER_NOT_AVAILABLE, "the producer was closed before it was sent", NOT_APPENDED)
-        for name in list(self._waiting):
-            for sent in self._waiting[name]:
-                self._refuse(sent, closed)
-            self._waiting[name].clear()
+        self._refuse_waiting(ErrorCode.BROKER_NOT_AVAILABLE, "the producer was closed before it was sent")
         for sender in self._senders.values():
             sender.abandon()
         if self._first_identity is not None:

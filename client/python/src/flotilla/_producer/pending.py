@@ -112,7 +112,7 @@ class PendingBatch:
 
     def number(self, identity: ProducerIdentity, base_sequence: int) -> None:
         """Encodes the batch; the same bytes then go out with each attempt under this identity."""
-        self.bytes = self._builder.build(identity.producer_id, identity.producer_epoch, base_sequence)
+        self.bytes = self._builder.build(identity.producer_id, identity.producer_epoch, base_sequence, identity.transactional)
 
     def acknowledge(
         self, partition: TopicPartition, base_offset: int, leader_epoch: int, duplicate: bool, log_append_time: int | None

@@ -11,7 +11,7 @@ from typing import Any
 from flotilla._producer.accumulator import Accumulator
 from flotilla._producer.lanes import Lane
 from flotilla._producer.outbox import Outbox
-from flotilla._producer.surroundings import Surroundings
+from flotilla._producer.surroundings import Surroundings, TransactionSource
 from flotilla._transport import failure as failures
 from flotilla._transport.failure import ACCESS_REFUSED, Failure, LeaderHint, fault
 from flotilla._transport.lease_clock import lease_time
@@ -81,6 +81,18 @@ class PartitionSender:
             Refused(ErrorCode.BROKER_NOT_AVAILABLE, "the producer was closed before its acknowledgement")
         )
 
+    def end_transaction(self, cause: LogException) -> None:
+        """Fails everything that is left. The next batch belongs to the next transaction, and is numbered from 0."""
+        self._outbox.fail_all(cause)
+        self._window.retire()
+        self._had_identity = False
+
+    @property
+    def _is_in_transaction(self) -> bool:
+        """If so, the sender must not be forgotten: its successor would restart the sequence, and its batches could pass for
+        duplicates."""
+        return self._had_identity and self._around.transactions is not None
+
     def _stop(self) -> None:
         self._closed = True
         self._leave_lane()
@@ -88,7 +100,7 @@ class PartitionSender:
             self._timer.cancel()
 
     def _forget_if_idle(self, now: float) -> None:
-        if not self._outbox.is_empty:
+        if not self._outbox.is_empty or self._is_in_transaction:
             self._used_at = now
         elif now - self._used_at >= _IDLE_MAX:
             self._forget()
@@ -141,9 +153,21 @@ class PartitionSender:
     # ---- identity
 
     def _request_identity(self, now: float) -> None:
-        if not self._waiting_for_identity and now >= self._paused_until:
+        if self._around.transactions is not None:
+            self._join_transaction(self._around.transactions, now)
+        elif not self._waiting_for_identity and now >= self._paused_until:
             self._waiting_for_identity = True
             self._start(self._get_identity())
+
+    def _join_transaction(self, transactions: TransactionSource, now: float) -> None:
+        """A transaction has one sequence in each partition, so it cannot go on after a gap."""
+        if self._had_identity:
+            message = "an earlier batch of the transaction was not stored; run the transaction again"
+            self._outbox.fail_all(Refused(ErrorCode.TRANSACTION_ABORTABLE, message))
+            return
+        self._had_identity = True
+        self._window.begin(transactions.identity)
+        self._outbox.fill(now, lease_time())
 
     async def _get_identity(self) -> None:
         try:
@@ -222,12 +246,15 @@ class PartitionSender:
         lane = self._lane
         if lane is None or not lane.is_open or now < self._paused_until:
             return
+        transactions = self._around.transactions
         while (entry := self._window.next_to_send()) is not None and lane.has_room_for(len(entry.batch.bytes)):
             if not self._window.awaits_answer:
                 self._owed_since = now
             lane.send(
                 producer_service_pb2.AppendBatch(
-                    correlation_id=self._window.sent(entry), record_batch=entry.batch.bytes
+                    correlation_id=self._window.sent(entry),
+                    record_batch=entry.batch.bytes,
+                    transactional_id=transactions.transactional_id if transactions else "",
                 )
             )
 
@@ -272,7 +299,7 @@ class PartitionSender:
         elif failure.code in ACCESS_REFUSED:
             self._give_up(failure.cause)
             self._leave_broker(broker, failure)
-        elif failure.code is ErrorCode.UNKNOWN_TOPIC and self._outbox.is_empty:
+        elif failure.code is ErrorCode.UNKNOWN_TOPIC and self._outbox.is_empty and not self._is_in_transaction:
             self._around.metadata.forget(self._partition.topic)
             self._forget()
         else:

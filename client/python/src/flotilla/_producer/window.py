@@ -33,6 +33,8 @@ class ProducerIdentity(NamedTuple):
 
     producer_id: int
     producer_epoch: int
+    transactional: bool = False
+    """Whether the batches are part of the transaction that the id and the epoch name."""
 
 
 class Entry(Generic[B]):

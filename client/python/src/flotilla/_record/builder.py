@@ -11,6 +11,7 @@ from flotilla._record.crc32c import crc32c
 from flotilla._record.records import RecordHeader
 
 _NULL = b"\x01"  # the varint of length -1
+_TRANSACTIONAL_BIT = 0x10
 _NO_LEADER_EPOCH = -1
 _TIMESTAMP_MAX = (1 << 63) - 1
 
@@ -81,7 +82,7 @@ class BatchBuilder:
         self._size = size_after
         return True
 
-    def build(self, producer_id: int, producer_epoch: int, base_sequence: int) -> bytes:
+    def build(self, producer_id: int, producer_epoch: int, base_sequence: int, transactional: bool = False) -> bytes:
         """Finishes the batch, with base offset 0 and leader epoch -1; nothing can be appended afterwards.
 
         May be called again with another identity, whose three numbers are all 0 or more, or all -1 for none. Records
@@ -111,7 +112,7 @@ class BatchBuilder:
                 _NO_LEADER_EPOCH,
                 MAGIC,
                 crc,
-                codec.value,
+                codec.value | (_TRANSACTIONAL_BIT if transactional else 0),
                 self._record_count - 1,
                 self._base_timestamp,
                 self._max_timestamp,

@@ -15,6 +15,7 @@ from flotilla.v1 import operation_service_pb2 as operation
 from flotilla.v1 import partition_service_pb2 as partition
 from flotilla.v1 import producer_service_pb2 as producer
 from flotilla.v1 import topic_service_pb2 as topic
+from flotilla.v1 import transaction_service_pb2 as transaction
 
 Q = TypeVar("Q", bound=Message)
 R = TypeVar("R", bound=Message)
@@ -94,3 +95,13 @@ APPEND_STREAM = Method("ProducerService", "AppendStream", producer.AppendStreamR
 READ_STREAM = Method("ConsumerService", "ReadStream", consumer.ReadStreamRequest, consumer.ReadStreamResponse)
 LIST_OFFSETS = Method("ConsumerService", "ListOffsets", consumer.ListOffsetsRequest, consumer.ListOffsetsResponse)
 GET = Method("ConsumerService", "Get", consumer.GetRequest, consumer.GetResponse)
+
+INIT_TRANSACTIONS = Method(
+    "TransactionService", "InitTransactions", transaction.InitTransactionsRequest, transaction.InitTransactionsResponse
+)
+STAGE_OFFSETS = Method(
+    "TransactionService", "StageOffsets", transaction.StageOffsetsRequest, transaction.StageOffsetsResponse
+)
+END_TRANSACTION = Method(
+    "TransactionService", "EndTransaction", transaction.EndTransactionRequest, transaction.EndTransactionResponse
+)

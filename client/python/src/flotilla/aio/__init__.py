@@ -21,5 +21,16 @@ from flotilla.aio.consumer import Consumer
 from flotilla.aio.group_admin import GroupAdmin
 from flotilla.aio.group_consumer import GroupConsumer, RebalanceListener
 from flotilla.aio.producer import Producer
+from flotilla.aio.transactional_producer import Transaction, TransactionalProducer
 
-__all__ = ["Admin", "Consumer", "FlotillaClient", "GroupAdmin", "GroupConsumer", "Producer", "RebalanceListener"]
+__all__ = [
+    "Admin",
+    "Consumer",
+    "FlotillaClient",
+    "GroupAdmin",
+    "GroupConsumer",
+    "Producer",
+    "RebalanceListener",
+    "Transaction",
+    "TransactionalProducer",
+]

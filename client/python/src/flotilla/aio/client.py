@@ -17,6 +17,8 @@ from flotilla._metadata.cache import MetadataCache
 from flotilla._metadata.offset_finder import OffsetFinder
 from flotilla._producer import leftovers
 from flotilla._producer.core import ProducerCore
+from flotilla._transaction.calls import TransactionCalls
+from flotilla._transaction.core import TransactionCore
 from flotilla._transport.calls import BrokerCalls
 from flotilla._transport.channels import Channels
 from flotilla.aio.admin import Admin
@@ -24,8 +26,10 @@ from flotilla.aio.consumer import Consumer
 from flotilla.aio.group_admin import GroupAdmin
 from flotilla.aio.group_consumer import GroupConsumer, RebalanceListener
 from flotilla.aio.producer import Producer
+from flotilla.aio.transactional_producer import TransactionalProducer
 from flotilla.group_settings import GroupSettings
 from flotilla.settings import Bootstrap, ClientSettings, ConsumerSettings, ProducerSettings
+from flotilla.transaction_settings import TransactionSettings
 
 S = TypeVar("S", ProducerSettings, ConsumerSettings)
 
@@ -59,10 +63,19 @@ class FlotillaClient:
 
     def producer(self, settings: ProducerSettings | None = None) -> Producer:
         """The caller closes the producer. Raises LogException UNSUPPORTED_COMPRESSION if its codec is not installed."""
+        return self._producer(_settings(settings, ProducerSettings), None)
+
+    def transactional_producer(self, settings: str | TransactionSettings) -> TransactionalProducer:
+        """`settings` is the transactional id, or TransactionSettings. The caller closes the producer."""
+        used = settings if isinstance(settings, TransactionSettings) else TransactionSettings(settings)
+        coordinator = TransactionCalls(used, self._coordinator_calls)
+        producer = self._producer(used.producer, coordinator)
+        return TransactionalProducer(TransactionCore(coordinator, producer._core), producer)
+
+    def _producer(self, settings: ProducerSettings, transactions: TransactionCalls | None) -> Producer:
         self._require_open()
-        used = _settings(settings, ProducerSettings)
-        core = ProducerCore(self.settings, used, self._channels, self._calls, self._metadata)
-        producer = Producer(core, used, lambda: self._members.discard(producer))
+        core = ProducerCore(self.settings, settings, self._channels, self._calls, self._metadata, transactions)
+        producer = Producer(core, settings, lambda: self._members.discard(producer))
         self._members.add(producer)
         return producer
 
@@ -75,8 +88,9 @@ class FlotillaClient:
 
     def _reader(self, settings: ConsumerSettings) -> ConsumerCore:
         self._require_open()
-        fetcher = Fetcher(self.settings, settings, self._channels, self._calls, self._metadata, self._offsets)
-        return ConsumerCore(self.settings, settings, fetcher, self._offsets)
+        offsets = OffsetFinder(self.settings, self._calls, self._metadata, settings.read_uncommitted)
+        fetcher = Fetcher(self.settings, settings, self._channels, self._calls, self._metadata, offsets)
+        return ConsumerCore(self.settings, settings, fetcher, offsets)
 
     def group_consumer(self, settings: GroupSettings, listener: RebalanceListener | None = None) -> GroupConsumer:
         """A member of a group, which joins at once. The caller closes the consumer."""

@@ -8,6 +8,7 @@ from types import TracebackType
 
 from flotilla._arguments import checks, places
 from flotilla._arguments.places import AnyPosition
+from flotilla._group.committer import offsets_to_commit
 from flotilla._group.core import GroupCore
 from flotilla.errors import WakeupException
 from flotilla.group_descriptions import CommittedOffset
@@ -100,7 +101,7 @@ class GroupConsumer:
     def commit_async(self, offsets: Mapping[TopicPartition, CommittedOffset | int] | None = None) -> asyncio.Future[None]:
         """`commit` without waiting. Commits take effect in the order in which they are asked for, and the consumer waits
         for them before it hands partitions over or closes."""
-        return self._core.commit(None if offsets is None else _to_commit(offsets))
+        return self._core.commit(None if offsets is None else offsets_to_commit(offsets))
 
     async def committed(self, partitions: Collection[TopicPartition]) -> dict[TopicPartition, CommittedOffset]:
         """What the group has committed; partitions without a committed offset are left out."""
@@ -157,10 +158,3 @@ class GroupConsumer:
         self, kind: type[BaseException] | None, failure: BaseException | None, trace: TracebackType | None
     ) -> None:
         await self.close()
-
-
-def _to_commit(offsets: Mapping[TopicPartition, CommittedOffset | int]) -> dict[TopicPartition, CommittedOffset]:
-    return {
-        partition: at if isinstance(at, CommittedOffset) else CommittedOffset(at)
-        for partition, at in places.by_partition("offsets", offsets).items()
-    }

@@ -16,7 +16,7 @@ from google.protobuf import duration_pb2 as google_dot_protobuf_dot_duration__pb
 from flotilla._rpc import status_pb2 as google_dot_rpc_dot_status__pb2
 
 
-DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n\"flotilla/v1/consumer_service.proto\x12\x0b\x66lotilla.v1\x1a\x18\x66lotilla/v1/common.proto\x1a\x1egoogle/protobuf/duration.proto\x1a\x17google/rpc/status.proto\"\xb8\x01\n\x0bReadRequest\x12.\n\tpartition\x18\x01 \x01(\x0b\x32\x1b.flotilla.v1.TopicPartition\x12\x0e\n\x06offset\x18\x02 \x01(\x03\x12\x11\n\tmax_bytes\x18\x03 \x01(\x05\x12+\n\x08max_wait\x18\x04 \x01(\x0b\x32\x19.google.protobuf.Duration\x12)\n\x06\x66ormat\x18\x05 \x01(\x0e\x32\x19.flotilla.v1.RecordFormat\"7\n\x0cReadResponse\x12\'\n\x05\x63hunk\x18\x01 \x01(\x0b\x32\x18.flotilla.v1.RecordChunk\"\xdc\x01\n\x0bRecordChunk\x12.\n\tpartition\x18\x01 \x01(\x0b\x32\x1b.flotilla.v1.TopicPartition\x12\x0f\n\x07\x62\x61tches\x18\x02 \x01(\x0c\x12.\n\x07records\x18\x03 \x03(\x0b\x32\x1d.flotilla.v1.PositionedRecord\x12\x13\n\x0bnext_offset\x18\x04 \x01(\x03\x12\x16\n\x0ehigh_watermark\x18\x05 \x01(\x03\x12\x18\n\x10log_start_offset\x18\x06 \x01(\x03\x12\x15\n\rassignment_id\x18\x07 \x01(\x03\"\xca\x01\n\x11ReadStreamRequest\x12%\n\x04open\x18\x01 \x01(\x0b\x32\x15.flotilla.v1.ReadOpenH\x00\x12)\n\x06\x63redit\x18\x02 \x01(\x0b\x32\x17.flotilla.v1.ReadCreditH\x00\x12)\n\x06\x61ssign\x18\x03 \x01(\x0b\x32\x17.flotilla.v1.ReadAssignH\x00\x12-\n\x08unassign\x18\x04 \x01(\x0b\x32\x19.flotilla.v1.ReadUnassignH\x00\x42\t\n\x07request\"\x85\x01\n\x08ReadOpen\x12)\n\x06\x66ormat\x18\x01 \x01(\x0e\x32\x19.flotilla.v1.RecordFormat\x12\x17\n\x0fmax_chunk_bytes\x18\x02 \x01(\x05\x12\x35\n\x12heartbeat_interval\x18\x03 \x01(\x0b\x32\x19.google.protobuf.Duration\")\n\nReadCredit\x12\x1b\n\x13total_bytes_granted\x18\x01 \x01(\x03\"c\n\nReadAssign\x12.\n\tpartition\x18\x01 \x01(\x0b\x32\x1b.flotilla.v1.TopicPartition\x12\x0e\n\x06offset\x18\x02 \x01(\x03\x12\x15\n\rassignment_id\x18\x03 \x01(\x03\">\n\x0cReadUnassign\x12.\n\tpartition\x18\x01 \x01(\x0b\x32\x1b.flotilla.v1.TopicPartition\"\xf9\x01\n\x12ReadStreamResponse\x12)\n\x06opened\x18\x01 \x01(\x0b\x32\x17.flotilla.v1.ReadOpenedH\x00\x12)\n\x05\x63hunk\x18\x02 \x01(\x0b\x32\x18.flotilla.v1.RecordChunkH\x00\x12/\n\theartbeat\x18\x03 \x01(\x0b\x32\x1a.flotilla.v1.ReadHeartbeatH\x00\x12(\n\x03\x65nd\x18\x04 \x01(\x0b\x32\x19.flotilla.v1.PartitionEndH\x00\x12&\n\x07go_away\x18\x05 \x01(\x0b\x32\x13.flotilla.v1.GoAwayH\x00\x42\n\n\x08response\"\x0c\n\nReadOpened\"B\n\rReadHeartbeat\x12\x31\n\tpositions\x18\x01 \x03(\x0b\x32\x1e.flotilla.v1.PartitionPosition\"\x8a\x01\n\x11PartitionPosition\x12.\n\tpartition\x18\x01 \x01(\x0b\x32\x1b.flotilla.v1.TopicPartition\x12\x13\n\x0bnext_offset\x18\x02 \x01(\x03\x12\x16\n\x0ehigh_watermark\x18\x03 \x01(\x03\x12\x18\n\x10log_start_offset\x18\x04 \x01(\x03\"y\n\x0cPartitionEnd\x12.\n\tpartition\x18\x01 \x01(\x0b\x32\x1b.flotilla.v1.TopicPartition\x12\x15\n\rassignment_id\x18\x02 \x01(\x03\x12\"\n\x06status\x18\x03 \x01(\x0b\x32\x12.google.rpc.Status\"?\n\x12ListOffsetsRequest\x12)\n\x07queries\x18\x01 \x03(\x0b\x32\x18.flotilla.v1.OffsetQuery\"\xe5\x01\n\x0bOffsetQuery\x12.\n\tpartition\x18\x01 \x01(\x0b\x32\x1b.flotilla.v1.TopicPartition\x12\x35\n\x08\x65\x61rliest\x18\x02 \x01(\x0b\x32!.flotilla.v1.OffsetQuery.EarliestH\x00\x12\x31\n\x06latest\x18\x03 \x01(\x0b\x32\x1f.flotilla.v1.OffsetQuery.LatestH\x00\x12\x1a\n\x10timestamp_millis\x18\x04 \x01(\x03H\x00\x1a\n\n\x08\x45\x61rliest\x1a\x08\n\x06LatestB\n\n\x08position\"A\n\x13ListOffsetsResponse\x12*\n\x07\x61nswers\x18\x01 \x03(\x0b\x32\x19.flotilla.v1.OffsetAnswer\"\xa5\x01\n\x0cOffsetAnswer\x12.\n\tpartition\x18\x01 \x01(\x0b\x32\x1b.flotilla.v1.TopicPartition\x12\x0e\n\x06offset\x18\x02 \x01(\x03\x12\x1d\n\x10timestamp_millis\x18\x03 \x01(\x03H\x00\x88\x01\x01\x12!\n\x05\x65rror\x18\x04 \x01(\x0b\x32\x12.google.rpc.StatusB\x13\n\x11_timestamp_millis\"I\n\nGetRequest\x12.\n\tpartition\x18\x01 \x01(\x0b\x32\x1b.flotilla.v1.TopicPartition\x12\x0b\n\x03key\x18\x02 \x01(\x0c\"<\n\x0bGetResponse\x12-\n\x06record\x18\x01 \x01(\x0b\x32\x1d.flotilla.v1.PositionedRecord*c\n\x0cRecordFormat\x12\x1d\n\x19RECORD_FORMAT_UNSPECIFIED\x10\x00\x12\x19\n\x15RECORD_FORMAT_BATCHES\x10\x01\x12\x19\n\x15RECORD_FORMAT_RECORDS\x10\x02\x32\xad\x02\n\x0f\x43onsumerService\x12;\n\x04Read\x12\x18.flotilla.v1.ReadRequest\x1a\x19.flotilla.v1.ReadResponse\x12Q\n\nReadStream\x12\x1e.flotilla.v1.ReadStreamRequest\x1a\x1f.flotilla.v1.ReadStreamResponse(\x01\x30\x01\x12P\n\x0bListOffsets\x12\x1f.flotilla.v1.ListOffsetsRequest\x1a .flotilla.v1.ListOffsetsResponse\x12\x38\n\x03Get\x12\x17.flotilla.v1.GetRequest\x1a\x18.flotilla.v1.GetResponseB\x1b\n\x17io.flotilla.protocol.v1P\x01\x62\x06proto3')
+DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n\"flotilla/v1/consumer_service.proto\x12\x0b\x66lotilla.v1\x1a\x18\x66lotilla/v1/common.proto\x1a\x1egoogle/protobuf/duration.proto\x1a\x17google/rpc/status.proto\"\xd2\x01\n\x0bReadRequest\x12.\n\tpartition\x18\x01 \x01(\x0b\x32\x1b.flotilla.v1.TopicPartition\x12\x0e\n\x06offset\x18\x02 \x01(\x03\x12\x11\n\tmax_bytes\x18\x03 \x01(\x05\x12+\n\x08max_wait\x18\x04 \x01(\x0b\x32\x19.google.protobuf.Duration\x12)\n\x06\x66ormat\x18\x05 \x01(\x0e\x32\x19.flotilla.v1.RecordFormat\x12\x18\n\x10read_uncommitted\x18\x06 \x01(\x08\"7\n\x0cReadResponse\x12\'\n\x05\x63hunk\x18\x01 \x01(\x0b\x32\x18.flotilla.v1.RecordChunk\"\xdc\x01\n\x0bRecordChunk\x12.\n\tpartition\x18\x01 \x01(\x0b\x32\x1b.flotilla.v1.TopicPartition\x12\x0f\n\x07\x62\x61tches\x18\x02 \x01(\x0c\x12.\n\x07records\x18\x03 \x03(\x0b\x32\x1d.flotilla.v1.PositionedRecord\x12\x13\n\x0bnext_offset\x18\x04 \x01(\x03\x12\x16\n\x0ehigh_watermark\x18\x05 \x01(\x03\x12\x18\n\x10log_start_offset\x18\x06 \x01(\x03\x12\x15\n\rassignment_id\x18\x07 \x01(\x03\"\xca\x01\n\x11ReadStreamRequest\x12%\n\x04open\x18\x01 \x01(\x0b\x32\x15.flotilla.v1.ReadOpenH\x00\x12)\n\x06\x63redit\x18\x02 \x01(\x0b\x32\x17.flotilla.v1.ReadCreditH\x00\x12)\n\x06\x61ssign\x18\x03 \x01(\x0b\x32\x17.flotilla.v1.ReadAssignH\x00\x12-\n\x08unassign\x18\x04 \x01(\x0b\x32\x19.flotilla.v1.ReadUnassignH\x00\x42\t\n\x07request\"\x9f\x01\n\x08ReadOpen\x12)\n\x06\x66ormat\x18\x01 \x01(\x0e\x32\x19.flotilla.v1.RecordFormat\x12\x17\n\x0fmax_chunk_bytes\x18\x02 \x01(\x05\x12\x35\n\x12heartbeat_interval\x18\x03 \x01(\x0b\x32\x19.google.protobuf.Duration\x12\x18\n\x10read_uncommitted\x18\x04 \x01(\x08\")\n\nReadCredit\x12\x1b\n\x13total_bytes_granted\x18\x01 \x01(\x03\"c\n\nReadAssign\x12.\n\tpartition\x18\x01 \x01(\x0b\x32\x1b.flotilla.v1.TopicPartition\x12\x0e\n\x06offset\x18\x02 \x01(\x03\x12\x15\n\rassignment_id\x18\x03 \x01(\x03\">\n\x0cReadUnassign\x12.\n\tpartition\x18\x01 \x01(\x0b\x32\x1b.flotilla.v1.TopicPartition\"\xf9\x01\n\x12ReadStreamResponse\x12)\n\x06opened\x18\x01 \x01(\x0b\x32\x17.flotilla.v1.ReadOpenedH\x00\x12)\n\x05\x63hunk\x18\x02 \x01(\x0b\x32\x18.flotilla.v1.RecordChunkH\x00\x12/\n\theartbeat\x18\x03 \x01(\x0b\x32\x1a.flotilla.v1.ReadHeartbeatH\x00\x12(\n\x03\x65nd\x18\x04 \x01(\x0b\x32\x19.flotilla.v1.PartitionEndH\x00\x12&\n\x07go_away\x18\x05 \x01(\x0b\x32\x13.flotilla.v1.GoAwayH\x00\x42\n\n\x08response\"\x0c\n\nReadOpened\"B\n\rReadHeartbeat\x12\x31\n\tpositions\x18\x01 \x03(\x0b\x32\x1e.flotilla.v1.PartitionPosition\"\x8a\x01\n\x11PartitionPosition\x12.\n\tpartition\x18\x01 \x01(\x0b\x32\x1b.flotilla.v1.TopicPartition\x12\x13\n\x0bnext_offset\x18\x02 \x01(\x03\x12\x16\n\x0ehigh_watermark\x18\x03 \x01(\x03\x12\x18\n\x10log_start_offset\x18\x04 \x01(\x03\"y\n\x0cPartitionEnd\x12.\n\tpartition\x18\x01 \x01(\x0b\x32\x1b.flotilla.v1.TopicPartition\x12\x15\n\rassignment_id\x18\x02 \x01(\x03\x12\"\n\x06status\x18\x03 \x01(\x0b\x32\x12.google.rpc.Status\"Y\n\x12ListOffsetsRequest\x12)\n\x07queries\x18\x01 \x03(\x0b\x32\x18.flotilla.v1.OffsetQuery\x12\x18\n\x10read_uncommitted\x18\x02 \x01(\x08\"\xe5\x01\n\x0bOffsetQuery\x12.\n\tpartition\x18\x01 \x01(\x0b\x32\x1b.flotilla.v1.TopicPartition\x12\x35\n\x08\x65\x61rliest\x18\x02 \x01(\x0b\x32!.flotilla.v1.OffsetQuery.EarliestH\x00\x12\x31\n\x06latest\x18\x03 \x01(\x0b\x32\x1f.flotilla.v1.OffsetQuery.LatestH\x00\x12\x1a\n\x10timestamp_millis\x18\x04 \x01(\x03H\x00\x1a\n\n\x08\x45\x61rliest\x1a\x08\n\x06LatestB\n\n\x08position\"A\n\x13ListOffsetsResponse\x12*\n\x07\x61nswers\x18\x01 \x03(\x0b\x32\x19.flotilla.v1.OffsetAnswer\"\xa5\x01\n\x0cOffsetAnswer\x12.\n\tpartition\x18\x01 \x01(\x0b\x32\x1b.flotilla.v1.TopicPartition\x12\x0e\n\x06offset\x18\x02 \x01(\x03\x12\x1d\n\x10timestamp_millis\x18\x03 \x01(\x03H\x00\x88\x01\x01\x12!\n\x05\x65rror\x18\x04 \x01(\x0b\x32\x12.google.rpc.StatusB\x13\n\x11_timestamp_millis\"I\n\nGetRequest\x12.\n\tpartition\x18\x01 \x01(\x0b\x32\x1b.flotilla.v1.TopicPartition\x12\x0b\n\x03key\x18\x02 \x01(\x0c\"<\n\x0bGetResponse\x12-\n\x06record\x18\x01 \x01(\x0b\x32\x1d.flotilla.v1.PositionedRecord*c\n\x0cRecordFormat\x12\x1d\n\x19RECORD_FORMAT_UNSPECIFIED\x10\x00\x12\x19\n\x15RECORD_FORMAT_BATCHES\x10\x01\x12\x19\n\x15RECORD_FORMAT_RECORDS\x10\x02\x32\xad\x02\n\x0f\x43onsumerService\x12;\n\x04Read\x12\x18.flotilla.v1.ReadRequest\x1a\x19.flotilla.v1.ReadResponse\x12Q\n\nReadStream\x12\x1e.flotilla.v1.ReadStreamRequest\x1a\x1f.flotilla.v1.ReadStreamResponse(\x01\x30\x01\x12P\n\x0bListOffsets\x12\x1f.flotilla.v1.ListOffsetsRequest\x1a .flotilla.v1.ListOffsetsResponse\x12\x38\n\x03Get\x12\x17.flotilla.v1.GetRequest\x1a\x18.flotilla.v1.GetResponseB\x1b\n\x17io.flotilla.protocol.v1P\x01\x62\x06proto3')
 
 _builder.BuildMessageAndEnumDescriptors(DESCRIPTOR, globals())
 _builder.BuildTopDescriptorsAndMessages(DESCRIPTOR, 'flotilla.v1.consumer_service_pb2', globals())
@@ -24,50 +24,50 @@ if _descriptor._USE_C_DESCRIPTORS == False:
 
   DESCRIPTOR._options = None
   DESCRIPTOR._serialized_options = b'\n\027io.flotilla.protocol.v1P\001'
-  _RECORDFORMAT._serialized_start=2417
-  _RECORDFORMAT._serialized_end=2516
+  _RECORDFORMAT._serialized_start=2495
+  _RECORDFORMAT._serialized_end=2594
   _READREQUEST._serialized_start=135
-  _READREQUEST._serialized_end=319
-  _READRESPONSE._serialized_start=321
-  _READRESPONSE._serialized_end=376
-  _RECORDCHUNK._serialized_start=379
-  _RECORDCHUNK._serialized_end=599
-  _READSTREAMREQUEST._serialized_start=602
-  _READSTREAMREQUEST._serialized_end=804
-  _READOPEN._serialized_start=807
-  _READOPEN._serialized_end=940
-  _READCREDIT._serialized_start=942
-  _READCREDIT._serialized_end=983
-  _READASSIGN._serialized_start=985
-  _READASSIGN._serialized_end=1084
-  _READUNASSIGN._serialized_start=1086
-  _READUNASSIGN._serialized_end=1148
-  _READSTREAMRESPONSE._serialized_start=1151
-  _READSTREAMRESPONSE._serialized_end=1400
-  _READOPENED._serialized_start=1402
-  _READOPENED._serialized_end=1414
-  _READHEARTBEAT._serialized_start=1416
-  _READHEARTBEAT._serialized_end=1482
-  _PARTITIONPOSITION._serialized_start=1485
-  _PARTITIONPOSITION._serialized_end=1623
-  _PARTITIONEND._serialized_start=1625
-  _PARTITIONEND._serialized_end=1746
-  _LISTOFFSETSREQUEST._serialized_start=1748
-  _LISTOFFSETSREQUEST._serialized_end=1811
-  _OFFSETQUERY._serialized_start=1814
-  _OFFSETQUERY._serialized_end=2043
-  _OFFSETQUERY_EARLIEST._serialized_start=2011
-  _OFFSETQUERY_EARLIEST._serialized_end=2021
-  _OFFSETQUERY_LATEST._serialized_start=2023
-  _OFFSETQUERY_LATEST._serialized_end=2031
-  _LISTOFFSETSRESPONSE._serialized_start=2045
-  _LISTOFFSETSRESPONSE._serialized_end=2110
-  _OFFSETANSWER._serialized_start=2113
-  _OFFSETANSWER._serialized_end=2278
-  _GETREQUEST._serialized_start=2280
-  _GETREQUEST._serialized_end=2353
-  _GETRESPONSE._serialized_start=2355
-  _GETRESPONSE._serialized_end=2415
-  _CONSUMERSERVICE._serialized_start=2519
-  _CONSUMERSERVICE._serialized_end=2820
+  _READREQUEST._serialized_end=345
+  _READRESPONSE._serialized_start=347
+  _READRESPONSE._serialized_end=402
+  _RECORDCHUNK._serialized_start=405
+  _RECORDCHUNK._serialized_end=625
+  _READSTREAMREQUEST._serialized_start=628
+  _READSTREAMREQUEST._serialized_end=830
+  _READOPEN._serialized_start=833
+  _READOPEN._serialized_end=992
+  _READCREDIT._serialized_start=994
+  _READCREDIT._serialized_end=1035
+  _READASSIGN._serialized_start=1037
+  _READASSIGN._serialized_end=1136
+  _READUNASSIGN._serialized_start=1138
+  _READUNASSIGN._serialized_end=1200
+  _READSTREAMRESPONSE._serialized_start=1203
+  _READSTREAMRESPONSE._serialized_end=1452
+  _READOPENED._serialized_start=1454
+  _READOPENED._serialized_end=1466
+  _READHEARTBEAT._serialized_start=1468
+  _READHEARTBEAT._serialized_end=1534
+  _PARTITIONPOSITION._serialized_start=1537
+  _PARTITIONPOSITION._serialized_end=1675
+  _PARTITIONEND._serialized_start=1677
+  _PARTITIONEND._serialized_end=1798
+  _LISTOFFSETSREQUEST._serialized_start=1800
+  _LISTOFFSETSREQUEST._serialized_end=1889
+  _OFFSETQUERY._serialized_start=1892
+  _OFFSETQUERY._serialized_end=2121
+  _OFFSETQUERY_EARLIEST._serialized_start=2089
+  _OFFSETQUERY_EARLIEST._serialized_end=2099
+  _OFFSETQUERY_LATEST._serialized_start=2101
+  _OFFSETQUERY_LATEST._serialized_end=2109
+  _LISTOFFSETSRESPONSE._serialized_start=2123
+  _LISTOFFSETSRESPONSE._serialized_end=2188
+  _OFFSETANSWER._serialized_start=2191
+  _OFFSETANSWER._serialized_end=2356
+  _GETREQUEST._serialized_start=2358
+  _GETREQUEST._serialized_end=2431
+  _GETRESPONSE._serialized_start=2433
+  _GETRESPONSE._serialized_end=2493
+  _CONSUMERSERVICE._serialized_start=2597
+  _CONSUMERSERVICE._serialized_end=2898
 # @@protoc_insertion_point(module_scope)

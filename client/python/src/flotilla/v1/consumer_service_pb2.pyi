@@ -27,10 +27,12 @@ class GetResponse(_message.Message):
     def __init__(self, record: _Optional[_Union[_common_pb2.PositionedRecord, _Mapping]] = ...) -> None: ...
 
 class ListOffsetsRequest(_message.Message):
-    __slots__ = ["queries"]
+    __slots__ = ["queries", "read_uncommitted"]
     QUERIES_FIELD_NUMBER: _ClassVar[int]
+    READ_UNCOMMITTED_FIELD_NUMBER: _ClassVar[int]
     queries: _containers.RepeatedCompositeFieldContainer[OffsetQuery]
-    def __init__(self, queries: _Optional[_Iterable[_Union[OffsetQuery, _Mapping]]] = ...) -> None: ...
+    read_uncommitted: bool
+    def __init__(self, queries: _Optional[_Iterable[_Union[OffsetQuery, _Mapping]]] = ..., read_uncommitted: bool = ...) -> None: ...
 
 class ListOffsetsResponse(_message.Message):
     __slots__ = ["answers"]
@@ -113,32 +115,36 @@ class ReadHeartbeat(_message.Message):
     def __init__(self, positions: _Optional[_Iterable[_Union[PartitionPosition, _Mapping]]] = ...) -> None: ...
 
 class ReadOpen(_message.Message):
-    __slots__ = ["format", "heartbeat_interval", "max_chunk_bytes"]
+    __slots__ = ["format", "heartbeat_interval", "max_chunk_bytes", "read_uncommitted"]
     FORMAT_FIELD_NUMBER: _ClassVar[int]
     HEARTBEAT_INTERVAL_FIELD_NUMBER: _ClassVar[int]
     MAX_CHUNK_BYTES_FIELD_NUMBER: _ClassVar[int]
+    READ_UNCOMMITTED_FIELD_NUMBER: _ClassVar[int]
     format: RecordFormat
     heartbeat_interval: _duration_pb2.Duration
     max_chunk_bytes: int
-    def __init__(self, format: _Optional[_Union[RecordFormat, str]] = ..., max_chunk_bytes: _Optional[int] = ..., heartbeat_interval: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ...) -> None: ...
+    read_uncommitted: bool
+    def __init__(self, format: _Optional[_Union[RecordFormat, str]] = ..., max_chunk_bytes: _Optional[int] = ..., heartbeat_interval: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., read_uncommitted: bool = ...) -> None: ...
 
 class ReadOpened(_message.Message):
     __slots__ = []
     def __init__(self) -> None: ...
 
 class ReadRequest(_message.Message):
-    __slots__ = ["format", "max_bytes", "max_wait", "offset", "partition"]
+    __slots__ = ["format", "max_bytes", "max_wait", "offset", "partition", "read_uncommitted"]
     FORMAT_FIELD_NUMBER: _ClassVar[int]
     MAX_BYTES_FIELD_NUMBER: _ClassVar[int]
     MAX_WAIT_FIELD_NUMBER: _ClassVar[int]
     OFFSET_FIELD_NUMBER: _ClassVar[int]
     PARTITION_FIELD_NUMBER: _ClassVar[int]
+    READ_UNCOMMITTED_FIELD_NUMBER: _ClassVar[int]
     format: RecordFormat
     max_bytes: int
     max_wait: _duration_pb2.Duration
     offset: int
     partition: _common_pb2.TopicPartition
-    def __init__(self, partition: _Optional[_Union[_common_pb2.TopicPartition, _Mapping]] = ..., offset: _Optional[int] = ..., max_bytes: _Optional[int] = ..., max_wait: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., format: _Optional[_Union[RecordFormat, str]] = ...) -> None: ...
+    read_uncommitted: bool
+    def __init__(self, partition: _Optional[_Union[_common_pb2.TopicPartition, _Mapping]] = ..., offset: _Optional[int] = ..., max_bytes: _Optional[int] = ..., max_wait: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., format: _Optional[_Union[RecordFormat, str]] = ..., read_uncommitted: bool = ...) -> None: ...
 
 class ReadResponse(_message.Message):
     __slots__ = ["chunk"]

@@ -106,12 +106,14 @@ class DescribeGroupResponse(_message.Message):
     def __init__(self, description: _Optional[_Union[GroupDescription, _Mapping]] = ...) -> None: ...
 
 class FetchOffsetsRequest(_message.Message):
-    __slots__ = ["group", "partitions"]
+    __slots__ = ["group", "partitions", "require_stable"]
     GROUP_FIELD_NUMBER: _ClassVar[int]
     PARTITIONS_FIELD_NUMBER: _ClassVar[int]
+    REQUIRE_STABLE_FIELD_NUMBER: _ClassVar[int]
     group: str
     partitions: _containers.RepeatedCompositeFieldContainer[_common_pb2.TopicPartition]
-    def __init__(self, group: _Optional[str] = ..., partitions: _Optional[_Iterable[_Union[_common_pb2.TopicPartition, _Mapping]]] = ...) -> None: ...
+    require_stable: bool
+    def __init__(self, group: _Optional[str] = ..., partitions: _Optional[_Iterable[_Union[_common_pb2.TopicPartition, _Mapping]]] = ..., require_stable: bool = ...) -> None: ...
 
 class FetchOffsetsResponse(_message.Message):
     __slots__ = ["offsets"]
@@ -190,20 +192,22 @@ class GroupMemberDescription(_message.Message):
     def __init__(self, member_id: _Optional[str] = ..., instance_id: _Optional[str] = ..., client_id: _Optional[str] = ..., host: _Optional[str] = ..., member_epoch: _Optional[int] = ..., topics: _Optional[_Iterable[str]] = ..., partitions: _Optional[_Iterable[_Union[AssignedPartition, _Mapping]]] = ..., revoked: _Optional[_Iterable[_Union[AssignedPartition, _Mapping]]] = ..., awaited: _Optional[_Iterable[_Union[_common_pb2.TopicPartition, _Mapping]]] = ..., away: bool = ..., silent_for: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., session_timeout: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ...) -> None: ...
 
 class GroupPartition(_message.Message):
-    __slots__ = ["committed_offset", "high_watermark", "lag", "lag_records", "log_start_offset", "partition"]
+    __slots__ = ["committed_offset", "high_watermark", "lag", "lag_records", "log_start_offset", "open_transaction", "partition"]
     COMMITTED_OFFSET_FIELD_NUMBER: _ClassVar[int]
     HIGH_WATERMARK_FIELD_NUMBER: _ClassVar[int]
     LAG_FIELD_NUMBER: _ClassVar[int]
     LAG_RECORDS_FIELD_NUMBER: _ClassVar[int]
     LOG_START_OFFSET_FIELD_NUMBER: _ClassVar[int]
+    OPEN_TRANSACTION_FIELD_NUMBER: _ClassVar[int]
     PARTITION_FIELD_NUMBER: _ClassVar[int]
     committed_offset: int
     high_watermark: int
     lag: _duration_pb2.Duration
     lag_records: int
     log_start_offset: int
+    open_transaction: OpenTransaction
     partition: _common_pb2.TopicPartition
-    def __init__(self, partition: _Optional[_Union[_common_pb2.TopicPartition, _Mapping]] = ..., committed_offset: _Optional[int] = ..., high_watermark: _Optional[int] = ..., lag_records: _Optional[int] = ..., lag: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., log_start_offset: _Optional[int] = ...) -> None: ...
+    def __init__(self, partition: _Optional[_Union[_common_pb2.TopicPartition, _Mapping]] = ..., committed_offset: _Optional[int] = ..., high_watermark: _Optional[int] = ..., lag_records: _Optional[int] = ..., lag: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., log_start_offset: _Optional[int] = ..., open_transaction: _Optional[_Union[OpenTransaction, _Mapping]] = ...) -> None: ...
 
 class GroupPendingRebalance(_message.Message):
     __slots__ = ["reason", "waiting_for"]
@@ -386,6 +390,20 @@ class OffsetToReset(_message.Message):
     offset: int
     partition: _common_pb2.TopicPartition
     def __init__(self, partition: _Optional[_Union[_common_pb2.TopicPartition, _Mapping]] = ..., offset: _Optional[int] = ...) -> None: ...
+
+class OpenTransaction(_message.Message):
+    __slots__ = ["first_offset", "open_for", "partition", "producer_id", "transactional_id"]
+    FIRST_OFFSET_FIELD_NUMBER: _ClassVar[int]
+    OPEN_FOR_FIELD_NUMBER: _ClassVar[int]
+    PARTITION_FIELD_NUMBER: _ClassVar[int]
+    PRODUCER_ID_FIELD_NUMBER: _ClassVar[int]
+    TRANSACTIONAL_ID_FIELD_NUMBER: _ClassVar[int]
+    first_offset: int
+    open_for: _duration_pb2.Duration
+    partition: _common_pb2.TopicPartition
+    producer_id: int
+    transactional_id: str
+    def __init__(self, partition: _Optional[_Union[_common_pb2.TopicPartition, _Mapping]] = ..., transactional_id: _Optional[str] = ..., producer_id: _Optional[int] = ..., first_offset: _Optional[int] = ..., open_for: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ...) -> None: ...
 
 class ResetOffsetsRequest(_message.Message):
     __slots__ = ["group", "offsets"]

@@ -28,14 +28,16 @@ class AppendAck(_message.Message):
     def __init__(self, correlation_id: _Optional[int] = ..., base_offset: _Optional[int] = ..., last_offset: _Optional[int] = ..., duplicate: bool = ..., leader_epoch: _Optional[int] = ..., durability: _Optional[_Union[_common_pb2.DurabilityLevel, str]] = ..., append_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., log_append_time_millis: _Optional[int] = ...) -> None: ...
 
 class AppendBatch(_message.Message):
-    __slots__ = ["correlation_id", "record_batch", "records"]
+    __slots__ = ["correlation_id", "record_batch", "records", "transactional_id"]
     CORRELATION_ID_FIELD_NUMBER: _ClassVar[int]
     RECORDS_FIELD_NUMBER: _ClassVar[int]
     RECORD_BATCH_FIELD_NUMBER: _ClassVar[int]
+    TRANSACTIONAL_ID_FIELD_NUMBER: _ClassVar[int]
     correlation_id: int
     record_batch: bytes
     records: _common_pb2.RecordList
-    def __init__(self, correlation_id: _Optional[int] = ..., records: _Optional[_Union[_common_pb2.RecordList, _Mapping]] = ..., record_batch: _Optional[bytes] = ...) -> None: ...
+    transactional_id: str
+    def __init__(self, correlation_id: _Optional[int] = ..., records: _Optional[_Union[_common_pb2.RecordList, _Mapping]] = ..., record_batch: _Optional[bytes] = ..., transactional_id: _Optional[str] = ...) -> None: ...
 
 class AppendClose(_message.Message):
     __slots__ = []
@@ -72,14 +74,16 @@ class AppendReject(_message.Message):
     def __init__(self, correlation_id: _Optional[int] = ..., status: _Optional[_Union[_status_pb2.Status, _Mapping]] = ...) -> None: ...
 
 class AppendRequest(_message.Message):
-    __slots__ = ["partition", "record_batch", "records"]
+    __slots__ = ["partition", "record_batch", "records", "transactional_id"]
     PARTITION_FIELD_NUMBER: _ClassVar[int]
     RECORDS_FIELD_NUMBER: _ClassVar[int]
     RECORD_BATCH_FIELD_NUMBER: _ClassVar[int]
+    TRANSACTIONAL_ID_FIELD_NUMBER: _ClassVar[int]
     partition: _common_pb2.TopicPartition
     record_batch: bytes
     records: _common_pb2.RecordList
-    def __init__(self, partition: _Optional[_Union[_common_pb2.TopicPartition, _Mapping]] = ..., records: _Optional[_Union[_common_pb2.RecordList, _Mapping]] = ..., record_batch: _Optional[bytes] = ...) -> None: ...
+    transactional_id: str
+    def __init__(self, partition: _Optional[_Union[_common_pb2.TopicPartition, _Mapping]] = ..., records: _Optional[_Union[_common_pb2.RecordList, _Mapping]] = ..., record_batch: _Optional[bytes] = ..., transactional_id: _Optional[str] = ...) -> None: ...
 
 class AppendResponse(_message.Message):
     __slots__ = ["ack"]

@@ -174,7 +174,7 @@ final class ArchitectureTest {
                         "io.flotilla.protocol.dial..",
                         "io.flotilla.client.transport..",
                         "io.flotilla.client.admin..",
-                        "io.flotilla.client.group..",
+                        "io.flotilla.client.group..", "io.flotilla.client.transaction..",
                         "io.flotilla.broker.grpc..",
                         "io.flotilla.broker.peer..",
                         "io.flotilla.broker.network..",

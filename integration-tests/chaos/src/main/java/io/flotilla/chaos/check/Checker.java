@@ -1,5 +1,7 @@
 package io.flotilla.chaos.check;
 
+import io.flotilla.chaos.check.transaction.TransactionCheck;
+
 import io.flotilla.chaos.check.cluster.ElectionSafetyCheck;
 import io.flotilla.chaos.check.cluster.LeakCheck;
 import io.flotilla.chaos.check.cluster.LivenessCheck;
@@ -56,7 +58,7 @@ public final class Checker {
     private final SendCheck sendCheck;
     private final VacuityCheck vacuity;
     private final RecreationCheck recreation;
-    private final List<Check> checks;
+    private final TransactionCheck transactions = new TransactionCheck(violations); private final List<Check> checks;
 
     private Checker(Path history, CheckerSettings settings, SpillFile spillFile) {
         this.history = history;
@@ -77,7 +79,7 @@ public final class Checker {
                 new GroupCheck(partitionHistories, violations),
                 new CommittedOffsetCheck(violations),
                 new MetricCheck(partitionHistories, faultTimeline, settings, violations),
-                new RegisterCheck(settings, violations),
+                transactions, new RegisterCheck(settings, violations),
                 new LeakCheck(faultTimeline, settings, violations),
                 new ProcessCheck(violations),
                 new ElectionSafetyCheck(violations),
@@ -109,7 +111,7 @@ public final class Checker {
         var audit = new PartitionAudit(partitionHistories, producers, violations);
         partitionHistories.all().forEach(audit::audit);
         var counters = new TreeMap<String, Long>();
-        vacuity.count(counters);
+        vacuity.count(counters); transactions.count(counters);
         counters.put("lines", summary.lines());
         counters.put("partitions", (long) partitionHistories.all().size());
         counters.put("sends without an end", (long) sendCheck.openCount());

@@ -22,8 +22,8 @@ final class WorkloadOptions {
             paramLabel = "NAMES",
             split = ",",
             description =
-                    "The workloads to run: W1 appends, W2 idempotent appends, W3 groups, W5 compaction, W6 retention, W7"
-                            + " topics, W9 metrics, W10 recreated topics, reads (default: all).")
+                    "The workloads to run: W1 appends, W2 idempotent appends, W3 groups, W4 transactions, W5 compaction, W6 retention, W7"
+                            + " topics, W9 metrics, W10 recreated topics, reads (default: all but W4).")
     private List<String> workloads = List.of();
 
     @Option(

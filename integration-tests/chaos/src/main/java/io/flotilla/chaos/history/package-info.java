@@ -19,6 +19,9 @@
  * <tr><td>created</td><td>TopicCreated</td><td>y, V topic id</td></tr>
  * <tr><td>deleting</td><td>TopicDeleting</td><td>y</td></tr>
  * <tr><td>scan</td><td>Scanned</td><td>s, k, E, v</td></tr>
+ * <tr><td>begin</td><td>TransactionInvoked</td><td>w transaction, N records, z last (0, 1)</td></tr>
+ * <tr><td>end</td><td>TransactionCompleted</td><td>w, l fenced (0, 1), r, x</td></tr>
+ * <tr><td>stable</td><td>TransactionsRead</td><td>k, d copy (0, 1), z last (0, 1), v</td></tr>
  * <tr><td>producer</td><td>ProducerOpened</td><td>p process, w producer, d idempotent (0, 1)</td></tr>
  * <tr><td>send</td><td>SendInvoked</td><td>i op, p, k partition ("topic-partition"), w, q sequence, b bytes</td></tr>
  * <tr><td>key</td><td>KeyChosen</td><td>k, w, q, I key, J tombstone (0, 1)</td></tr>

@@ -205,7 +205,9 @@ public final class LinkProxies implements Links, AutoCloseable {
         each(from, to, ProxyConnection::forget);
     }
 
-    private void each(int from, int to, Consumer<ProxyConnection> action) {
+    @Override public void stall(int from, int to, boolean stalled) { each(from, to, connection -> connection.stall(stalled)); }
+
+private void each(int from, int to, Consumer<ProxyConnection> action) {
         each(connection -> {
             if (connection.isFrom(from, to)) {
                 action.accept(connection);

@@ -125,7 +125,10 @@ final class ProxyConnection {
         }
     }
 
-    void abort() {
+    /** Holds back, or releases, what the end that opened the connection sends. */
+void stall(boolean stalled) { forth.stall(stalled); }
+
+void abort() {
         stage = Stage.CLOSED;
         closeByReset(near);
         closeByReset(far);

@@ -42,7 +42,7 @@ final class ProxyStream extends SimpleChannelInboundHandler<ByteBuf> {
     private boolean ended;
     private boolean shut;
     private boolean discarding;
-    private boolean damaged;
+    private boolean damaged; private boolean stalled;
 
     ProxyStream(ProxyConnection connection, Link link, SocketChannel sender, SocketChannel receiver) {
         this.connection = connection;
@@ -53,7 +53,7 @@ final class ProxyStream extends SimpleChannelInboundHandler<ByteBuf> {
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, ByteBuf read) {
-        boolean cut = link.rule().cut();
+        boolean cut = link.rule().cut() || stalled;
         if (discarding || cut) {
             link.stopped.add(read.readableBytes());
         }
@@ -102,7 +102,9 @@ final class ProxyStream extends SimpleChannelInboundHandler<ByteBuf> {
         }
     }
 
-    private void end(Kind how) {
+    void stall(boolean holds) { stalled = holds; step(); }
+
+private void end(Kind how) {
         if (!ended) {
             ended = true;
             hold(how, Unpooled.EMPTY_BUFFER);
@@ -128,7 +130,7 @@ final class ProxyStream extends SimpleChannelInboundHandler<ByteBuf> {
         sender.config().setAutoRead(!ended && heldBytes < HELD_BYTES_MAX);
         Held next = held.peek();
         LinkRule rule = link.rule();
-        if (next == null || writing || rule.cut() || !connection.isEstablished()) {
+        if (next == null || writing || stalled || rule.cut() || !connection.isEstablished()) {
             return;
         }
         long now = System.nanoTime();

@@ -1,5 +1,7 @@
 package io.flotilla.chaos.net;
 
+import io.flotilla.chaos.fault.FaultException;
+
 import io.flotilla.chaos.fault.FaultContext;
 import io.flotilla.chaos.fault.FaultSpec;
 import java.time.Duration;
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * N7: disrupts the targets' connections to other brokers and, unless {@code clients=false}, to clients. By default it
  * resets them every {@code every.ms}, 10 to 60,000. {@code mode=refuse} refuses all connections. {@code mode=half-open}
- * leaves the open connections, or else the next ones, half open until the fault ends.
+ * leaves the open connections, or else the next ones, half open until the fault ends. {@code mode=stall} holds back what clients send on their open connections until the fault ends, so their requests arrive after the retries on new connections.
  */
 final class ResetLinks extends LinkFault {
     private static final Duration END_TIMEOUT = Duration.ofSeconds(10);
@@ -25,11 +27,11 @@ final class ResetLinks extends LinkFault {
     private final long everyNanos;
     private final AtomicBoolean over = new AtomicBoolean();
     private List<DirectedLink> directed = List.of();
-    private @Nullable Thread resetter;
+    private List<DirectedLink> stalled = List.of(); private @Nullable Thread resetter;
 
     ResetLinks(FaultSpec spec, long seed, LinkClaims claims, TargetResolver targetResolver) {
         super(spec, seed, claims, targetResolver);
-        this.mode = parameters().choice("mode", "reset", "refuse", "half-open");
+        this.mode = parameters().choice("mode", "reset", "refuse", "half-open", "stall");
         this.clients = parameters().choice("clients", "true", "false").equals("true");
         this.everyNanos = TimeUnit.MILLISECONDS.toNanos(parameters().number("every.ms", 500, 10, 60_000));
         parameters().requireAllKnown();
@@ -38,7 +40,8 @@ final class ResetLinks extends LinkFault {
     @Override
     public List<Integer> arm() {
         SortedSet<Integer> group = targeted();
-        List<Integer> others = new ArrayList<>(others(group));
+        if (mode.equals("stall")) { stall(group); return List.copyOf(group); }
+List<Integer> others = new ArrayList<>(others(group));
         directed = new ArrayList<>(directedLinks("both", group, others));
         if (clients) {
             group.forEach(node -> directed.add(new DirectedLink(Links.CLIENTS, node)));
@@ -64,7 +67,11 @@ final class ResetLinks extends LinkFault {
         return List.copyOf(group);
     }
 
-    /** @param blow returns whether to repeat */
+    private void stall(SortedSet<Integer> group) { List<DirectedLink> fromClients = directedLinks(List.of(Links.CLIENTS), group); claim(fromClients, rule -> rule);
+try { fromClients.forEach(link -> links().stall(link.from(), link.to(), true)); } catch (UnsupportedOperationException impossible) { throw new FaultException("mode=stall is not possible here: " + impossible.getMessage(), impossible); }
+stalled = fromClients; }
+
+/** @param blow returns whether to repeat */
     private void repeat(BooleanSupplier blow) {
         Thread started = new Thread(
                 () -> {
@@ -98,12 +105,12 @@ final class ResetLinks extends LinkFault {
 
     @Override
     public String verify() {
-        return proofBy("reset", LinkCounters::reset);
+        return mode.equals("stall") ? proofBy("stalled", LinkCounters::stopped) : proofBy("reset", LinkCounters::reset);
     }
 
     @Override
     public void disarm() {
-        over.set(true);
+        over.set(true); stalled.forEach(link -> links().stall(link.from(), link.to(), false));
         Thread striking = resetter;
         if (striking != null) {
             LockSupport.unpark(striking);

@@ -18,6 +18,8 @@ public interface ClientPort extends AutoCloseable {
 
     AdminPort admin();
 
+TransactionPort transactions();
+
     /** Returns nothing if this protocol's clients are not expected to continue after their topic is recreated. */
     default Optional<RecreationPort> recreation() {
         return Optional.empty();

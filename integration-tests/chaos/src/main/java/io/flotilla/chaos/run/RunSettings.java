@@ -45,7 +45,7 @@ public record RunSettings(
 
     /** Names of all workloads. */
     public static final Set<String> ALL_WORKLOADS = Collections.unmodifiableSet(
-            new TreeSet<>(Set.of("W1", "W2", "W3", "W5", "W6", "W7", "W9", "W10", "reads")));
+            new TreeSet<>(Set.of("W1", "W2", "W3", "W4", "W5", "W6", "W7", "W9", "W10", "reads")));
 
     /** W7 needs linearizable reads of a topic's settings, which Kafka's protocol does not offer. */
     private static final String NOT_FOR_KAFKA = "W7";
@@ -53,7 +53,10 @@ public record RunSettings(
     /** W10 requires that clients continue after their topic is recreated, which only Kafka's are expected to do. */
     private static final String ONLY_FOR_KAFKA = "W10";
 
-    public RunSettings {
+    /** W4 runs only if it is named: no fault that destroys data waits for the recovery of its topics. */
+private static final String ON_REQUEST = "W4";
+
+public RunSettings {
         workloads = Collections.unmodifiableSet(new TreeSet<>(workloads));
         for (String name : workloads) {
             if (!ALL_WORKLOADS.contains(name)) {
@@ -70,10 +73,10 @@ public record RunSettings(
         }
     }
 
-    /** All workloads for the SDK at their default rates, 20 s of them after the last fault, and a restart at the end. */
+    /** The usual workloads for the SDK at their default rates, 20 s of them after the last fault, and a restart at the end. */
     public static RunSettings of(String profile, Plan plan) {
         Set<String> workloads = new TreeSet<>(ALL_WORKLOADS);
-        workloads.remove(ONLY_FOR_KAFKA);
+        workloads.remove(ON_REQUEST); workloads.remove(ONLY_FOR_KAFKA);
         return new RunSettings(
                 profile,
                 plan,

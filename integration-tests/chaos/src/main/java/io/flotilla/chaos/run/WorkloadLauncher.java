@@ -1,5 +1,7 @@
 package io.flotilla.chaos.run;
 
+import io.flotilla.chaos.workload.transaction.TransactionWorkload;
+
 import io.flotilla.chaos.backend.Backend;
 import io.flotilla.chaos.history.PartitionName;
 import io.flotilla.chaos.workload.AdminWorkload;
@@ -56,7 +58,8 @@ final class WorkloadLauncher {
         if (names.contains("W3")) {
             started.add(GroupWorkload.start(context, topics.grouped(), groupedShare));
         }
-        if (names.contains("W5")) {
+        if (names.contains("W4")) { started.add(TransactionWorkload.start(context, topics.plain().replicas())); }
+if (names.contains("W5")) {
             started.add(CompactionWorkload.start(context, topics.compacted(), compactedShare));
         }
         if (names.contains("W6")) {

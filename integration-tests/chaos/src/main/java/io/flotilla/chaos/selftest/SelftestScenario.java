@@ -33,6 +33,7 @@ import java.util.TreeMap;
  *     that long if it may die, and otherwise briefly
  * @param mayDie whether the bug shows as a cluster that no longer serves
  * @param requiresDisks whether each broker needs its own file system, whose power can be cut
+ * @param client the client library of the workloads
  */
 record SelftestScenario(
         int brokers,
@@ -44,7 +45,7 @@ record SelftestScenario(
         Duration lasting,
         Duration recoveryTimeout,
         boolean mayDie,
-        boolean requiresDisks) {
+        boolean requiresDisks, ClientKind client) {
     private static final long SETTLE_MILLIS = 1_500;
     private static final Duration HEALED = Duration.ofSeconds(3);
     private static final Duration FINAL_TIMEOUT = Duration.ofSeconds(20);
@@ -106,13 +107,12 @@ record SelftestScenario(
                 Duration.ofSeconds(2),
                 Duration.ZERO,
                 Duration.ofSeconds(30),
-                false,
-                false);
+                false, false, ClientKind.FLOTILLA);
     }
 
     SelftestScenario onBrokers(int count) {
         return new SelftestScenario(
-                count, overrides, workloads, faults, episodes, quiet, lasting, recoveryTimeout, mayDie, requiresDisks);
+                count, overrides, workloads, faults, episodes, quiet, lasting, recoveryTimeout, mayDie, requiresDisks, client);
     }
 
     SelftestScenario with(String setting, String value) {
@@ -123,7 +123,7 @@ record SelftestScenario(
         Map<String, String> more = new TreeMap<>(overrides);
         more.putAll(settings);
         return new SelftestScenario(
-                brokers, more, workloads, faults, episodes, quiet, lasting, recoveryTimeout, mayDie, requiresDisks);
+                brokers, more, workloads, faults, episodes, quiet, lasting, recoveryTimeout, mayDie, requiresDisks, client);
     }
 
     SelftestScenario running(String... names) {
@@ -137,12 +137,12 @@ record SelftestScenario(
                 lasting,
                 recoveryTimeout,
                 mayDie,
-                requiresDisks);
+                requiresDisks, client);
     }
 
     SelftestScenario times(int count) {
         return new SelftestScenario(
-                brokers, overrides, workloads, faults, count, quiet, lasting, recoveryTimeout, mayDie, requiresDisks);
+                brokers, overrides, workloads, faults, count, quiet, lasting, recoveryTimeout, mayDie, requiresDisks, client);
     }
 
     SelftestScenario quiet(Duration longer) {
@@ -156,25 +156,27 @@ record SelftestScenario(
                 lasting,
                 recoveryTimeout,
                 mayDie,
-                requiresDisks);
+                requiresDisks, client);
     }
 
     SelftestScenario lasting(Duration longer) {
         return new SelftestScenario(
-                brokers, overrides, workloads, faults, episodes, quiet, longer, recoveryTimeout, mayDie, requiresDisks);
+                brokers, overrides, workloads, faults, episodes, quiet, longer, recoveryTimeout, mayDie, requiresDisks, client);
     }
 
     SelftestScenario orDeadAfter(Duration limit) {
         return new SelftestScenario(
-                brokers, overrides, workloads, faults, episodes, quiet, lasting, limit, true, requiresDisks);
+                brokers, overrides, workloads, faults, episodes, quiet, lasting, limit, true, requiresDisks, client);
     }
 
     SelftestScenario onDisks() {
         return new SelftestScenario(
-                brokers, overrides, workloads, faults, episodes, quiet, lasting, recoveryTimeout, mayDie, true);
+                brokers, overrides, workloads, faults, episodes, quiet, lasting, recoveryTimeout, mayDie, true, client);
     }
 
-    private Duration healed() {
+    SelftestScenario through(ClientKind other) { return new SelftestScenario(brokers, overrides, workloads, faults, episodes, quiet, lasting, recoveryTimeout, mayDie, requiresDisks, other); }
+
+private Duration healed() {
         return mayDie ? recoveryTimeout.plus(BEYOND_PATIENCE) : HEALED;
     }
 
@@ -202,7 +204,7 @@ record SelftestScenario(
                 mayDie ? TIMEOUT_OF_DEAD : DELIVERY_TIMEOUT);
         Duration finalTimeout = mayDie ? FINAL_TIMEOUT_OF_DEAD : FINAL_TIMEOUT;
         return new RunSettings(
-                "selftest", plan(name, seed), small, ClientKind.FLOTILLA, workloads, healed(), false, finalTimeout);
+                "selftest", plan(name, seed), small, client, workloads, healed(), false, finalTimeout);
     }
 
     private Plan plan(String name, long seed) {

@@ -23,7 +23,7 @@ public record WorkloadContext(
     }
 
     /** Returns random numbers for one purpose, independent of how many other purposes use. */
-    SplittableRandom random(String purpose) {
+    public SplittableRandom random(String purpose) {
         return new SplittableRandom(settings.seed() * 31 + purpose.hashCode());
     }
 }

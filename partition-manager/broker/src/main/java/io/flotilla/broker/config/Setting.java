@@ -1,5 +1,7 @@
 package io.flotilla.broker.config;
 
+import io.flotilla.broker.config.RawSetting.Source;
+
 import io.flotilla.protocol.text.SettingValue;
 import java.util.Optional;
 

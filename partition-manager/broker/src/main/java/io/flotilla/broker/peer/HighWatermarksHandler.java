@@ -1,5 +1,8 @@
 package io.flotilla.broker.peer;
 
+import io.flotilla.broker.peer.wire.TopicIds;
+
+import io.flotilla.broker.peer.wire.TransactionMessages;
 import io.flotilla.broker.group.PartitionOffsets;
 import io.flotilla.broker.group.RecordPosition;
 import io.flotilla.broker.internal.v1.ReadHighWatermarksRequest;
@@ -142,7 +145,7 @@ public final class HighWatermarksHandler {
     private static List<PartitionId> partitionsOf(ReadHighWatermarksRequest request) {
         List<PartitionId> partitions = new ArrayList<>();
         for (TopicPartitions topic : request.getTopicsList()) {
-            UUID id = idOf(topic.getTopicId());
+            UUID id = TopicIds.parse(topic.getTopicId());
             topic.getPartitionsList().forEach(number -> partitions.add(new PartitionId(id, number)));
         }
         return partitions;
@@ -151,7 +154,7 @@ public final class HighWatermarksHandler {
     private static List<RecordPosition> positionsOf(ReadHighWatermarksRequest request) {
         List<RecordPosition> positions = new ArrayList<>();
         for (TopicPositions topic : request.getPositionsList()) {
-            UUID id = idOf(topic.getTopicId());
+            UUID id = TopicIds.parse(topic.getTopicId());
             if (topic.getPartitionsCount() != topic.getOffsetsCount()) {
                 throw new Refused(
                         ErrorCode.INVALID_REQUEST,
@@ -165,11 +168,4 @@ public final class HighWatermarksHandler {
         return positions;
     }
 
-    static UUID idOf(String text) {
-        try {
-            return UUID.fromString(text);
-        } catch (IllegalArgumentException malformed) {
-            throw new Refused(ErrorCode.INVALID_REQUEST, "'" + text + "' is no topic's id");
-        }
-    }
 }

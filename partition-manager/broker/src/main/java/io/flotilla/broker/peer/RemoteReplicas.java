@@ -1,5 +1,6 @@
 package io.flotilla.broker.peer;
 
+import io.flotilla.broker.peer.wire.DigestMessages;
 import io.flotilla.broker.throttle.ReplicationThrottle;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.raftlog.catchup.ReplicaDigests;

@@ -1,5 +1,7 @@
 package io.flotilla.broker.peer;
 
+import io.flotilla.broker.peer.wire.TopicIds;
+
 import io.flotilla.broker.health.ReplicaState;
 import io.flotilla.broker.internal.v1.ReadReplicaStatesRequest;
 import io.flotilla.broker.internal.v1.ReadReplicaStatesResponse;
@@ -33,7 +35,7 @@ public final class ReplicaStatesHandler {
     ReadReplicaStatesResponse handle(ReadReplicaStatesRequest request) {
         InternalRequests.requireCluster(clusterId, request.getClusterId());
         Set<UUID> topics = request.getTopicIdsList().stream()
-                .map(HighWatermarksHandler::idOf)
+                .map(TopicIds::parse)
                 .collect(Collectors.toSet());
         ReadReplicaStatesResponse.Builder response = ReadReplicaStatesResponse.newBuilder();
         statesOf(partitions, topics).forEach((id, state) -> response.addReplicas(report(id, state)));

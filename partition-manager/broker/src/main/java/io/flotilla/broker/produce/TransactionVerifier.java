@@ -81,7 +81,8 @@ public final class TransactionVerifier {
         if (earlier == verified) {
             forward(numberOf(key, leading, sender), verified);
         }
-        CompletableFuture<CompletableFuture<AppendResult>> appending =
+        @SuppressWarnings("FutureReturnValueIgnored") // the outer future tells when the append has begun
+CompletableFuture<CompletableFuture<AppendResult>> appending =
                 earlier.thenApply(number -> leading.append(valid.inTransaction(number)));
         forward(appending.thenCompose(started -> earlier), given);
         return appending.thenCompose(appended -> appended).whenComplete((result, failure) -> release(key, pipeline));

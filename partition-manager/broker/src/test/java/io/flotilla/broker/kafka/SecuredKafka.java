@@ -130,7 +130,7 @@ final class SecuredKafka implements AutoCloseable {
 
     /** Returns the errors that an answer has at any depth. */
     static Set<Errors> errorsIn(ApiMessage answer) {
-        return Pattern.compile("\\berrorCode=(-?[1-9]\\d*)")
+        return Pattern.compile("\\b(?:errorCode|partitionErrorCode)=(-?[1-9]\\d*)")
                 .matcher(answer.toString())
                 .results()
                 .map(found -> Errors.forCode(Short.parseShort(found.group(1))))

@@ -2,6 +2,7 @@ package io.flotilla.broker.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.broker.peer.wire.DigestMessages;
 import io.flotilla.raftlog.catchup.ReplicaDigests;
 import io.flotilla.raftlog.catchup.plan.SegmentSummary;
 import io.flotilla.raftlog.compaction.RecordsDigest;

@@ -1,6 +1,6 @@
 package io.flotilla.chaos.check.core;
 
-/** The checks of a history. C13 is reserved for transactions. */
+/** The checks of a history.  */
 public enum CheckId {
     C1("lost write", "an acknowledged value is not at its offset in the final log"),
     C2("foreign or corrupt", "a record read has a wrong checksum, or a value that nobody sent"),
@@ -14,7 +14,8 @@ public enum CheckId {
     C10("stale read", "a read of bounds, commits or metrics misses what was acknowledged before it began"),
     C11("rollback", "a value that was polled is not at its offset in the final log"),
     C12("groups", "zombie commits, commits that go back, holes, two owners, more redelivered than allowed"),
-    C14("compaction", "the newest value of a key is missing, a deleted value is back, or a record has moved"),
+    C13("transactions", "an aborted read, a lost write, a torn transaction, a duplicate, a zombie, or a stuck reader"),
+C14("compaction", "the newest value of a key is missing, a deleted value is back, or a record has moved"),
     C15("retention", "records removed too early, a log start that goes back, records read below it"),
     C16("replica equality", "replicas of a partition differ at the end"),
     C17("metadata register", "the calls about a topic have no order that explains their answers"),

@@ -1,5 +1,7 @@
 package io.flotilla.chaos.port.grpc;
 
+import io.flotilla.chaos.port.TransactionPort;
+
 import io.flotilla.chaos.history.PartitionName;
 import io.flotilla.chaos.port.AdminPort;
 import io.flotilla.chaos.port.ClientFactory;
@@ -82,7 +84,9 @@ public final class GrpcClientFactory implements ClientFactory {
                             .withListener(GrpcMember.listening(listener))));
         }
 
-        @Override
+        @Override public TransactionPort transactions() { return new GrpcTransactions(client); }
+
+@Override
         public AdminPort admin() {
             return new GrpcAdmin(client.admin());
         }

@@ -1,5 +1,7 @@
 package io.flotilla.chaos.port.kafka;
 
+import io.flotilla.chaos.port.TransactionPort;
+
 import io.flotilla.chaos.port.AdminPort;
 import io.flotilla.chaos.port.ClientPort;
 import io.flotilla.chaos.port.MemberListener;
@@ -52,7 +54,9 @@ final class KafkaClientPort implements ClientPort {
         return opened;
     }
 
-    @Override
+    @Override public TransactionPort transactions() { return new KafkaTransactionPort(config, endings::add); }
+
+@Override
     public AdminPort admin() {
         return new KafkaAdminPort(openAdmin());
     }

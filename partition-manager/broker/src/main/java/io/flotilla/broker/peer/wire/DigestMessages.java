@@ -1,4 +1,4 @@
-package io.flotilla.broker.peer;
+package io.flotilla.broker.peer.wire;
 
 import io.flotilla.broker.internal.v1.CompactedDigest;
 import io.flotilla.broker.internal.v1.DescribeSegmentsResponse;
@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** Converts a replica's digests to and from the response of {@code DescribeSegments}. */
-final class DigestMessages {
+public final class DigestMessages {
     private DigestMessages() {}
 
-    static DescribeSegmentsResponse encode(ReplicaDigests digests) {
+    public static DescribeSegmentsResponse encode(ReplicaDigests digests) {
         DescribeSegmentsResponse.Builder response = DescribeSegmentsResponse.newBuilder();
         for (SegmentSummary segment : digests.segments()) {
             response.addSegments(SegmentDigest.newBuilder()
@@ -30,7 +30,7 @@ final class DigestMessages {
         return response.build();
     }
 
-    static ReplicaDigests decode(DescribeSegmentsResponse response) {
+    public static ReplicaDigests decode(DescribeSegmentsResponse response) {
         List<SegmentSummary> segments = response.getSegmentsList().stream()
                 .map(known -> new SegmentSummary(
                         known.getBaseOffset(), known.getBytes(), known.getCrc(), known.getCompaction()))

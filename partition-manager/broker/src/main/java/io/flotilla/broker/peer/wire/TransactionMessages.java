@@ -1,4 +1,5 @@
-package io.flotilla.broker.peer;
+package io.flotilla.broker.peer.wire;
+
 
 import io.flotilla.broker.internal.v1.PartitionMarker;
 import io.flotilla.broker.internal.v1.PartitionTransaction;
@@ -8,10 +9,10 @@ import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.rules.OpenTransaction;
 
 /** Converts between the values of transactions and the messages between brokers. */
-final class TransactionMessages {
+public final class TransactionMessages {
     private TransactionMessages() {}
 
-    static PartitionTransaction messageOf(PartitionId partition, OpenTransaction open) {
+    public static PartitionTransaction messageOf(PartitionId partition, OpenTransaction open) {
         return PartitionTransaction.newBuilder()
                 .setTopicId(partition.topicId().toString())
                 .setPartition(partition.partition())
@@ -24,11 +25,11 @@ final class TransactionMessages {
                 .build();
     }
 
-    static PartitionId partitionOf(PartitionTransaction message) {
-        return new PartitionId(HighWatermarksHandler.idOf(message.getTopicId()), message.getPartition());
+    public static PartitionId partitionOf(PartitionTransaction message) {
+        return new PartitionId(TopicIds.parse(message.getTopicId()), message.getPartition());
     }
 
-    static OpenTransaction transactionOf(PartitionTransaction message) {
+    public static OpenTransaction transactionOf(PartitionTransaction message) {
         return new OpenTransaction(
                 message.getProducerId(),
                 (short) message.getEpoch(),
@@ -38,7 +39,7 @@ final class TransactionMessages {
                 message.getStartMillis());
     }
 
-    static PartitionMarker messageOf(Marker marker) {
+    public static PartitionMarker messageOf(Marker marker) {
         TransactionMarker content = marker.content();
         return PartitionMarker.newBuilder()
                 .setTopicId(marker.partition().topicId().toString())
@@ -52,9 +53,9 @@ final class TransactionMessages {
                 .build();
     }
 
-    static Marker markerOf(PartitionMarker message) {
+    public static Marker markerOf(PartitionMarker message) {
         return new Marker(
-                new PartitionId(HighWatermarksHandler.idOf(message.getTopicId()), message.getPartition()),
+                new PartitionId(TopicIds.parse(message.getTopicId()), message.getPartition()),
                 message.getIncarnation(),
                 new TransactionMarker(
                         message.getProducerId(),
