@@ -98,6 +98,13 @@ groups:
         annotations:
           summary: "More than 1% of the batches that come to {{ $labels.instance }} are refused."
 
+      - alert: FlotillaTransactionOpenTooLong
+        expr: flotilla_open_transaction_age_seconds > 300
+        labels:
+          severity: warning
+        annotations:
+          summary: "A transaction holds back the consumers of a partition that {{ $labels.instance }} leads."
+
       - alert: FlotillaLeadershipUnstable
         expr: >-
           sum by (instance) (increase(flotilla_leadership_changes_total[30m]))

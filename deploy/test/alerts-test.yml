@@ -43,3 +43,18 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, instance: broker-1}
             exp_annotations: {summary: 2 partitions of the cluster have had no leader for a minute.}
+
+  - name: a transaction alerts once it has been open for five minutes, and many short ones do not
+    interval: 1m
+    input_series:
+      - series: flotilla_open_transaction_age_seconds{instance="broker-1"}
+        values: 0+60x7
+      - series: flotilla_open_transaction_age_seconds{instance="broker-2"}
+        values: 50x7
+    alert_rule_test:
+      - {alertname: FlotillaTransactionOpenTooLong, eval_time: 5m, exp_alerts: []}
+      - alertname: FlotillaTransactionOpenTooLong
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: broker-1}
+            exp_annotations: {summary: A transaction holds back the consumers of a partition that broker-1 leads.}

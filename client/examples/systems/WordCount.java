@@ -11,8 +11,8 @@ import org.apache.kafka.streams.kstream.Materialized;
  */
 public final class WordCount {
     public static void main(String[] arguments) {
-        if (arguments.length != 4) {
-            throw new IllegalArgumentException("give SERVERS INPUT OUTPUT FOLDER");
+        if (arguments.length < 4 || arguments.length > 5) {
+            throw new IllegalArgumentException("give SERVERS INPUT OUTPUT FOLDER, and optionally exactly_once_v2");
         }
         Properties settings = new Properties();
         settings.put("bootstrap.servers", arguments[0]);
@@ -22,6 +22,7 @@ public final class WordCount {
         settings.put("default.value.serde", Serdes.StringSerde.class);
         settings.put("commit.interval.ms", 500);
         settings.put("session.timeout.ms", 10_000);
+        settings.put("processing.guarantee", arguments.length == 5 ? arguments[4] : "at_least_once");
 
         StreamsBuilder builder = new StreamsBuilder();
         builder.<String, String>stream(arguments[1])

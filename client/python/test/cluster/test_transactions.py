@@ -3,9 +3,13 @@
 from __future__ import annotations
 
 import asyncio
+import re
+import subprocess
+import sys
 from collections.abc import Callable
 from contextlib import suppress
 from functools import partial
+from pathlib import Path
 
 import pytest
 from brokers import Brokers, flotilla
@@ -18,6 +22,7 @@ from flotilla import (
     FlotillaClient,
     GroupSettings,
     LogException,
+    NewTopic,
     ProducerRecord,
     TopicPartition,
     TransactionalProducer,
@@ -52,6 +57,16 @@ def write(producer: TransactionalProducer, value: bytes, *topics: str, then: Cal
 
 def decline() -> None:
     raise Declined
+
+
+def test_the_example_of_the_manual_works(client: FlotillaClient, brokers: Brokers) -> None:
+    page = (Path(__file__).parents[4] / "deploy/docs/transactions.md").read_text("utf-8")
+    (program,) = re.findall(r"```python\n(.*?)```", page, re.DOTALL)
+    for topic in "purchases", "stock", "invoices":
+        client.admin().create_topic(NewTopic(topic, 1, 3))
+    command = [sys.executable, "-W", "error", "-c", program.replace("127.0.0.1:9094", brokers.bootstrap)]
+    assert subprocess.run(command, stdout=subprocess.PIPE, check=True, timeout=120).stdout == b"1 invoiced\n"
+    assert read(client, "invoices", 1) == [b"alice buys apples"]
 
 
 def test_readers_get_committed_transactions_only(client: FlotillaClient, new_topic: Callable[..., str]) -> None:

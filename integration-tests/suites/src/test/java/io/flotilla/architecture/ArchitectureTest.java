@@ -236,7 +236,7 @@ final class ArchitectureTest {
                 "io.flotilla.raftlog.partition.rules..",
                 "io.flotilla.raftlog.catchup.plan..",
                 "io.flotilla.raftlog.compaction..",
-                "io.flotilla.metadata.core..");
+                "io.flotilla.metadata.transaction..", "io.flotilla.metadata.core..");
     }
 
     @ParameterizedTest(name = "{0}")

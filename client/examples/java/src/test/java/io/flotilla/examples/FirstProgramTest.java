@@ -11,12 +11,14 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Takes the first program out of the Java client's README and runs it as it stands there. */
-@FlotillaTest(topics = "orders")
+/** Takes the Java programs out of the manual, and runs them as they stand there. */
+@FlotillaTest(topics = {"orders", "purchases", "stock", "invoices"})
 class FirstProgramTest {
     private static final Path README = Path.of("../../java/README.md");
 
-    private final FlotillaClient client;
+    private static final Path TRANSACTIONS = Path.of("../../../deploy/docs/transactions.md");
+
+private final FlotillaClient client;
 
     FirstProgramTest(FlotillaClient client) {
         this.client = client;
@@ -24,8 +26,11 @@ class FirstProgramTest {
 
     @Test
     void shouldRunAsWritten(@TempDir Path directory) throws IOException, InterruptedException {
-        Path program = directory.resolve("FirstProgram.java");
-        Files.writeString(program, block("java first-program"));
+        assertThat(outputOf(directory, block(README, "java first-program"))).contains("alice avocados"); }
+
+@Test void shouldRunTheExampleOfTransactions(@TempDir Path directory) throws IOException, InterruptedException { assertThat(outputOf(directory, block(TRANSACTIONS, "java transactions"))).contains("1 invoiced"); }
+
+private String outputOf(Path directory, String source) throws IOException, InterruptedException { Path program = Files.writeString(directory.resolve("Program.java"), source);
 
         Process run = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -38,7 +43,7 @@ class FirstProgramTest {
         String output = new String(run.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(run.waitFor()).as(output).isZero();
-        assertThat(output).contains("alice avocados");
+        return output;
     }
 
     @Test
@@ -46,14 +51,14 @@ class FirstProgramTest {
         String pom = Files.readString(Path.of("../../java/pom.xml"));
         String version = pom.substring(pom.indexOf("<version>"), pom.indexOf("</version>"));
 
-        assertThat(block("xml")).contains("<artifactId>flotilla-client</artifactId>", version + "</version>");
+        assertThat(block(README, "xml")).contains("<artifactId>flotilla-client</artifactId>", version + "</version>");
     }
 
     /** The first fenced block with this mark. */
-    private static String block(String mark) throws IOException {
-        String page = Files.readString(README);
+    private static String block(Path file, String mark) throws IOException {
+        String page = Files.readString(file);
         int start = page.indexOf("```" + mark + "\n");
-        assertThat(start).as("a block '%s' in %s", mark, README).isNotNegative();
+        assertThat(start).as("a block '%s' in %s", mark, file).isNotNegative();
         int text = page.indexOf('\n', start) + 1;
         return page.substring(text, page.indexOf("```\n", text));
     }

@@ -20,6 +20,7 @@ final class DurableState {
     private final Path directory;
     private final Map<GroupId, SingleVoterLog> logs = new LinkedHashMap<>();
     private SimulatedDisk disk = new SimulatedDisk(SyncRule.HONEST);
+    private long producerIds;
 
     DurableState(Path directory) {
         this.directory = directory;
@@ -57,4 +58,6 @@ final class DurableState {
     void cutPower(SplittableRandom random) {
         disk = CrashStates.anyOf(disk, random).disk();
     }
+
+long nextProducerId() { return ++producerIds; }
 }

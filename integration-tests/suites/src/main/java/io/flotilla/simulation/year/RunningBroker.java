@@ -1,5 +1,10 @@
 package io.flotilla.simulation.year;
 
+import io.flotilla.broker.transaction.TransactionCoordinator;
+import io.flotilla.broker.transaction.MarkerWriter;
+
+import io.flotilla.broker.transaction.TransactionSettings;
+
 import io.flotilla.broker.group.GroupCoordinator;
 import io.flotilla.broker.group.GroupSettings;
 import io.flotilla.broker.group.GroupStore;
@@ -57,14 +62,16 @@ final class RunningBroker {
             OFFSETS_RETENTION,
             1_000);
 
-    private final Timeline time;
+    private static final TransactionSettings TRANSACTIONS = new TransactionSettings(Duration.ofHours(1), Duration.ofDays(7), 2);
+
+private final Timeline time;
     private final DurableState durable;
     private final ClockFile clockFile;
     private final InspectedIndex index;
     private final MetadataReplica metadata;
     private final SteppedLeaders partitions;
     private final SteppedCoordinator groups;
-    private final SteppedPurger purger;
+    private final SteppedPurger purger; private final TransactionCoordinator transactions;
 
     RunningBroker(Timeline time, DurableState durable) throws IOException {
         this.time = time;
@@ -88,6 +95,8 @@ final class RunningBroker {
         this.groups = new SteppedCoordinator(
                 local, GROUPS, clockFile.clock(), new LeaseClock(time::nanoTime, time::wallMillis));
         this.purger = new SteppedPurger(local, clockFile.clock());
+MarkerWriter markers = new MarkerWriter(id -> Optional.of(partitions.partition(id)), time.wallClock());
+this.transactions = new TransactionCoordinator(local, TRANSACTIONS, clockFile.clock(), () -> CompletableFuture.completedFuture(durable.nextProducerId()), (brokerId, sent) -> markers.write(sent), Runnable::run);
         Endpoint unused = new Endpoint("localhost", 1);
         submit(new MetadataCommand.RegisterBroker(1, "disk", unused, unused, "", 0, 0, FeatureLevels.SUPPORTED));
     }
@@ -126,7 +135,9 @@ final class RunningBroker {
         return groups.coordinator();
     }
 
-    InspectedIndex index() {
+    TransactionCoordinator transactions() { return transactions; }
+
+InspectedIndex index() {
         return index;
     }
 
@@ -141,7 +152,7 @@ final class RunningBroker {
         if (metadata.image().version() != version) {
             reconcile();
         }
-        groups.tick();
+        groups.tick(); transactions.tick();
     }
 
     /** Shuts down gracefully, with last checkpoints and a last note of the clock. */
@@ -200,7 +211,7 @@ final class RunningBroker {
 
         @Override
         public Transactions transactions() {
-            return Transactions.NONE;
+            return metadata.transactions();
         }
 
         @Override

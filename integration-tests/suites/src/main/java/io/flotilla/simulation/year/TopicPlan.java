@@ -100,7 +100,7 @@ record TopicPlan(String name, Map<String, String> config, Traffic traffic, Conte
         return new TopicPlan(name, parse(config), traffic, Content.EVENTS, warmUp);
     }
 
-    private static TopicPlan steady(String name, String config, Content content, Duration warmUp) {
+    static TopicPlan steady(String name, String config, Content content, Duration warmUp) {
         return new TopicPlan(name, parse(config), Traffic.steady(ofMinutes(5)), content, warmUp);
     }
 

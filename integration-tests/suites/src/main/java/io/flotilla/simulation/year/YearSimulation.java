@@ -41,7 +41,7 @@ public final class YearSimulation {
     private final TopicChurn topics;
     private final GroupWorkload groups;
     private final FaultInjector faultInjector;
-    private final SizeChecker sizes;
+    private final TransactionWorkload transactions; private final SizeChecker sizes;
 
     private YearSimulation(Timeline time, DurableState durable, SimulatedBroker broker, SplittableRandom random) {
         this.time = time;
@@ -50,7 +50,8 @@ public final class YearSimulation {
         this.topics = new TopicChurn(time, broker, random.split());
         this.groups = new GroupWorkload(time, broker, topics, random.split());
         this.faultInjector = new FaultInjector(time, broker, random.split(), this::checkReads);
-        this.sizes = new SizeChecker(broker, durable, topics);
+        this.transactions = new TransactionWorkload(time, broker, random.split());
+this.sizes = new SizeChecker(broker, durable, topics, transactions);
     }
 
     /**
@@ -74,7 +75,7 @@ public final class YearSimulation {
 
     private Result run(Duration uptime, Consumer<String> report) throws IOException {
         topics.start();
-        groups.start();
+        groups.start(); transactions.start();
         faultInjector.start();
         time.repeat(() -> FLUSH_INTERVAL, () -> broker.running().noteClock());
         time.repeat(() -> CHECK_INTERVAL, this::expire);
@@ -84,7 +85,7 @@ public final class YearSimulation {
         checkReads();
         List<SizeSeries> conclusive = sizes.conclusiveAfter(uptime);
         conclusive.forEach(series -> report.accept(series.summary()));
-        conclusive.forEach(SizeSeries::requireLevel);
+        conclusive.forEach(SizeSeries::requireLevel); report.accept(transactions.summary());
         return new Result(
                 topics.permanent().stream()
                         .mapToLong(TopicWorkload::appendedRecords)
@@ -107,7 +108,7 @@ public final class YearSimulation {
         topics.kept().forEach(TopicWorkload::checkCleanup);
         running.expireMetadata();
         topics.checkPurges();
-        groups.checkExpiry();
+        groups.checkExpiry(); transactions.checkTimeouts();
     }
 
     private void sample() throws IOException {
@@ -119,6 +120,6 @@ public final class YearSimulation {
 
     private void checkReads() {
         topics.kept().forEach(TopicWorkload::checkReads);
-        groups.checkOffsets();
+        groups.checkOffsets(); transactions.checkReads();
     }
 }

@@ -75,7 +75,7 @@ record BenchmarkTopic(SystemUnderTest system, String name, int partitions) imple
         }
     }
 
-    private Admin admin() {
+    Admin admin() {
         return Admin.create(Map.of(
                 "bootstrap.servers",
                 system.servers(),
@@ -85,7 +85,7 @@ record BenchmarkTopic(SystemUnderTest system, String name, int partitions) imple
                 TIMEOUT_MILLIS));
     }
 
-    private <T> T await(Future<T> response) throws IOException {
+    <T> T await(Future<T> response) throws IOException {
         try {
             return response.get();
         } catch (ExecutionException failure) {

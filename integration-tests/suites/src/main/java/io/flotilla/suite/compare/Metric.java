@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 /** A measured quantity. CPU time and threads are totals over all brokers of a system. */
 enum Metric {
     THROUGHPUT("MB/s", "megabytesPerSecond", 0),
-    CPU("CPU s/GB", "cpuSecondsPerGigabyte", 1),
+    COMMITS("commits/s", "commitsPerSecond", 0),
+CPU("CPU s/GB", "cpuSecondsPerGigabyte", 1),
     AMPLIFICATION("disk bytes/byte", "diskBytesPerByte", 2),
     MEAN("mean ms", "meanMillis", 1),
     P50("p50 ms", "p50Millis", 0),

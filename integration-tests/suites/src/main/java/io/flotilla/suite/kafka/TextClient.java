@@ -47,7 +47,7 @@ public final class TextClient implements AutoCloseable {
                         "allow.auto.create.topics",
                         false,
                         "fetch.max.wait.ms",
-                        100),
+                        100, "isolation.level", "read_committed"),
                 new StringDeserializer(),
                 new StringDeserializer());
     }

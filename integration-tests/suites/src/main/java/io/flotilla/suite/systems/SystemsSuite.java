@@ -28,7 +28,7 @@ public final class SystemsSuite implements Callable<Integer> {
         FLINK,
         SPARK,
         HADOOP,
-        MIRROR
+        MIRROR, EXACTLY_ONCE
     }
 
     @Option(
@@ -81,7 +81,8 @@ public final class SystemsSuite implements Callable<Integer> {
             switch (system) {
                 case STREAMS -> SystemScenarios.streams(systemHarness);
                 case CONNECT -> new ConnectScenario(systemHarness).run();
-                case FLINK -> SystemScenarios.flink(systemHarness);
+                case EXACTLY_ONCE -> new ExactlyOnceScenario(systemHarness).run();
+case FLINK -> SystemScenarios.flink(systemHarness);
                 case SPARK -> SystemScenarios.spark(systemHarness);
                 case HADOOP -> SystemScenarios.hadoop(systemHarness);
                 case MIRROR -> SystemScenarios.mirror(systemHarness);

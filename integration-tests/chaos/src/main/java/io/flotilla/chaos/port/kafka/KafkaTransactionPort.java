@@ -1,5 +1,7 @@
 package io.flotilla.chaos.port.kafka;
 
+import java.util.Set;
+
 import java.io.Writer;
 import io.flotilla.chaos.port.MemberOptions;
 import java.time.Duration;
@@ -98,10 +100,10 @@ private record KafkaCopier(KafkaWriter writer, CrashableConsumer consumer, Strin
 
  private void rewind() {
   try { consumer.use(one -> {
-   Map<TopicPartition, OffsetAndMetadata> committed = one.committed(one.assignment());
-   one.assignment().forEach(partition -> { OffsetAndMetadata at = committed.get(partition); one.seek(partition, at == null ? 0 : at.offset()); });
+   Set<TopicPartition> assigned = Set.copyOf(one.assignment()); Map<TopicPartition, OffsetAndMetadata> committed = one.committed(assigned); assigned.forEach(partition -> { OffsetAndMetadata at = committed.get(partition); one.seek(partition, at == null ? 0 : at.offset()); });
    return one; });
-  } catch (KafkaException failure) { writer.usable = false; }
+  } catch (KafkaException | IllegalStateException failure) { // the latter if a partition was taken away meanwhile
+ writer.usable = false; }
  }
  @Override public boolean isUsable() { return writer.isUsable(); }
  @Override public void leave() { consumer.close(); }

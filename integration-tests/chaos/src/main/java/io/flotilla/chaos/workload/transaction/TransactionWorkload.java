@@ -1,5 +1,7 @@
 package io.flotilla.chaos.workload.transaction;
 
+import java.util.Set;
+
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.ArrayList;
 import java.time.Duration;
@@ -21,6 +23,11 @@ import io.flotilla.chaos.workload.Workload;
  * read_committed consumer follows both topics, and another one reads them again at the end.
  */
 public final class TransactionWorkload implements Workload {
+private static final String ORIGINALS = "transactions"; private static final String COPIES = "copies";
+
+/** The names of the topics that it creates and checks itself. */
+public static final Set<String> TOPICS = Set.of(ORIGINALS, COPIES);
+
 private static final int PARTITIONS = 4;
 private static final int WRITERS = 4;
 private static final int COPIERS = 2;
@@ -50,7 +57,7 @@ private TransactionWorkload(WorkloadContext context, Topic originals, Topic copi
  * @throws IllegalStateException if a topic cannot be created
  */
 public static TransactionWorkload start(WorkloadContext context, int replicas) {
- TransactionWorkload workload = new TransactionWorkload(context, create(context, "transactions", replicas), create(context, "copies", replicas));
+ TransactionWorkload workload = new TransactionWorkload(context, create(context, ORIGINALS, replicas), create(context, COPIES, replicas));
  workload.startClients();
  return workload;
 }

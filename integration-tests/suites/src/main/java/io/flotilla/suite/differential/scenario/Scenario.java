@@ -21,7 +21,7 @@ public record Scenario(String name, Steps steps) {
                     of("configs", ConfigScenarios::run),
                     of("produce", ProduceScenarios::run),
                     of("producers", ProducerStateScenarios::run),
-                    of("record-formats", RecordFormatScenarios::run),
+                    of("transactions", TransactionScenarios::run), of("record-formats", RecordFormatScenarios::run),
                     of("read", ReadScenarios::run),
                     of("classic-group", GroupScenarios::run),
                     of("consumer-group", GroupAdminScenarios::heartbeat),
