@@ -174,7 +174,8 @@ final class ArchitectureTest {
                         "io.flotilla.protocol.dial..",
                         "io.flotilla.client.transport..",
                         "io.flotilla.client.admin..",
-                        "io.flotilla.client.group..", "io.flotilla.client.transaction..",
+                        "io.flotilla.client.group..",
+                        "io.flotilla.client.transaction..",
                         "io.flotilla.broker.grpc..",
                         "io.flotilla.broker.peer..",
                         "io.flotilla.broker.network..",
@@ -236,7 +237,8 @@ final class ArchitectureTest {
                 "io.flotilla.raftlog.partition.rules..",
                 "io.flotilla.raftlog.catchup.plan..",
                 "io.flotilla.raftlog.compaction..",
-                "io.flotilla.metadata.transaction..", "io.flotilla.metadata.core..");
+                "io.flotilla.metadata.transaction..",
+                "io.flotilla.metadata.core..");
     }
 
     @ParameterizedTest(name = "{0}")

@@ -18,7 +18,7 @@ class FirstProgramTest {
 
     private static final Path TRANSACTIONS = Path.of("../../../deploy/docs/transactions.md");
 
-private final FlotillaClient client;
+    private final FlotillaClient client;
 
     FirstProgramTest(FlotillaClient client) {
         this.client = client;
@@ -26,11 +26,17 @@ private final FlotillaClient client;
 
     @Test
     void shouldRunAsWritten(@TempDir Path directory) throws IOException, InterruptedException {
-        assertThat(outputOf(directory, block(README, "java first-program"))).contains("alice avocados"); }
+        assertThat(outputOf(directory, block(README, "java first-program"))).contains("alice avocados");
+    }
 
-@Test void shouldRunTheExampleOfTransactions(@TempDir Path directory) throws IOException, InterruptedException { assertThat(outputOf(directory, block(TRANSACTIONS, "java transactions"))).contains("1 invoiced"); }
+    @Test
+    void shouldRunTheExampleOfTransactions(@TempDir Path directory) throws IOException, InterruptedException {
+        assertThat(outputOf(directory, block(TRANSACTIONS, "java transactions")))
+                .contains("1 invoiced");
+    }
 
-private String outputOf(Path directory, String source) throws IOException, InterruptedException { Path program = Files.writeString(directory.resolve("Program.java"), source);
+    private String outputOf(Path directory, String source) throws IOException, InterruptedException {
+        Path program = Files.writeString(directory.resolve("Program.java"), source);
 
         Process run = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

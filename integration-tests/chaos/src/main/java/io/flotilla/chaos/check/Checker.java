@@ -1,7 +1,5 @@
 package io.flotilla.chaos.check;
 
-import io.flotilla.chaos.check.transaction.TransactionCheck;
-
 import io.flotilla.chaos.check.cluster.ElectionSafetyCheck;
 import io.flotilla.chaos.check.cluster.LeakCheck;
 import io.flotilla.chaos.check.cluster.LivenessCheck;
@@ -29,6 +27,7 @@ import io.flotilla.chaos.check.log.SendCheck;
 import io.flotilla.chaos.check.log.SpillFile;
 import io.flotilla.chaos.check.recreation.RecreationCheck;
 import io.flotilla.chaos.check.register.RegisterCheck;
+import io.flotilla.chaos.check.transaction.TransactionCheck;
 import io.flotilla.chaos.history.Event;
 import io.flotilla.chaos.history.Event.FaultStep;
 import io.flotilla.chaos.history.Event.FinalBounds;
@@ -58,7 +57,8 @@ public final class Checker {
     private final SendCheck sendCheck;
     private final VacuityCheck vacuity;
     private final RecreationCheck recreation;
-    private final TransactionCheck transactions = new TransactionCheck(violations); private final List<Check> checks;
+    private final TransactionCheck transactions = new TransactionCheck(violations);
+    private final List<Check> checks;
 
     private Checker(Path history, CheckerSettings settings, SpillFile spillFile) {
         this.history = history;
@@ -79,7 +79,8 @@ public final class Checker {
                 new GroupCheck(partitionHistories, violations),
                 new CommittedOffsetCheck(violations),
                 new MetricCheck(partitionHistories, faultTimeline, settings, violations),
-                transactions, new RegisterCheck(settings, violations),
+                transactions,
+                new RegisterCheck(settings, violations),
                 new LeakCheck(faultTimeline, settings, violations),
                 new ProcessCheck(violations),
                 new ElectionSafetyCheck(violations),
@@ -111,7 +112,8 @@ public final class Checker {
         var audit = new PartitionAudit(partitionHistories, producers, violations);
         partitionHistories.all().forEach(audit::audit);
         var counters = new TreeMap<String, Long>();
-        vacuity.count(counters); transactions.count(counters);
+        vacuity.count(counters);
+        transactions.count(counters);
         counters.put("lines", summary.lines());
         counters.put("partitions", (long) partitionHistories.all().size());
         counters.put("sends without an end", (long) sendCheck.openCount());

@@ -49,28 +49,30 @@ public sealed interface Event {
             implements Event {}
 
     /**
- * A transaction of W4 begins. Its values have the transaction's number as their producer, and sequences from 0.
- *
- * @param records how many values it is to write, 1 to 63
- * @param last whether it began after the faults and after all other writers had stopped, and writes to every partition
- */
-record TransactionInvoked(long nanos, int transaction, int records, boolean last) implements Event {}
+     * A transaction of W4 begins. Its values have the transaction's number as their producer, and sequences from 0.
+     *
+     * @param records how many values it is to write, 1 to 63
+     * @param last whether it began after the faults and after all other writers had stopped, and writes to every partition
+     */
+    record TransactionInvoked(long nanos, int transaction, int records, boolean last) implements Event {}
 
-/**
- * @param outcome OK if it has committed, and FAIL if it certainly has not
- * @param fenced whether another producer had taken over the transactional id before the commit was requested
- */
-record TransactionCompleted(long nanos, int transaction, Outcome outcome, boolean fenced, String error) implements Event {}
+    /**
+     * @param outcome OK if it has committed, and FAIL if it certainly has not
+     * @param fenced whether another producer had taken over the transactional id before the commit was requested
+     */
+    record TransactionCompleted(long nanos, int transaction, Outcome outcome, boolean fenced, String error)
+            implements Event {}
 
-/**
- * What one poll of a read_committed consumer returned of one partition of W4.
- *
- * @param copy whether the partition belongs to the topic of copies
- * @param last whether the consumer is the one that reads everything again at the end
- */
-record TransactionsRead(long nanos, PartitionName partition, boolean copy, boolean last, Records records) implements Event {}
+    /**
+     * What one poll of a read_committed consumer returned of one partition of W4.
+     *
+     * @param copy whether the partition belongs to the topic of copies
+     * @param last whether the consumer is the one that reads everything again at the end
+     */
+    record TransactionsRead(long nanos, PartitionName partition, boolean copy, boolean last, Records records)
+            implements Event {}
 
-/** A new producer. No value of an idempotent producer may be stored twice. */
+    /** A new producer. No value of an idempotent producer may be stored twice. */
     record ProducerOpened(long nanos, int process, int producer, boolean idempotent) implements Event {}
 
     record SendInvoked(

@@ -1,9 +1,5 @@
 package io.flotilla.chaos.history;
 
-import io.flotilla.chaos.history.Event.TransactionInvoked;
-import io.flotilla.chaos.history.Event.TransactionCompleted;
-import io.flotilla.chaos.history.Event.TransactionsRead;
-
 import io.flotilla.chaos.history.Event.AdminCompleted;
 import io.flotilla.chaos.history.Event.AdminInvoked;
 import io.flotilla.chaos.history.Event.Assigned;
@@ -34,6 +30,9 @@ import io.flotilla.chaos.history.Event.SendInvoked;
 import io.flotilla.chaos.history.Event.TopicCreated;
 import io.flotilla.chaos.history.Event.TopicDeleting;
 import io.flotilla.chaos.history.Event.TopicUsed;
+import io.flotilla.chaos.history.Event.TransactionCompleted;
+import io.flotilla.chaos.history.Event.TransactionInvoked;
+import io.flotilla.chaos.history.Event.TransactionsRead;
 import io.flotilla.chaos.history.Event.TrimCompleted;
 import io.flotilla.chaos.history.Event.TrimInvoked;
 import io.flotilla.chaos.history.Event.VoteSeen;
@@ -116,10 +115,21 @@ final class EventCodec {
         } else if (event instanceof Scanned e) {
             out.begin("scan", e.nanos()).number('s', e.startNanos()).partition('k', e.partition());
             out.number('E', e.logEnd()).records('v', e.records());
-        } else if (event instanceof TransactionInvoked e) { out.begin("begin", e.nanos()).number('w', e.transaction()).number('N', e.records()).flag('z', e.last());
-} else if (event instanceof TransactionCompleted e) { out.begin("end", e.nanos()).number('w', e.transaction()).flag('l', e.fenced()); outcome(e.outcome(), e.error(), out);
-} else if (event instanceof TransactionsRead e) { out.begin("stable", e.nanos()).partition('k', e.partition()).flag('d', e.copy()).flag('z', e.last()); out.records('v', e.records());
-} else if (event instanceof ProducerOpened e) {
+        } else if (event instanceof TransactionInvoked e) {
+            out.begin("begin", e.nanos())
+                    .number('w', e.transaction())
+                    .number('N', e.records())
+                    .flag('z', e.last());
+        } else if (event instanceof TransactionCompleted e) {
+            out.begin("end", e.nanos()).number('w', e.transaction()).flag('l', e.fenced());
+            outcome(e.outcome(), e.error(), out);
+        } else if (event instanceof TransactionsRead e) {
+            out.begin("stable", e.nanos())
+                    .partition('k', e.partition())
+                    .flag('d', e.copy())
+                    .flag('z', e.last());
+            out.records('v', e.records());
+        } else if (event instanceof ProducerOpened e) {
             out.begin("producer", e.nanos()).number('p', e.process()).number('w', e.producer());
             out.flag('d', e.idempotent());
         } else if (event instanceof KeyChosen e) {
@@ -237,9 +247,9 @@ final class EventCodec {
             case "deleting" -> new TopicDeleting(t, f.text('y'));
             case "scan" -> new Scanned(t, f.number('s'), partition(), f.number('E'), f.records('v'));
             case "begin" -> new TransactionInvoked(t, f.smallNumber('w'), f.smallNumber('N'), f.flag('z'));
-case "end" -> new TransactionCompleted(t, f.smallNumber('w'), outcome(), f.flag('l'), error());
-case "stable" -> new TransactionsRead(t, partition(), f.flag('d'), f.flag('z'), f.records('v'));
-case "producer" -> new ProducerOpened(t, process(), f.smallNumber('w'), f.flag('d'));
+            case "end" -> new TransactionCompleted(t, f.smallNumber('w'), outcome(), f.flag('l'), error());
+            case "stable" -> new TransactionsRead(t, partition(), f.flag('d'), f.flag('z'), f.records('v'));
+            case "producer" -> new ProducerOpened(t, process(), f.smallNumber('w'), f.flag('d'));
             case "key" ->
                 new KeyChosen(t, partition(), f.smallNumber('w'), f.number('q'), f.smallNumber('I'), f.flag('J'));
             case "trim" -> new TrimInvoked(t, f.number('i'), process(), partition(), f.number('o'));

@@ -1,11 +1,10 @@
 package io.flotilla.chaos.inject;
 
-import static io.flotilla.chaos.check.core.CheckId.C13;
-
 import static io.flotilla.chaos.check.core.CheckId.C1;
 import static io.flotilla.chaos.check.core.CheckId.C10;
 import static io.flotilla.chaos.check.core.CheckId.C11;
 import static io.flotilla.chaos.check.core.CheckId.C12;
+import static io.flotilla.chaos.check.core.CheckId.C13;
 import static io.flotilla.chaos.check.core.CheckId.C14;
 import static io.flotilla.chaos.check.core.CheckId.C15;
 import static io.flotilla.chaos.check.core.CheckId.C16;
@@ -54,11 +53,11 @@ public enum InjectedBug {
     P21("a pointer is acknowledged before its segment is synced", List.of("P21-sync"), Set.of(C1, C18, C21)),
     P22("a segment is cut before the truncation is durable", List.of("P22-cut"), Set.of(C21)),
     P23("records above the high watermark are served", List.of("P23-read"), Set.of(C3, C5, C11)),
-P24("a transaction marker is lost", List.of("P24-marker"), Set.of(C13)),
-P25("a batch is accepted after the marker of its transaction", List.of("P25-delay", "P25-guard"), Set.of(C13)),
-P26("the offsets of an aborted transaction count", List.of("P26-stage"), Set.of(C13)),
-P27("a new producer does not fence the former one", List.of("P27-init"), Set.of(C13)),
-P28("a delayed EndTxn ends the next transaction", List.of("P28-order"), Set.of(C13));
+    P24("a transaction marker is lost", List.of("P24-marker"), Set.of(C13)),
+    P25("a batch is accepted after the marker of its transaction", List.of("P25-delay", "P25-guard"), Set.of(C13)),
+    P26("the offsets of an aborted transaction count", List.of("P26-stage"), Set.of(C13)),
+    P27("a new producer does not fence the former one", List.of("P27-init"), Set.of(C13)),
+    P28("a delayed EndTxn ends the next transaction", List.of("P28-order"), Set.of(C13));
 
     private final String description;
 

@@ -205,9 +205,12 @@ public final class LinkProxies implements Links, AutoCloseable {
         each(from, to, ProxyConnection::forget);
     }
 
-    @Override public void stall(int from, int to, boolean stalled) { each(from, to, connection -> connection.stall(stalled)); }
+    @Override
+    public void stall(int from, int to, boolean stalled) {
+        each(from, to, connection -> connection.stall(stalled));
+    }
 
-private void each(int from, int to, Consumer<ProxyConnection> action) {
+    private void each(int from, int to, Consumer<ProxyConnection> action) {
         each(connection -> {
             if (connection.isFrom(from, to)) {
                 action.accept(connection);

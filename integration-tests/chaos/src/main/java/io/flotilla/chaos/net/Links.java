@@ -36,12 +36,14 @@ public interface Links {
      */
     void forget(int from, int to);
 
-/**
- * Holds back, or releases, what is sent on the connections that one end has open to the other. Later connections are not affected.
- *
- * @throws UnsupportedOperationException if these links cannot tell connections apart
- */
-default void stall(int from, int to, boolean stalled) { throw new UnsupportedOperationException("only proxies can stall single connections; use the local backend"); }
+    /**
+     * Holds back, or releases, what is sent on the connections that one end has open to the other. Later connections are not affected.
+     *
+     * @throws UnsupportedOperationException if these links cannot tell connections apart
+     */
+    default void stall(int from, int to, boolean stalled) {
+        throw new UnsupportedOperationException("only proxies can stall single connections; use the local backend");
+    }
 
     LinkCounters counters(int from, int to);
 

@@ -126,9 +126,11 @@ final class ProxyConnection {
     }
 
     /** Holds back, or releases, what the end that opened the connection sends. */
-void stall(boolean stalled) { forth.stall(stalled); }
+    void stall(boolean stalled) {
+        forth.stall(stalled);
+    }
 
-void abort() {
+    void abort() {
         stage = Stage.CLOSED;
         closeByReset(near);
         closeByReset(far);

@@ -42,7 +42,8 @@ final class ProxyStream extends SimpleChannelInboundHandler<ByteBuf> {
     private boolean ended;
     private boolean shut;
     private boolean discarding;
-    private boolean damaged; private boolean stalled;
+    private boolean damaged;
+    private boolean stalled;
 
     ProxyStream(ProxyConnection connection, Link link, SocketChannel sender, SocketChannel receiver) {
         this.connection = connection;
@@ -102,9 +103,12 @@ final class ProxyStream extends SimpleChannelInboundHandler<ByteBuf> {
         }
     }
 
-    void stall(boolean holds) { stalled = holds; step(); }
+    void stall(boolean holds) {
+        stalled = holds;
+        step();
+    }
 
-private void end(Kind how) {
+    private void end(Kind how) {
         if (!ended) {
             ended = true;
             hold(how, Unpooled.EMPTY_BUFFER);

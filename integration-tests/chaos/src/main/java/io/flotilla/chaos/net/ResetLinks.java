@@ -1,8 +1,7 @@
 package io.flotilla.chaos.net;
 
-import io.flotilla.chaos.fault.FaultException;
-
 import io.flotilla.chaos.fault.FaultContext;
+import io.flotilla.chaos.fault.FaultException;
 import io.flotilla.chaos.fault.FaultSpec;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,7 +26,8 @@ final class ResetLinks extends LinkFault {
     private final long everyNanos;
     private final AtomicBoolean over = new AtomicBoolean();
     private List<DirectedLink> directed = List.of();
-    private List<DirectedLink> stalled = List.of(); private @Nullable Thread resetter;
+    private List<DirectedLink> stalled = List.of();
+    private @Nullable Thread resetter;
 
     ResetLinks(FaultSpec spec, long seed, LinkClaims claims, TargetResolver targetResolver) {
         super(spec, seed, claims, targetResolver);
@@ -40,8 +40,11 @@ final class ResetLinks extends LinkFault {
     @Override
     public List<Integer> arm() {
         SortedSet<Integer> group = targeted();
-        if (mode.equals("stall")) { stall(group); return List.copyOf(group); }
-List<Integer> others = new ArrayList<>(others(group));
+        if (mode.equals("stall")) {
+            stall(group);
+            return List.copyOf(group);
+        }
+        List<Integer> others = new ArrayList<>(others(group));
         directed = new ArrayList<>(directedLinks("both", group, others));
         if (clients) {
             group.forEach(node -> directed.add(new DirectedLink(Links.CLIENTS, node)));
@@ -67,11 +70,18 @@ List<Integer> others = new ArrayList<>(others(group));
         return List.copyOf(group);
     }
 
-    private void stall(SortedSet<Integer> group) { List<DirectedLink> fromClients = directedLinks(List.of(Links.CLIENTS), group); claim(fromClients, rule -> rule);
-try { fromClients.forEach(link -> links().stall(link.from(), link.to(), true)); } catch (UnsupportedOperationException impossible) { throw new FaultException("mode=stall is not possible here: " + impossible.getMessage(), impossible); }
-stalled = fromClients; }
+    private void stall(SortedSet<Integer> group) {
+        List<DirectedLink> fromClients = directedLinks(List.of(Links.CLIENTS), group);
+        claim(fromClients, rule -> rule);
+        try {
+            fromClients.forEach(link -> links().stall(link.from(), link.to(), true));
+        } catch (UnsupportedOperationException impossible) {
+            throw new FaultException("mode=stall is not possible here: " + impossible.getMessage(), impossible);
+        }
+        stalled = fromClients;
+    }
 
-/** @param blow returns whether to repeat */
+    /** @param blow returns whether to repeat */
     private void repeat(BooleanSupplier blow) {
         Thread started = new Thread(
                 () -> {
@@ -110,7 +120,8 @@ stalled = fromClients; }
 
     @Override
     public void disarm() {
-        over.set(true); stalled.forEach(link -> links().stall(link.from(), link.to(), false));
+        over.set(true);
+        stalled.forEach(link -> links().stall(link.from(), link.to(), false));
         Thread striking = resetter;
         if (striking != null) {
             LockSupport.unpark(striking);

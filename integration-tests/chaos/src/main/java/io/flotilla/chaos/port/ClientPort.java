@@ -18,7 +18,7 @@ public interface ClientPort extends AutoCloseable {
 
     AdminPort admin();
 
-TransactionPort transactions();
+    TransactionPort transactions();
 
     /** Returns nothing if this protocol's clients are not expected to continue after their topic is recreated. */
     default Optional<RecreationPort> recreation() {

@@ -1,7 +1,5 @@
 package io.flotilla.chaos.run;
 
-import io.flotilla.chaos.workload.transaction.TransactionWorkload;
-
 import io.flotilla.chaos.backend.Backend;
 import io.flotilla.chaos.fault.FaultException;
 import io.flotilla.chaos.history.Event;
@@ -17,6 +15,7 @@ import io.flotilla.chaos.workload.Topic;
 import io.flotilla.chaos.workload.ValueCodec;
 import io.flotilla.chaos.workload.Workload;
 import io.flotilla.chaos.workload.WorkloadContext;
+import io.flotilla.chaos.workload.transaction.TransactionWorkload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -148,7 +147,12 @@ public final class ChaosRun {
         SortedMap<String, Long> steps;
         try (Observers observers = new Observers()) {
             Recorder recorder = context.recorder();
-            LeaderObserver leaders = new LeaderObserver(recorder, backend, view, name -> TransactionWorkload.TOPICS.contains(name) || used.stream().map(Topic::name).anyMatch(name::equals));
+            LeaderObserver leaders = new LeaderObserver(
+                    recorder,
+                    backend,
+                    view,
+                    name -> TransactionWorkload.TOPICS.contains(name)
+                            || used.stream().map(Topic::name).anyMatch(name::equals));
             LogObserver logs = new LogObserver(recorder, backend, raftGroupNames::of);
             ResourceObserver resources = new ResourceObserver(recorder, backend);
             observers.start("observe-leaders", LEADERS_MILLIS, leaders);

@@ -54,9 +54,9 @@ public record RunSettings(
     private static final String ONLY_FOR_KAFKA = "W10";
 
     /** W4 runs only if it is named: no fault that destroys data waits for the recovery of its topics. */
-private static final String ON_REQUEST = "W4";
+    private static final String ON_REQUEST = "W4";
 
-public RunSettings {
+    public RunSettings {
         workloads = Collections.unmodifiableSet(new TreeSet<>(workloads));
         for (String name : workloads) {
             if (!ALL_WORKLOADS.contains(name)) {
@@ -76,7 +76,8 @@ public RunSettings {
     /** The usual workloads for the SDK at their default rates, 20 s of them after the last fault, and a restart at the end. */
     public static RunSettings of(String profile, Plan plan) {
         Set<String> workloads = new TreeSet<>(ALL_WORKLOADS);
-        workloads.remove(ON_REQUEST); workloads.remove(ONLY_FOR_KAFKA);
+        workloads.remove(ON_REQUEST);
+        workloads.remove(ONLY_FOR_KAFKA);
         return new RunSettings(
                 profile,
                 plan,

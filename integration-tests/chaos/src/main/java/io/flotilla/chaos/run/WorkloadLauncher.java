@@ -1,7 +1,5 @@
 package io.flotilla.chaos.run;
 
-import io.flotilla.chaos.workload.transaction.TransactionWorkload;
-
 import io.flotilla.chaos.backend.Backend;
 import io.flotilla.chaos.history.PartitionName;
 import io.flotilla.chaos.workload.AdminWorkload;
@@ -14,6 +12,7 @@ import io.flotilla.chaos.workload.RecreationWorkload;
 import io.flotilla.chaos.workload.RetentionWorkload;
 import io.flotilla.chaos.workload.Workload;
 import io.flotilla.chaos.workload.WorkloadContext;
+import io.flotilla.chaos.workload.transaction.TransactionWorkload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -58,8 +57,10 @@ final class WorkloadLauncher {
         if (names.contains("W3")) {
             started.add(GroupWorkload.start(context, topics.grouped(), groupedShare));
         }
-        if (names.contains("W4")) { started.add(TransactionWorkload.start(context, topics.plain().replicas())); }
-if (names.contains("W5")) {
+        if (names.contains("W4")) {
+            started.add(TransactionWorkload.start(context, topics.plain().replicas()));
+        }
+        if (names.contains("W5")) {
             started.add(CompactionWorkload.start(context, topics.compacted(), compactedShare));
         }
         if (names.contains("W6")) {

@@ -45,7 +45,8 @@ record SelftestScenario(
         Duration lasting,
         Duration recoveryTimeout,
         boolean mayDie,
-        boolean requiresDisks, ClientKind client) {
+        boolean requiresDisks,
+        ClientKind client) {
     private static final long SETTLE_MILLIS = 1_500;
     private static final Duration HEALED = Duration.ofSeconds(3);
     private static final Duration FINAL_TIMEOUT = Duration.ofSeconds(20);
@@ -107,12 +108,24 @@ record SelftestScenario(
                 Duration.ofSeconds(2),
                 Duration.ZERO,
                 Duration.ofSeconds(30),
-                false, false, ClientKind.FLOTILLA);
+                false,
+                false,
+                ClientKind.FLOTILLA);
     }
 
     SelftestScenario onBrokers(int count) {
         return new SelftestScenario(
-                count, overrides, workloads, faults, episodes, quiet, lasting, recoveryTimeout, mayDie, requiresDisks, client);
+                count,
+                overrides,
+                workloads,
+                faults,
+                episodes,
+                quiet,
+                lasting,
+                recoveryTimeout,
+                mayDie,
+                requiresDisks,
+                client);
     }
 
     SelftestScenario with(String setting, String value) {
@@ -123,7 +136,17 @@ record SelftestScenario(
         Map<String, String> more = new TreeMap<>(overrides);
         more.putAll(settings);
         return new SelftestScenario(
-                brokers, more, workloads, faults, episodes, quiet, lasting, recoveryTimeout, mayDie, requiresDisks, client);
+                brokers,
+                more,
+                workloads,
+                faults,
+                episodes,
+                quiet,
+                lasting,
+                recoveryTimeout,
+                mayDie,
+                requiresDisks,
+                client);
     }
 
     SelftestScenario running(String... names) {
@@ -137,12 +160,23 @@ record SelftestScenario(
                 lasting,
                 recoveryTimeout,
                 mayDie,
-                requiresDisks, client);
+                requiresDisks,
+                client);
     }
 
     SelftestScenario times(int count) {
         return new SelftestScenario(
-                brokers, overrides, workloads, faults, count, quiet, lasting, recoveryTimeout, mayDie, requiresDisks, client);
+                brokers,
+                overrides,
+                workloads,
+                faults,
+                count,
+                quiet,
+                lasting,
+                recoveryTimeout,
+                mayDie,
+                requiresDisks,
+                client);
     }
 
     SelftestScenario quiet(Duration longer) {
@@ -156,12 +190,23 @@ record SelftestScenario(
                 lasting,
                 recoveryTimeout,
                 mayDie,
-                requiresDisks, client);
+                requiresDisks,
+                client);
     }
 
     SelftestScenario lasting(Duration longer) {
         return new SelftestScenario(
-                brokers, overrides, workloads, faults, episodes, quiet, longer, recoveryTimeout, mayDie, requiresDisks, client);
+                brokers,
+                overrides,
+                workloads,
+                faults,
+                episodes,
+                quiet,
+                longer,
+                recoveryTimeout,
+                mayDie,
+                requiresDisks,
+                client);
     }
 
     SelftestScenario orDeadAfter(Duration limit) {
@@ -174,9 +219,22 @@ record SelftestScenario(
                 brokers, overrides, workloads, faults, episodes, quiet, lasting, recoveryTimeout, mayDie, true, client);
     }
 
-    SelftestScenario through(ClientKind other) { return new SelftestScenario(brokers, overrides, workloads, faults, episodes, quiet, lasting, recoveryTimeout, mayDie, requiresDisks, other); }
+    SelftestScenario through(ClientKind other) {
+        return new SelftestScenario(
+                brokers,
+                overrides,
+                workloads,
+                faults,
+                episodes,
+                quiet,
+                lasting,
+                recoveryTimeout,
+                mayDie,
+                requiresDisks,
+                other);
+    }
 
-private Duration healed() {
+    private Duration healed() {
         return mayDie ? recoveryTimeout.plus(BEYOND_PATIENCE) : HEALED;
     }
 
@@ -203,8 +261,7 @@ private Duration healed() {
                 mayDie ? TIMEOUT_OF_DEAD : CALL_TIMEOUT,
                 mayDie ? TIMEOUT_OF_DEAD : DELIVERY_TIMEOUT);
         Duration finalTimeout = mayDie ? FINAL_TIMEOUT_OF_DEAD : FINAL_TIMEOUT;
-        return new RunSettings(
-                "selftest", plan(name, seed), small, client, workloads, healed(), false, finalTimeout);
+        return new RunSettings("selftest", plan(name, seed), small, client, workloads, healed(), false, finalTimeout);
     }
 
     private Plan plan(String name, long seed) {

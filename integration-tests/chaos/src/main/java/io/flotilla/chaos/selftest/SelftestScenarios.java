@@ -1,17 +1,15 @@
 package io.flotilla.chaos.selftest;
 
-import io.flotilla.chaos.port.ClientKind;
-
-import static io.flotilla.chaos.fault.Target.Role.CONTROLLER;
-
 import static io.flotilla.chaos.fault.Target.Role.ALL;
 import static io.flotilla.chaos.fault.Target.Role.ANY;
+import static io.flotilla.chaos.fault.Target.Role.CONTROLLER;
 import static io.flotilla.chaos.fault.Target.Role.FOLLOWER;
 import static io.flotilla.chaos.fault.Target.Role.LEADER;
 
 import io.flotilla.chaos.fault.FaultId;
 import io.flotilla.chaos.inject.Failpoint;
 import io.flotilla.chaos.inject.InjectedBug;
+import io.flotilla.chaos.port.ClientKind;
 import io.flotilla.chaos.selftest.SelftestScenario.FaultTemplate;
 import io.flotilla.chaos.workload.CompactionWorkload;
 import java.time.Duration;
@@ -126,11 +124,18 @@ final class SelftestScenarios {
                 SelftestScenario.of(FaultTemplate.of(FaultId.PARTITION, LEADER, 0, 5_000))
                         .with(SIDELOADING_ALL)
                         .times(2);
-case P24, P25, P27 -> SelftestScenario.of().running("W4").lasting(Duration.ofSeconds(25));
-// The SDK stages offsets only when it commits.
-case P26 -> SelftestScenario.of().running("W4").through(ClientKind.KAFKA).lasting(Duration.ofSeconds(20));
-// Clients retry after five seconds, and have begun other transactions when the first attempts arrive.
-case P28 -> SelftestScenario.of(FaultTemplate.of(FaultId.RESET, CONTROLLER, 0, 7_000).with("mode", "stall")).running("W4").through(ClientKind.KAFKA).with("transaction.version", "1").times(8);
+            case P24, P25, P27 -> SelftestScenario.of().running("W4").lasting(Duration.ofSeconds(25));
+            // The SDK stages offsets only when it commits.
+            case P26 ->
+                SelftestScenario.of().running("W4").through(ClientKind.KAFKA).lasting(Duration.ofSeconds(20));
+            // Clients retry after five seconds, and have begun other transactions when the first attempts arrive.
+            case P28 ->
+                SelftestScenario.of(FaultTemplate.of(FaultId.RESET, CONTROLLER, 0, 7_000)
+                                .with("mode", "stall"))
+                        .running("W4")
+                        .through(ClientKind.KAFKA)
+                        .with("transaction.version", "1")
+                        .times(8);
         };
     }
 }

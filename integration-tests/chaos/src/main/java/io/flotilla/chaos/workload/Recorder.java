@@ -65,11 +65,13 @@ public final class Recorder implements AutoCloseable {
         return processes.incrementAndGet();
     }
 
-    /** Returns a producer number that has not been used. */ public int nextProducer() {
+    /** Returns a producer number that has not been used. */
+    public int nextProducer() {
         return producers.incrementAndGet();
     }
 
-    /** Counts a call by its outcome. */ public void count(String kind, Outcome outcome) {
+    /** Counts a call by its outcome. */
+    public void count(String kind, Outcome outcome) {
         count(kind + " " + outcome.name().toLowerCase(Locale.ROOT), 1);
     }
 

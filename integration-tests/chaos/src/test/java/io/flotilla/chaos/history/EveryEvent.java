@@ -48,8 +48,11 @@ final class EveryEvent {
                 new Event.KeyChosen(34, ORDERS, 7, 6992, 12, true),
                 new Event.TopicCreated(35, "orders-eu", "q0bFw1bDQ0y"),
                 new Event.Scanned(37, 36, ORDERS, 419, records),
-                new Event.TopicDeleting(38, "orders-eu"), new Event.TransactionInvoked(39, 7, 3, true), new Event.TransactionCompleted(40, 7, Outcome.FAIL, true, "fenced"),
-new Event.TransactionsRead(41, new PartitionName("copies", 1), true, false, new Records().add(5, 7, 2, 1_000)));
+                new Event.TopicDeleting(38, "orders-eu"),
+                new Event.TransactionInvoked(39, 7, 3, true),
+                new Event.TransactionCompleted(40, 7, Outcome.FAIL, true, "fenced"),
+                new Event.TransactionsRead(
+                        41, new PartitionName("copies", 1), true, false, new Records().add(5, 7, 2, 1_000)));
     }
 
     private static SortedMap<String, String> map(String... pairs) {

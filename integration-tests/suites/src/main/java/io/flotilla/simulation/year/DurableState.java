@@ -59,5 +59,7 @@ final class DurableState {
         disk = CrashStates.anyOf(disk, random).disk();
     }
 
-long nextProducerId() { return ++producerIds; }
+    long nextProducerId() {
+        return ++producerIds;
+    }
 }

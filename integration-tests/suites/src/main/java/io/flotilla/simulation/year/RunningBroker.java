@@ -1,14 +1,12 @@
 package io.flotilla.simulation.year;
 
-import io.flotilla.broker.transaction.TransactionCoordinator;
-import io.flotilla.broker.transaction.MarkerWriter;
-
-import io.flotilla.broker.transaction.TransactionSettings;
-
 import io.flotilla.broker.group.GroupCoordinator;
 import io.flotilla.broker.group.GroupSettings;
 import io.flotilla.broker.group.GroupStore;
 import io.flotilla.broker.group.SteppedCoordinator;
+import io.flotilla.broker.transaction.MarkerWriter;
+import io.flotilla.broker.transaction.TransactionCoordinator;
+import io.flotilla.broker.transaction.TransactionSettings;
 import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.manager.controller.SteppedPurger;
 import io.flotilla.metadata.Endpoint;
@@ -62,16 +60,18 @@ final class RunningBroker {
             OFFSETS_RETENTION,
             1_000);
 
-    private static final TransactionSettings TRANSACTIONS = new TransactionSettings(Duration.ofHours(1), Duration.ofDays(7), 2);
+    private static final TransactionSettings TRANSACTIONS =
+            new TransactionSettings(Duration.ofHours(1), Duration.ofDays(7), 2);
 
-private final Timeline time;
+    private final Timeline time;
     private final DurableState durable;
     private final ClockFile clockFile;
     private final InspectedIndex index;
     private final MetadataReplica metadata;
     private final SteppedLeaders partitions;
     private final SteppedCoordinator groups;
-    private final SteppedPurger purger; private final TransactionCoordinator transactions;
+    private final SteppedPurger purger;
+    private final TransactionCoordinator transactions;
 
     RunningBroker(Timeline time, DurableState durable) throws IOException {
         this.time = time;
@@ -95,8 +95,14 @@ private final Timeline time;
         this.groups = new SteppedCoordinator(
                 local, GROUPS, clockFile.clock(), new LeaseClock(time::nanoTime, time::wallMillis));
         this.purger = new SteppedPurger(local, clockFile.clock());
-MarkerWriter markers = new MarkerWriter(id -> Optional.of(partitions.partition(id)), time.wallClock());
-this.transactions = new TransactionCoordinator(local, TRANSACTIONS, clockFile.clock(), () -> CompletableFuture.completedFuture(durable.nextProducerId()), (brokerId, sent) -> markers.write(sent), Runnable::run);
+        MarkerWriter markers = new MarkerWriter(id -> Optional.of(partitions.partition(id)), time.wallClock());
+        this.transactions = new TransactionCoordinator(
+                local,
+                TRANSACTIONS,
+                clockFile.clock(),
+                () -> CompletableFuture.completedFuture(durable.nextProducerId()),
+                (brokerId, sent) -> markers.write(sent),
+                Runnable::run);
         Endpoint unused = new Endpoint("localhost", 1);
         submit(new MetadataCommand.RegisterBroker(1, "disk", unused, unused, "", 0, 0, FeatureLevels.SUPPORTED));
     }
@@ -135,9 +141,11 @@ this.transactions = new TransactionCoordinator(local, TRANSACTIONS, clockFile.cl
         return groups.coordinator();
     }
 
-    TransactionCoordinator transactions() { return transactions; }
+    TransactionCoordinator transactions() {
+        return transactions;
+    }
 
-InspectedIndex index() {
+    InspectedIndex index() {
         return index;
     }
 
@@ -152,7 +160,8 @@ InspectedIndex index() {
         if (metadata.image().version() != version) {
             reconcile();
         }
-        groups.tick(); transactions.tick();
+        groups.tick();
+        transactions.tick();
     }
 
     /** Shuts down gracefully, with last checkpoints and a last note of the clock. */

@@ -26,10 +26,12 @@ final class SizeChecker {
 
     private final SimulatedBroker broker;
     private final DurableState durable;
-    private final TopicChurn topics; private final TransactionWorkload transactions;
+    private final TopicChurn topics;
+    private final TransactionWorkload transactions;
     private final Map<String, SizeSeries> series = new LinkedHashMap<>();
 
-    SizeChecker(SimulatedBroker broker, DurableState durable, TopicChurn topics, TransactionWorkload transactions) { this.transactions = transactions;
+    SizeChecker(SimulatedBroker broker, DurableState durable, TopicChurn topics, TransactionWorkload transactions) {
+        this.transactions = transactions;
         this.broker = broker;
         this.durable = durable;
         this.topics = topics;
@@ -43,9 +45,15 @@ final class SizeChecker {
         for (TopicWorkload topic : topics.permanent()) {
             sample(topic.plan(), topic.id(), rows.getOrDefault(topic.id().groupId(), 0L));
         }
-        for (TransactionalTopic topic : transactions.topics()) { sample(topic.plan(), topic.id(), rows.getOrDefault(topic.id().groupId(), 0L)); }
-add("transactional ids", BROKER_WARM_UP, SLACK_ROWS, running.transactions().transactions().size());
-List<Object> metadata = List.of(running.metadata(), running.coordinator());
+        for (TransactionalTopic topic : transactions.topics()) {
+            sample(topic.plan(), topic.id(), rows.getOrDefault(topic.id().groupId(), 0L));
+        }
+        add(
+                "transactional ids",
+                BROKER_WARM_UP,
+                SLACK_ROWS,
+                running.transactions().transactions().size());
+        List<Object> metadata = List.of(running.metadata(), running.coordinator());
         add("disk bytes of all partitions", bytesIn(durable.partitionsDirectory(), ""));
         add("heap bytes of all partitions", RetainedSize.of(List.of(partitions), any -> false));
         add("heap bytes of the metadata", RetainedSize.of(metadata, any -> false));

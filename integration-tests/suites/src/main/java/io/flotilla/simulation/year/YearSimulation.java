@@ -41,7 +41,8 @@ public final class YearSimulation {
     private final TopicChurn topics;
     private final GroupWorkload groups;
     private final FaultInjector faultInjector;
-    private final TransactionWorkload transactions; private final SizeChecker sizes;
+    private final TransactionWorkload transactions;
+    private final SizeChecker sizes;
 
     private YearSimulation(Timeline time, DurableState durable, SimulatedBroker broker, SplittableRandom random) {
         this.time = time;
@@ -51,7 +52,7 @@ public final class YearSimulation {
         this.groups = new GroupWorkload(time, broker, topics, random.split());
         this.faultInjector = new FaultInjector(time, broker, random.split(), this::checkReads);
         this.transactions = new TransactionWorkload(time, broker, random.split());
-this.sizes = new SizeChecker(broker, durable, topics, transactions);
+        this.sizes = new SizeChecker(broker, durable, topics, transactions);
     }
 
     /**
@@ -75,7 +76,8 @@ this.sizes = new SizeChecker(broker, durable, topics, transactions);
 
     private Result run(Duration uptime, Consumer<String> report) throws IOException {
         topics.start();
-        groups.start(); transactions.start();
+        groups.start();
+        transactions.start();
         faultInjector.start();
         time.repeat(() -> FLUSH_INTERVAL, () -> broker.running().noteClock());
         time.repeat(() -> CHECK_INTERVAL, this::expire);
@@ -85,7 +87,8 @@ this.sizes = new SizeChecker(broker, durable, topics, transactions);
         checkReads();
         List<SizeSeries> conclusive = sizes.conclusiveAfter(uptime);
         conclusive.forEach(series -> report.accept(series.summary()));
-        conclusive.forEach(SizeSeries::requireLevel); report.accept(transactions.summary());
+        conclusive.forEach(SizeSeries::requireLevel);
+        report.accept(transactions.summary());
         return new Result(
                 topics.permanent().stream()
                         .mapToLong(TopicWorkload::appendedRecords)
@@ -108,7 +111,8 @@ this.sizes = new SizeChecker(broker, durable, topics, transactions);
         topics.kept().forEach(TopicWorkload::checkCleanup);
         running.expireMetadata();
         topics.checkPurges();
-        groups.checkExpiry(); transactions.checkTimeouts();
+        groups.checkExpiry();
+        transactions.checkTimeouts();
     }
 
     private void sample() throws IOException {
@@ -120,6 +124,7 @@ this.sizes = new SizeChecker(broker, durable, topics, transactions);
 
     private void checkReads() {
         topics.kept().forEach(TopicWorkload::checkReads);
-        groups.checkOffsets(); transactions.checkReads();
+        groups.checkOffsets();
+        transactions.checkReads();
     }
 }

@@ -42,7 +42,10 @@ public final class CompareSuite implements Callable<Integer> {
     enum Part {
         WRITE,
         LATENCY,
-        FAILOVER, MANY, TRANSACTIONS }
+        FAILOVER,
+        MANY,
+        TRANSACTIONS
+    }
 
     @Option(
             names = "--parts",
@@ -174,8 +177,10 @@ public final class CompareSuite implements Callable<Integer> {
                     new WriteLoad(4 * records, SMALL_RECORD_BYTES, 64 << 10, true),
                     false);
         }
-        if (parts.contains(Part.TRANSACTIONS)) { loadBenchmarks.transactions(most, new WriteLoad(records, recordBytes, 64 << 10, false)); }
-if (parts.contains(Part.LATENCY)) {
+        if (parts.contains(Part.TRANSACTIONS)) {
+            loadBenchmarks.transactions(most, new WriteLoad(records, recordBytes, 64 << 10, false));
+        }
+        if (parts.contains(Part.LATENCY)) {
             for (int partitions : partitionCounts) {
                 loadBenchmarks.latency(partitions, recordBytes);
             }

@@ -19,7 +19,11 @@ import java.util.function.Predicate;
 final class LoadBenchmarks {
     private static final int SINGLE_RECORDS_PER_SECOND = 2_000;
     private static final int SINGLE_RECORDS = 3 * SINGLE_RECORDS_PER_SECOND;
-    private static final int MANY_PRODUCERS = 100; private static final int UNUSED_IDS = 100_000; private static final Duration COMMIT_WARM_UP = Duration.ofSeconds(20); private static final Duration COMMIT_TIME = Duration.ofSeconds(3); private static final int ROUND_TRIPS = 500;
+    private static final int MANY_PRODUCERS = 100;
+    private static final int UNUSED_IDS = 100_000;
+    private static final Duration COMMIT_WARM_UP = Duration.ofSeconds(20);
+    private static final Duration COMMIT_TIME = Duration.ofSeconds(3);
+    private static final int ROUND_TRIPS = 500;
     private static final Duration CURVE_STEP = Duration.ofSeconds(20);
 
     private interface Measurement {
@@ -105,23 +109,30 @@ final class LoadBenchmarks {
     }
 
     /** Measures with Kafka's Java producer what transactions cost, before and after the cluster has many unused ids. */
-void transactions(int partitions, WriteLoad writeLoad) throws IOException {
- List<BenchmarkTopic> topics = topics(partitions, SystemUnderTest::isPlain);
- interleave("write without transactions", topics, topic -> TransactionLoad.write(topic, writeLoad, false));
- interleave("write, commit every 100 ms", topics, topic -> TransactionLoad.write(topic, writeLoad, true));
- for (BenchmarkTopic topic : topics) { var unused = TransactionLoad.commit(topic, MANY_PRODUCERS, COMMIT_WARM_UP); }
- commits(topics, "");
- for (BenchmarkTopic topic : topics) { TransactionLoad.createIds(topic, UNUSED_IDS); }
- commits(topics, ", 100,000 ids");
- delete(topics);
-}
+    void transactions(int partitions, WriteLoad writeLoad) throws IOException {
+        List<BenchmarkTopic> topics = topics(partitions, SystemUnderTest::isPlain);
+        interleave("write without transactions", topics, topic -> TransactionLoad.write(topic, writeLoad, false));
+        interleave("write, commit every 100 ms", topics, topic -> TransactionLoad.write(topic, writeLoad, true));
+        for (BenchmarkTopic topic : topics) {
+            var unused = TransactionLoad.commit(topic, MANY_PRODUCERS, COMMIT_WARM_UP);
+        }
+        commits(topics, "");
+        for (BenchmarkTopic topic : topics) {
+            TransactionLoad.createIds(topic, UNUSED_IDS);
+        }
+        commits(topics, ", 100,000 ids");
+        delete(topics);
+    }
 
-private void commits(List<BenchmarkTopic> topics, String suffix) throws IOException {
- interleave("commit, 1 producer" + suffix, topics, topic -> TransactionLoad.commit(topic, 1, COMMIT_TIME));
- interleave("commit, 100 producers" + suffix, topics, topic -> TransactionLoad.commit(topic, MANY_PRODUCERS, COMMIT_TIME));
-}
+    private void commits(List<BenchmarkTopic> topics, String suffix) throws IOException {
+        interleave("commit, 1 producer" + suffix, topics, topic -> TransactionLoad.commit(topic, 1, COMMIT_TIME));
+        interleave(
+                "commit, 100 producers" + suffix,
+                topics,
+                topic -> TransactionLoad.commit(topic, MANY_PRODUCERS, COMMIT_TIME));
+    }
 
-private List<BenchmarkTopic> topics(int partitions, Predicate<SystemUnderTest> takesPart) throws IOException {
+    private List<BenchmarkTopic> topics(int partitions, Predicate<SystemUnderTest> takesPart) throws IOException {
         List<BenchmarkTopic> topics = new ArrayList<>();
         for (SystemUnderTest systemUnderTest :
                 systems.stream().filter(takesPart).toList()) {

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 enum Metric {
     THROUGHPUT("MB/s", "megabytesPerSecond", 0),
     COMMITS("commits/s", "commitsPerSecond", 0),
-CPU("CPU s/GB", "cpuSecondsPerGigabyte", 1),
+    CPU("CPU s/GB", "cpuSecondsPerGigabyte", 1),
     AMPLIFICATION("disk bytes/byte", "diskBytesPerByte", 2),
     MEAN("mean ms", "meanMillis", 1),
     P50("p50 ms", "p50Millis", 0),

@@ -47,7 +47,9 @@ public final class TextClient implements AutoCloseable {
                         "allow.auto.create.topics",
                         false,
                         "fetch.max.wait.ms",
-                        100, "isolation.level", "read_committed"),
+                        100,
+                        "isolation.level",
+                        "read_committed"),
                 new StringDeserializer(),
                 new StringDeserializer());
     }

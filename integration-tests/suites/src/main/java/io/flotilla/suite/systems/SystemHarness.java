@@ -182,10 +182,21 @@ final class SystemHarness implements AutoCloseable {
      */
     void killEachBroker() throws IOException {
         passRecords();
-        for (int i = 0; i < cluster.brokerIds().size(); i++) { killNextBroker(); } }
+        for (int i = 0; i < cluster.brokerIds().size(); i++) {
+            killNextBroker();
+        }
+    }
 
-/** One step of {@link #killEachBroker}. */
-void killNextBroker() throws IOException { int broker = List.copyOf(cluster.brokerIds()).get(kills % cluster.brokerIds().size()); feed(); cluster.kill9(broker); kills++; passRecords(); cluster.start(broker); }
+    /** One step of {@link #killEachBroker}. */
+    void killNextBroker() throws IOException {
+        int broker =
+                List.copyOf(cluster.brokerIds()).get(kills % cluster.brokerIds().size());
+        feed();
+        cluster.kill9(broker);
+        kills++;
+        passRecords();
+        cluster.start(broker);
+    }
 
     void feed() throws IOException {
         for (Pipeline pipeline : pipelines) {
@@ -206,9 +217,16 @@ void killNextBroker() throws IOException { int broker = List.copyOf(cluster.brok
     }
 
     /** @throws IllegalStateException if a record has come out more than once */
-void requireExactlyOnce() throws IOException { for (Pipeline pipeline : pipelines) { int count = pipeline.output.numbers().size(); if (count != fed) { throw new IllegalStateException(pipeline.name + " has turned " + fed + " records into " + count); } } }
+    void requireExactlyOnce() throws IOException {
+        for (Pipeline pipeline : pipelines) {
+            int count = pipeline.output.numbers().size();
+            if (count != fed) {
+                throw new IllegalStateException(pipeline.name + " has turned " + fed + " records into " + count);
+            }
+        }
+    }
 
-void report() throws IOException {
+    void report() throws IOException {
         for (Pipeline pipeline : pipelines) {
             System.out.println(pipeline.name + ": " + fed + " records in, "
                     + pipeline.output.numbers().size() + " out, none missing, " + kills + " brokers killed");

@@ -15,7 +15,9 @@ final class SystemScenarios {
     private SystemScenarios() {}
 
     static void streams(SystemHarness systemHarness) throws IOException {
-        TextClient client = systemHarness.client(); countWords(systemHarness); Process first = systemHarness.run("streams", systemHarness.servers(), "words", "counts", "state");
+        TextClient client = systemHarness.client();
+        countWords(systemHarness);
+        Process first = systemHarness.run("streams", systemHarness.servers(), "words", "counts", "state");
         systemHarness.killEachBroker();
         systemHarness.await("the changelog to be compacted", () -> client.hasCompacted("word-count-counts-changelog"));
         systemHarness.stop(first);
@@ -24,14 +26,16 @@ final class SystemScenarios {
         systemHarness.report();
     }
 
-static void countWords(SystemHarness systemHarness) { TextClient client = systemHarness.client(); client.create("words", 3, Map.of());
+    static void countWords(SystemHarness systemHarness) {
+        TextClient client = systemHarness.client();
+        client.create("words", 3, Map.of());
         client.create("counts", 3, Map.of());
         systemHarness.addPipeline(
                 "Streams",
                 (from, to) -> IntStream.range(from, to)
                         .forEach(number -> client.send("words", "line-" + number, Integer.toString(number % WORDS))),
                 () -> counted(client.values("counts")));
-        }
+    }
 
     /** Converts the latest word counts back to input numbers: a count of two for word 7 stands for 7 and 107. */
     private static List<Integer> counted(List<String> updates) {

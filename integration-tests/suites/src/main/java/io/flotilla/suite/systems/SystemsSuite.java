@@ -28,7 +28,8 @@ public final class SystemsSuite implements Callable<Integer> {
         FLINK,
         SPARK,
         HADOOP,
-        MIRROR, EXACTLY_ONCE
+        MIRROR,
+        EXACTLY_ONCE
     }
 
     @Option(
@@ -82,7 +83,7 @@ public final class SystemsSuite implements Callable<Integer> {
                 case STREAMS -> SystemScenarios.streams(systemHarness);
                 case CONNECT -> new ConnectScenario(systemHarness).run();
                 case EXACTLY_ONCE -> new ExactlyOnceScenario(systemHarness).run();
-case FLINK -> SystemScenarios.flink(systemHarness);
+                case FLINK -> SystemScenarios.flink(systemHarness);
                 case SPARK -> SystemScenarios.spark(systemHarness);
                 case HADOOP -> SystemScenarios.hadoop(systemHarness);
                 case MIRROR -> SystemScenarios.mirror(systemHarness);

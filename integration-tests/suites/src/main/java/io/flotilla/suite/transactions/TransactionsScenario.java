@@ -1,78 +1,110 @@
 package io.flotilla.suite.transactions;
 
-import io.flotilla.chaos.fault.FaultId;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Random;
-import io.flotilla.chaos.plan.PlannedFault;
-import java.util.TreeMap;
 import io.flotilla.chaos.backend.local.LocalBackend;
-import io.flotilla.chaos.workload.WorkloadContext;
-import java.util.stream.Collectors;
-import io.flotilla.chaos.workload.Recorder;
+import io.flotilla.chaos.backend.local.LocalSettings;
 import io.flotilla.chaos.fault.FaultContext;
 import io.flotilla.chaos.fault.FaultException;
-import java.util.List;
-import java.io.IOException;
-import java.util.Map;
-import io.flotilla.chaos.workload.transaction.TransactionWorkload;
+import io.flotilla.chaos.fault.FaultId;
+import io.flotilla.chaos.fault.FaultSpec;
+import io.flotilla.chaos.fault.Target;
+import io.flotilla.chaos.fault.Target.Role;
+import io.flotilla.chaos.plan.PlannedFault;
 import io.flotilla.chaos.port.ClientKind;
 import io.flotilla.chaos.run.ScenarioContext;
-import io.flotilla.suite.scenario.SuiteScenario;
-import io.flotilla.chaos.fault.FaultSpec;
-import io.flotilla.chaos.backend.local.LocalSettings;
-
-import io.flotilla.chaos.fault.Target.Role;
-import io.flotilla.chaos.fault.Target;
+import io.flotilla.chaos.workload.Recorder;
 import io.flotilla.chaos.workload.Topic;
 import io.flotilla.chaos.workload.Workload;
+import io.flotilla.chaos.workload.WorkloadContext;
+import io.flotilla.chaos.workload.transaction.TransactionWorkload;
+import io.flotilla.suite.scenario.SuiteScenario;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
 /** Runs W4 while brokers are killed, paused and cut off, and while requests are delayed until after their retries. */
 record TransactionsScenario(long seed, ClientKind client, Duration length) implements SuiteScenario {
-private static final int REPLICAS = 3;
-private static final int PROGRESS_TRANSACTIONS = 40;
-private static final Duration PROGRESS_TIMEOUT = Duration.ofMinutes(1);
+    private static final int REPLICAS = 3;
+    private static final int PROGRESS_TRANSACTIONS = 40;
+    private static final Duration PROGRESS_TIMEOUT = Duration.ofMinutes(1);
 
-private record Disruption(FaultId id, Role role, int millisMin, int millisMax, Map<String, String> parameters) {}
+    private record Disruption(FaultId id, Role role, int millisMin, int millisMax, Map<String, String> parameters) {}
 
-/** Clients send a request again after five seconds, so a stall lasts longer. */
-private static final Disruption STALL = new Disruption(FaultId.RESET, Role.CONTROLLER, 6_000, 8_000, Map.of("mode", "stall"));
+    /** Clients send a request again after five seconds, so a stall lasts longer. */
+    private static final Disruption STALL =
+            new Disruption(FaultId.RESET, Role.CONTROLLER, 6_000, 8_000, Map.of("mode", "stall"));
 
-private static final List<Disruption> DISRUPTIONS = List.of(
- new Disruption(FaultId.KILL, Role.CONTROLLER, 2_000, 4_000, Map.of()), new Disruption(FaultId.KILL, Role.ANY, 500, 4_000, Map.of()), new Disruption(FaultId.KILL, Role.ALL, 500, 1_000, Map.of()),
- new Disruption(FaultId.PAUSE, Role.CONTROLLER, 2_000, 8_000, Map.of()), new Disruption(FaultId.PAUSE, Role.ANY, 2_000, 8_000, Map.of()),
- new Disruption(FaultId.PARTITION, Role.CONTROLLER, 2_000, 8_000, Map.of()), new Disruption(FaultId.PARTITION, Role.ANY, 2_000, 8_000, Map.of()),
- new Disruption(FaultId.RESET, Role.ANY, 1_000, 3_000, Map.of()), new Disruption(FaultId.RESET, Role.ALL, 6_000, 8_000, Map.of("mode", "stall")), STALL, STALL, STALL);
+    private static final List<Disruption> DISRUPTIONS = List.of(
+            new Disruption(FaultId.KILL, Role.CONTROLLER, 2_000, 4_000, Map.of()),
+            new Disruption(FaultId.KILL, Role.ANY, 500, 4_000, Map.of()),
+            new Disruption(FaultId.KILL, Role.ALL, 500, 1_000, Map.of()),
+            new Disruption(FaultId.PAUSE, Role.CONTROLLER, 2_000, 8_000, Map.of()),
+            new Disruption(FaultId.PAUSE, Role.ANY, 2_000, 8_000, Map.of()),
+            new Disruption(FaultId.PARTITION, Role.CONTROLLER, 2_000, 8_000, Map.of()),
+            new Disruption(FaultId.PARTITION, Role.ANY, 2_000, 8_000, Map.of()),
+            new Disruption(FaultId.RESET, Role.ANY, 1_000, 3_000, Map.of()),
+            new Disruption(FaultId.RESET, Role.ALL, 6_000, 8_000, Map.of("mode", "stall")),
+            STALL,
+            STALL,
+            STALL);
 
-/** Returns the version of Kafka's transaction protocol. Four consecutive seeds combine each with both group protocols. */
-int version() { return client == ClientKind.KAFKA && seed / 2 % 2 == 0 ? 1 : 2; }
+    /** Returns the version of Kafka's transaction protocol. Four consecutive seeds combine each with both group protocols. */
+    int version() {
+        return client == ClientKind.KAFKA && seed / 2 % 2 == 0 ? 1 : 2;
+    }
 
-@Override public LocalBackend open(LocalSettings usual) throws IOException {
- return LocalBackend.open(usual.with(Map.of("transaction.version", Integer.toString(version()))).enabling(DISRUPTIONS.stream().map(Disruption::id).collect(Collectors.toSet())));
-}
+    @Override
+    public LocalBackend open(LocalSettings usual) throws IOException {
+        return LocalBackend.open(usual.with(Map.of("transaction.version", Integer.toString(version())))
+                .enabling(DISRUPTIONS.stream().map(Disruption::id).collect(Collectors.toSet())));
+    }
 
-@Override public List<Topic> topics() { return List.of(); }
+    @Override
+    public List<Topic> topics() {
+        return List.of();
+    }
 
-@Override public List<Workload> start(WorkloadContext context) { return List.of(TransactionWorkload.start(context, REPLICAS)); }
+    @Override
+    public List<Workload> start(WorkloadContext context) {
+        return List.of(TransactionWorkload.start(context, REPLICAS));
+    }
 
-/** Begins with the kill of the coordinator, so that even a short run has another one. */
-@Override public void run(ScenarioContext context) {
- Random random = new Random(seed);
- List<Disruption> left = new ArrayList<>(DISRUPTIONS);
- Disruption next = left.remove(0);
- long endNanos = System.nanoTime() + length.toNanos();
- while (awaitProgress(context) && System.nanoTime() - endNanos < 0) {
-  FaultSpec spec = new FaultSpec(next.id(), Target.of(next.role()), new TreeMap<>(next.parameters()));
-  context.inject(new PlannedFault(spec, random.nextLong(), 0, random.nextInt(next.millisMin(), next.millisMax())));
-  if (left.isEmpty()) { left.addAll(DISRUPTIONS); }
-  next = left.remove(random.nextInt(left.size()));
- }
-}
+    /** Begins with the kill of the coordinator, so that even a short run has another one. */
+    @Override
+    public void run(ScenarioContext context) {
+        Random random = new Random(seed);
+        List<Disruption> left = new ArrayList<>(DISRUPTIONS);
+        Disruption next = left.remove(0);
+        long endNanos = System.nanoTime() + length.toNanos();
+        while (awaitProgress(context) && System.nanoTime() - endNanos < 0) {
+            FaultSpec spec = new FaultSpec(next.id(), Target.of(next.role()), new TreeMap<>(next.parameters()));
+            context.inject(
+                    new PlannedFault(spec, random.nextLong(), 0, random.nextInt(next.millisMin(), next.millisMax())));
+            if (left.isEmpty()) {
+                left.addAll(DISRUPTIONS);
+            }
+            next = left.remove(random.nextInt(left.size()));
+        }
+    }
 
-/** Does not throw, so that the checker can still name the cause. */
-private static boolean awaitProgress(ScenarioContext context) {
- Recorder recorder = context.workloadContext().recorder();
- long wanted = recorder.count("transaction ok") + PROGRESS_TRANSACTIONS;
- try { FaultContext.await(PROGRESS_TIMEOUT, wanted + " committed transactions", () -> recorder.count("transaction ok") >= wanted, () -> recorder.counts().toString()); return true; }
- catch (FaultException stuck) { context.remark(String.valueOf(stuck.getMessage())); return false; }
-}
+    /** Does not throw, so that the checker can still name the cause. */
+    private static boolean awaitProgress(ScenarioContext context) {
+        Recorder recorder = context.workloadContext().recorder();
+        long wanted = recorder.count("transaction ok") + PROGRESS_TRANSACTIONS;
+        try {
+            FaultContext.await(
+                    PROGRESS_TIMEOUT,
+                    wanted + " committed transactions",
+                    () -> recorder.count("transaction ok") >= wanted,
+                    () -> recorder.counts().toString());
+            return true;
+        } catch (FaultException stuck) {
+            context.remark(String.valueOf(stuck.getMessage()));
+            return false;
+        }
+    }
 }

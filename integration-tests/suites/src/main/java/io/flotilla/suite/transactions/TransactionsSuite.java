@@ -1,49 +1,87 @@
 package io.flotilla.suite.transactions;
 
-import java.util.concurrent.Callable;
-import io.flotilla.suite.scenario.ScenarioResult;
-import java.util.List;
 import io.flotilla.chaos.port.ClientKind;
-import java.time.Duration;
-import java.util.SplittableRandom;
+import io.flotilla.suite.scenario.ScenarioResult;
+import io.flotilla.suite.scenario.ScenarioRunner;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import io.flotilla.suite.scenario.ScenarioRunner;
 import picocli.CommandLine;
-
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
 /** The command of the suite. */
-@Command(name = "run transactions", mixinStandardHelpOptions = true, description = "Runs transactions and exactly-once copying while brokers are killed, paused and cut off, and" + " requests are delayed and duplicated. Checks what read_committed consumers get.")
+@Command(
+        name = "run transactions",
+        mixinStandardHelpOptions = true,
+        description = "Runs transactions and exactly-once copying while brokers are killed, paused and cut off, and"
+                + " requests are delayed and duplicated. Checks what read_committed consumers get.")
 public final class TransactionsSuite implements Callable<Integer> {
-private static final String NAME = "transactions";
-@Option(names = "--clients", paramLabel = "CLIENT,…", split = ",", description = "Client libraries, each with all seeds: ${COMPLETION-CANDIDATES}; default both.")
-private List<ClientKind> clients = List.of(ClientKind.values());
+    private static final String NAME = "transactions";
 
-@Option(names = "--seeds", paramLabel = "N", description = "Number of runs per client, with consecutive seeds; default ${DEFAULT-VALUE}.") private int seeds = 20;
+    @Option(
+            names = "--clients",
+            paramLabel = "CLIENT,…",
+            split = ",",
+            description = "Client libraries, each with all seeds: ${COMPLETION-CANDIDATES}; default both.")
+    private List<ClientKind> clients = List.of(ClientKind.values());
 
-@Option(names = "--seed", paramLabel = "S", description = "Seed of the first run; random by default.") private long firstSeed = new SplittableRandom().nextInt(1_000_000);
+    @Option(
+            names = "--seeds",
+            paramLabel = "N",
+            description = "Number of runs per client, with consecutive seeds; default ${DEFAULT-VALUE}.")
+    private int seeds = 20;
 
-@Option(names = "--seconds", paramLabel = "N", description = "How long faults are injected in each run; default ${DEFAULT-VALUE}.") private int seconds = 180;
+    @Option(names = "--seed", paramLabel = "S", description = "Seed of the first run; random by default.")
+    private long firstSeed = new SplittableRandom().nextInt(1_000_000);
 
-@Mixin private ScenarioRunner runner = new ScenarioRunner();
+    @Option(
+            names = "--seconds",
+            paramLabel = "N",
+            description = "How long faults are injected in each run; default ${DEFAULT-VALUE}.")
+    private int seconds = 180;
 
-private TransactionsSuite() {}
+    @Mixin
+    private ScenarioRunner runner = new ScenarioRunner();
 
-public static void main(String[] arguments) { System.exit(new CommandLine(new TransactionsSuite()).setCaseInsensitiveEnumValuesAllowed(true).execute(arguments)); }
+    private TransactionsSuite() {}
 
-@Override public Integer call() throws IOException {
- int failed = 0;
- for (long seed = firstSeed; seed < firstSeed + seeds; seed++) { for (ClientKind client : clients) { failed += run(new TransactionsScenario(seed, client, Duration.ofSeconds(seconds))) ? 0 : 1; } }
- return ScenarioRunner.verdict(NAME, failed == 0, "seed=" + firstSeed + " runs=" + seeds * clients.size() + " failed=" + failed);
-}
+    public static void main(String[] arguments) {
+        System.exit(new CommandLine(new TransactionsSuite())
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .execute(arguments));
+    }
 
-private boolean run(TransactionsScenario scenario) throws IOException {
- ScenarioResult result = runner.run(NAME, scenario.seed(), scenario);
- System.out.println("RESULT " + scenario.client() + (result.passed() ? " PASS" : " FAIL") + " seed=" + scenario.seed() + " transaction.version=" + scenario.version()
-  + Stream.of("faults", "transactions committed", "transactions aborted", "transactions fenced", "transactions unknown").map(name -> " " + name.replace("transactions ", "") + "=" + result.counters().getOrDefault(name, 0L)).collect(Collectors.joining()));
- return result.passed();
-}
+    @Override
+    public Integer call() throws IOException {
+        int failed = 0;
+        for (long seed = firstSeed; seed < firstSeed + seeds; seed++) {
+            for (ClientKind client : clients) {
+                failed += run(new TransactionsScenario(seed, client, Duration.ofSeconds(seconds))) ? 0 : 1;
+            }
+        }
+        return ScenarioRunner.verdict(
+                NAME, failed == 0, "seed=" + firstSeed + " runs=" + seeds * clients.size() + " failed=" + failed);
+    }
+
+    private boolean run(TransactionsScenario scenario) throws IOException {
+        ScenarioResult result = runner.run(NAME, scenario.seed(), scenario);
+        System.out.println("RESULT " + scenario.client() + (result.passed() ? " PASS" : " FAIL") + " seed="
+                + scenario.seed() + " transaction.version=" + scenario.version()
+                + Stream.of(
+                                "faults",
+                                "transactions committed",
+                                "transactions aborted",
+                                "transactions fenced",
+                                "transactions unknown")
+                        .map(name -> " " + name.replace("transactions ", "") + "="
+                                + result.counters().getOrDefault(name, 0L))
+                        .collect(Collectors.joining()));
+        return result.passed();
+    }
 }

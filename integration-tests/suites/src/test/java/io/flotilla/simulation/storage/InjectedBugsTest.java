@@ -1,10 +1,9 @@
 package io.flotilla.simulation.storage;
 
-import io.flotilla.raftlog.index.AbortedTransaction;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.flotilla.raftlog.index.AbortedTransaction;
 import io.flotilla.raftlog.index.IndexEntry;
 import io.flotilla.raftlog.index.LogIndex;
 import io.flotilla.raftlog.raft.LogPosition;
@@ -98,7 +97,6 @@ class InjectedBugsTest {
         public List<AbortedTransaction> abortedFrom(long markerOffset, int countMax) throws IOException {
             return index.abortedFrom(markerOffset, countMax);
         }
-
 
         @Override
         public Optional<IndexEntry> atOrBefore(long offset) throws IOException {

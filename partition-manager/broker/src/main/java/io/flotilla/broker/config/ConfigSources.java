@@ -1,7 +1,6 @@
 package io.flotilla.broker.config;
 
 import io.flotilla.broker.config.RawSetting.Source;
-
 import io.flotilla.protocol.text.NearestName;
 import io.flotilla.protocol.text.SettingValue;
 import java.nio.file.Path;

@@ -1,7 +1,6 @@
 package io.flotilla.broker.config;
 
 import io.flotilla.broker.config.RawSetting.Source;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,14 +1,13 @@
 package io.flotilla.broker.peer;
 
-import io.flotilla.broker.peer.wire.TopicIds;
-
-import io.flotilla.broker.peer.wire.TransactionMessages;
 import io.flotilla.broker.group.PartitionOffsets;
 import io.flotilla.broker.group.RecordPosition;
 import io.flotilla.broker.internal.v1.ReadHighWatermarksRequest;
 import io.flotilla.broker.internal.v1.ReadHighWatermarksResponse;
 import io.flotilla.broker.internal.v1.TopicPartitions;
 import io.flotilla.broker.internal.v1.TopicPositions;
+import io.flotilla.broker.peer.wire.TopicIds;
+import io.flotilla.broker.peer.wire.TransactionMessages;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.Refused;
@@ -167,5 +166,4 @@ public final class HighWatermarksHandler {
         }
         return positions;
     }
-
 }

@@ -1,6 +1,5 @@
 package io.flotilla.broker.peer;
 
-import io.flotilla.broker.peer.wire.TransactionMessages;
 import com.google.protobuf.UnsafeByteOperations;
 import io.flotilla.broker.internal.v1.AbortOpenTransactionRequest;
 import io.flotilla.broker.internal.v1.AbortOpenTransactionResponse;
@@ -8,6 +7,7 @@ import io.flotilla.broker.internal.v1.ProposeMetadataRequest;
 import io.flotilla.broker.internal.v1.ProposeMetadataResponse;
 import io.flotilla.broker.internal.v1.WriteMarkersRequest;
 import io.flotilla.broker.internal.v1.WriteMarkersResponse;
+import io.flotilla.broker.peer.wire.TransactionMessages;
 import io.flotilla.broker.transaction.Marker;
 import io.flotilla.broker.transaction.TransactionPeers;
 import io.flotilla.metadata.MetadataCommand;

@@ -1,6 +1,5 @@
 package io.flotilla.broker.peer;
 
-import io.flotilla.broker.peer.wire.DigestMessages;
 import com.google.protobuf.UnsafeByteOperations;
 import io.flotilla.broker.internal.v1.DescribeReplicaRequest;
 import io.flotilla.broker.internal.v1.DescribeReplicaResponse;
@@ -8,6 +7,7 @@ import io.flotilla.broker.internal.v1.DescribeSegmentsRequest;
 import io.flotilla.broker.internal.v1.DescribeSegmentsResponse;
 import io.flotilla.broker.internal.v1.ReadSegmentRequest;
 import io.flotilla.broker.internal.v1.ReadSegmentResponse;
+import io.flotilla.broker.peer.wire.DigestMessages;
 import io.flotilla.broker.throttle.ReplicationThrottle;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;

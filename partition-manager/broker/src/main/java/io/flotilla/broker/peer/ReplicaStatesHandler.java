@@ -1,11 +1,10 @@
 package io.flotilla.broker.peer;
 
-import io.flotilla.broker.peer.wire.TopicIds;
-
 import io.flotilla.broker.health.ReplicaState;
 import io.flotilla.broker.internal.v1.ReadReplicaStatesRequest;
 import io.flotilla.broker.internal.v1.ReadReplicaStatesResponse;
 import io.flotilla.broker.internal.v1.ReplicaStateReport;
+import io.flotilla.broker.peer.wire.TopicIds;
 import io.flotilla.raftlog.partition.Partition;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.ReplicaStatistics;
@@ -34,9 +33,8 @@ public final class ReplicaStatesHandler {
 
     ReadReplicaStatesResponse handle(ReadReplicaStatesRequest request) {
         InternalRequests.requireCluster(clusterId, request.getClusterId());
-        Set<UUID> topics = request.getTopicIdsList().stream()
-                .map(TopicIds::parse)
-                .collect(Collectors.toSet());
+        Set<UUID> topics =
+                request.getTopicIdsList().stream().map(TopicIds::parse).collect(Collectors.toSet());
         ReadReplicaStatesResponse.Builder response = ReadReplicaStatesResponse.newBuilder();
         statesOf(partitions, topics).forEach((id, state) -> response.addReplicas(report(id, state)));
         return response.build();

@@ -82,7 +82,7 @@ public final class TransactionVerifier {
             forward(numberOf(key, leading, sender), verified);
         }
         @SuppressWarnings("FutureReturnValueIgnored") // the outer future tells when the append has begun
-CompletableFuture<CompletableFuture<AppendResult>> appending =
+        CompletableFuture<CompletableFuture<AppendResult>> appending =
                 earlier.thenApply(number -> leading.append(valid.inTransaction(number)));
         forward(appending.thenCompose(started -> earlier), given);
         return appending.thenCompose(appended -> appended).whenComplete((result, failure) -> release(key, pipeline));

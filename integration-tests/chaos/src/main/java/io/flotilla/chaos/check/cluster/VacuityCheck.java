@@ -69,7 +69,9 @@ public final class VacuityCheck implements Check {
             otherOk++;
         } else if (event instanceof CommitCompleted completed) {
             otherOk += completed.outcome() == Outcome.OK ? 1 : 0;
-        } else if (event instanceof Event.TransactionCompleted completed) { otherOk += completed.outcome() == Outcome.OK ? 1 : 0; } else if (event instanceof LeaderSeen seen) {
+        } else if (event instanceof Event.TransactionCompleted completed) {
+            otherOk += completed.outcome() == Outcome.OK ? 1 : 0;
+        } else if (event instanceof LeaderSeen seen) {
             LeaderSeen before = leaders.get(seen.partition());
             if (before == null || seen.term() > before.term()) {
                 leaderChanges += before == null || before.node() == seen.node() ? 0 : 1;

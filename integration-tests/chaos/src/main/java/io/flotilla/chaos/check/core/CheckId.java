@@ -15,7 +15,7 @@ public enum CheckId {
     C11("rollback", "a value that was polled is not at its offset in the final log"),
     C12("groups", "zombie commits, commits that go back, holes, two owners, more redelivered than allowed"),
     C13("transactions", "an aborted read, a lost write, a torn transaction, a duplicate, a zombie, or a stuck reader"),
-C14("compaction", "the newest value of a key is missing, a deleted value is back, or a record has moved"),
+    C14("compaction", "the newest value of a key is missing, a deleted value is back, or a record has moved"),
     C15("retention", "records removed too early, a log start that goes back, records read below it"),
     C16("replica equality", "replicas of a partition differ at the end"),
     C17("metadata register", "the calls about a topic have no order that explains their answers"),

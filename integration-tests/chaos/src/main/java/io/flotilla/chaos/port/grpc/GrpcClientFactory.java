@@ -1,7 +1,5 @@
 package io.flotilla.chaos.port.grpc;
 
-import io.flotilla.chaos.port.TransactionPort;
-
 import io.flotilla.chaos.history.PartitionName;
 import io.flotilla.chaos.port.AdminPort;
 import io.flotilla.chaos.port.ClientFactory;
@@ -12,6 +10,7 @@ import io.flotilla.chaos.port.MemberPort;
 import io.flotilla.chaos.port.ProducerOptions;
 import io.flotilla.chaos.port.ProducerPort;
 import io.flotilla.chaos.port.ReaderPort;
+import io.flotilla.chaos.port.TransactionPort;
 import io.flotilla.client.ClientSecurity;
 import io.flotilla.client.ClientSettings;
 import io.flotilla.client.ConsumerSettings;
@@ -84,9 +83,12 @@ public final class GrpcClientFactory implements ClientFactory {
                             .withListener(GrpcMember.listening(listener))));
         }
 
-        @Override public TransactionPort transactions() { return new GrpcTransactions(client); }
+        @Override
+        public TransactionPort transactions() {
+            return new GrpcTransactions(client);
+        }
 
-@Override
+        @Override
         public AdminPort admin() {
             return new GrpcAdmin(client.admin());
         }

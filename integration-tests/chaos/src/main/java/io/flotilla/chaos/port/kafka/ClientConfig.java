@@ -1,9 +1,8 @@
 package io.flotilla.chaos.port.kafka;
 
-import io.flotilla.chaos.port.TransactionPort;
-
 import io.flotilla.chaos.port.MemberOptions;
 import io.flotilla.chaos.port.ProducerOptions;
+import io.flotilla.chaos.port.TransactionPort;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -87,11 +86,17 @@ record ClientConfig(String bootstrap, Duration timeout, GroupProtocol groups, Ma
         return settings;
     }
 
-    Map<String, Object> transactionalProducer(String id) { Map<String, Object> settings = common(); settings.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, id);
-settings.put(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, millis(TransactionPort.TIMEOUT)); settings.put(ProducerConfig.LINGER_MS_CONFIG, 0);
-settings.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, BLOCK_TIMEOUT.toMillis()); settings.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, millis(BLOCK_TIMEOUT)); return settings; }
+    Map<String, Object> transactionalProducer(String id) {
+        Map<String, Object> settings = common();
+        settings.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, id);
+        settings.put(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, millis(TransactionPort.TIMEOUT));
+        settings.put(ProducerConfig.LINGER_MS_CONFIG, 0);
+        settings.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, BLOCK_TIMEOUT.toMillis());
+        settings.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, millis(BLOCK_TIMEOUT));
+        return settings;
+    }
 
-Map<String, Object> admin() {
+    Map<String, Object> admin() {
         Map<String, Object> settings = common();
         settings.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, millis(timeout));
         return settings;

@@ -1,7 +1,5 @@
 package io.flotilla.chaos.port.kafka;
 
-import io.flotilla.chaos.port.TransactionPort;
-
 import io.flotilla.chaos.port.AdminPort;
 import io.flotilla.chaos.port.ClientPort;
 import io.flotilla.chaos.port.MemberListener;
@@ -11,6 +9,7 @@ import io.flotilla.chaos.port.ProducerOptions;
 import io.flotilla.chaos.port.ProducerPort;
 import io.flotilla.chaos.port.ReaderPort;
 import io.flotilla.chaos.port.RecreationPort;
+import io.flotilla.chaos.port.TransactionPort;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -54,9 +53,12 @@ final class KafkaClientPort implements ClientPort {
         return opened;
     }
 
-    @Override public TransactionPort transactions() { return new KafkaTransactionPort(config, endings::add); }
+    @Override
+    public TransactionPort transactions() {
+        return new KafkaTransactionPort(config, endings::add);
+    }
 
-@Override
+    @Override
     public AdminPort admin() {
         return new KafkaAdminPort(openAdmin());
     }

@@ -1,117 +1,155 @@
 package io.flotilla.chaos.workload.transaction;
 
-import java.util.Set;
-
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.ArrayList;
-import java.time.Duration;
-import io.flotilla.chaos.port.ClientPort;
-import io.flotilla.chaos.workload.WorkloadContext;
-import java.util.List;
 import io.flotilla.chaos.port.AdminPort;
+import io.flotilla.chaos.port.ClientPort;
 import io.flotilla.chaos.workload.ClientThreads;
-import java.util.concurrent.locks.LockSupport;
-import java.util.Map;
-import java.util.function.BooleanSupplier;
-import java.util.OptionalInt;
-
 import io.flotilla.chaos.workload.Topic;
 import io.flotilla.chaos.workload.Workload;
+import io.flotilla.chaos.workload.WorkloadContext;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /**
  * W4: writers commit and abort transactions over several partitions, crash, and are fenced. A consumer group copies what they commit to a second topic, exactly once. A
  * read_committed consumer follows both topics, and another one reads them again at the end.
  */
 public final class TransactionWorkload implements Workload {
-private static final String ORIGINALS = "transactions"; private static final String COPIES = "copies";
+    private static final String ORIGINALS = "transactions";
+    private static final String COPIES = "copies";
 
-/** The names of the topics that it creates and checks itself. */
-public static final Set<String> TOPICS = Set.of(ORIGINALS, COPIES);
+    /** The names of the topics that it creates and checks itself. */
+    public static final Set<String> TOPICS = Set.of(ORIGINALS, COPIES);
 
-private static final int PARTITIONS = 4;
-private static final int WRITERS = 4;
-private static final int COPIERS = 2;
-private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final int PARTITIONS = 4;
+    private static final int WRITERS = 4;
+    private static final int COPIERS = 2;
+    private static final Duration PAUSE = Duration.ofMillis(100);
 
-/** Longer than the timeout of a transaction and the longest session timeout together. */
-private static final Duration TIMEOUT = Duration.ofSeconds(75);
+    /** Longer than the timeout of a transaction and the longest session timeout together. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(75);
 
-/** The final read begins when the tail reader has seen everything, or has given up. */
-private static final Duration FINAL_READ_TIMEOUT = Duration.ofSeconds(30);
+    /** The final read begins when the tail reader has seen everything, or has given up. */
+    private static final Duration FINAL_READ_TIMEOUT = Duration.ofSeconds(30);
 
-private final WorkloadContext context;
-private final Topic originals;
-private final Topic copies;
-private final List<TransactionWriter> writers = new ArrayList<>();
-private final List<ClientThreads.ClientThread> writerThreads = new ArrayList<>();
-private final List<ClientThreads.ClientThread> readerThreads = new ArrayList<>();
-private final List<Runnable> endings = new ArrayList<>();
-private final CommittedReader tail;
+    private final WorkloadContext context;
+    private final Topic originals;
+    private final Topic copies;
+    private final List<TransactionWriter> writers = new ArrayList<>();
+    private final List<ClientThreads.ClientThread> writerThreads = new ArrayList<>();
+    private final List<ClientThreads.ClientThread> readerThreads = new ArrayList<>();
+    private final List<Runnable> endings = new ArrayList<>();
+    private final CommittedReader tail;
 
-private TransactionWorkload(WorkloadContext context, Topic originals, Topic copies) { this.context = context; this.originals = originals; this.copies = copies;
- this.tail = new CommittedReader(context, originals, copies, false); endings.add(tail::close); }
+    private TransactionWorkload(WorkloadContext context, Topic originals, Topic copies) {
+        this.context = context;
+        this.originals = originals;
+        this.copies = copies;
+        this.tail = new CommittedReader(context, originals, copies, false);
+        endings.add(tail::close);
+    }
 
-/**
- * Creates the topics and starts the clients.
- *
- * @throws IllegalStateException if a topic cannot be created
- */
-public static TransactionWorkload start(WorkloadContext context, int replicas) {
- TransactionWorkload workload = new TransactionWorkload(context, create(context, ORIGINALS, replicas), create(context, COPIES, replicas));
- workload.startClients();
- return workload;
-}
+    /**
+     * Creates the topics and starts the clients.
+     *
+     * @throws IllegalStateException if a topic cannot be created
+     */
+    public static TransactionWorkload start(WorkloadContext context, int replicas) {
+        TransactionWorkload workload = new TransactionWorkload(
+                context, create(context, ORIGINALS, replicas), create(context, COPIES, replicas));
+        workload.startClients();
+        return workload;
+    }
 
-private static Topic create(WorkloadContext context, String name, int replicas) {
- Topic topic = new Topic(name, PARTITIONS, replicas, Map.of());
- try (ClientPort client = context.connect()) {
-  AdminPort admin = client.admin();
-  if (!await(TIMEOUT, () -> { var unused = admin.create(name, PARTITIONS, replicas, Map.of()); return topic.partitionNames().stream().allMatch(partition -> admin.logEnd(partition).isOk()); })) {
-   throw new IllegalStateException("topic " + name + " is not usable within " + TIMEOUT); }
- }
- return topic;
-}
+    private static Topic create(WorkloadContext context, String name, int replicas) {
+        Topic topic = new Topic(name, PARTITIONS, replicas, Map.of());
+        try (ClientPort client = context.connect()) {
+            AdminPort admin = client.admin();
+            if (!await(TIMEOUT, () -> {
+                var unused = admin.create(name, PARTITIONS, replicas, Map.of());
+                return topic.partitionNames().stream()
+                        .allMatch(partition -> admin.logEnd(partition).isOk());
+            })) {
+                throw new IllegalStateException("topic " + name + " is not usable within " + TIMEOUT);
+            }
+        }
+        return topic;
+    }
 
-private void startClients() {
- for (int number = 1; number <= WRITERS; number++) {
-  String id = "W4-writer-" + number;
-  TransactionWriter writer = new TransactionWriter(context, id, originals.partitionNames());
-  writers.add(writer); endings.add(writer::close); writerThreads.add(context.threads().start(id, 0, writer));
- }
- for (int number = 1; number <= COPIERS; number++) {
-  String id = "W4-copier-" + number;
-  TransactionCopier copier = new TransactionCopier(context, id, originals, copies);
-  endings.add(copier::close); readerThreads.add(context.threads().start(id, 0, copier));
- }
- readerThreads.add(context.threads().start("W4-tail", 0, tail::poll));
-}
+    private void startClients() {
+        for (int number = 1; number <= WRITERS; number++) {
+            String id = "W4-writer-" + number;
+            TransactionWriter writer = new TransactionWriter(context, id, originals.partitionNames());
+            writers.add(writer);
+            endings.add(writer::close);
+            writerThreads.add(context.threads().start(id, 0, writer));
+        }
+        for (int number = 1; number <= COPIERS; number++) {
+            String id = "W4-copier-" + number;
+            TransactionCopier copier = new TransactionCopier(context, id, originals, copies);
+            endings.add(copier::close);
+            readerThreads.add(context.threads().start(id, 0, copier));
+        }
+        readerThreads.add(context.threads().start("W4-tail", 0, tail::poll));
+    }
 
-@Override public String name() { return "W4"; }
+    @Override
+    public String name() {
+        return "W4";
+    }
 
-/** Commits a last transaction to every partition, and waits until the readers have got past it. */
-@Override public void stop() {
- stop(writerThreads);
- AtomicInteger last = new AtomicInteger();
- boolean committed = await(TIMEOUT, () -> { OptionalInt number = writers.get(0).commitLast(); number.ifPresent(last::set); return number.isPresent(); });
- boolean unused = committed && await(TIMEOUT, () -> tail.isAt(last.get()));
- stop(readerThreads);
- if (committed) { readAgain(last.get()); }
-}
+    /** Commits a last transaction to every partition, and waits until the readers have got past it. */
+    @Override
+    public void stop() {
+        stop(writerThreads);
+        AtomicInteger last = new AtomicInteger();
+        boolean committed = await(TIMEOUT, () -> {
+            OptionalInt number = writers.get(0).commitLast();
+            number.ifPresent(last::set);
+            return number.isPresent();
+        });
+        boolean unused = committed && await(TIMEOUT, () -> tail.isAt(last.get()));
+        stop(readerThreads);
+        if (committed) {
+            readAgain(last.get());
+        }
+    }
 
-private static void stop(List<ClientThreads.ClientThread> threads) { threads.forEach(ClientThreads.ClientThread::end); threads.forEach(ClientThreads.ClientThread::await); }
+    private static void stop(List<ClientThreads.ClientThread> threads) {
+        threads.forEach(ClientThreads.ClientThread::end);
+        threads.forEach(ClientThreads.ClientThread::await);
+    }
 
-private void readAgain(int last) {
- long deadlineNanos = System.nanoTime() + FINAL_READ_TIMEOUT.toNanos();
- try (CommittedReader reader = new CommittedReader(context, originals, copies, true)) {
-  while (!reader.isAt(last) && System.nanoTime() - deadlineNanos < 0) { reader.poll(); }
- }
-}
+    private void readAgain(int last) {
+        long deadlineNanos = System.nanoTime() + FINAL_READ_TIMEOUT.toNanos();
+        try (CommittedReader reader = new CommittedReader(context, originals, copies, true)) {
+            while (!reader.isAt(last) && System.nanoTime() - deadlineNanos < 0) {
+                reader.poll();
+            }
+        }
+    }
 
-private static boolean await(Duration timeout, BooleanSupplier condition) {
- long deadlineNanos = System.nanoTime() + timeout.toNanos();
- while (!condition.getAsBoolean()) { if (System.nanoTime() - deadlineNanos >= 0) { return false; } LockSupport.parkNanos(PAUSE.toNanos()); }
- return true;
-}
+    private static boolean await(Duration timeout, BooleanSupplier condition) {
+        long deadlineNanos = System.nanoTime() + timeout.toNanos();
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() - deadlineNanos >= 0) {
+                return false;
+            }
+            LockSupport.parkNanos(PAUSE.toNanos());
+        }
+        return true;
+    }
 
-@Override public void close() { stop(writerThreads); stop(readerThreads); endings.forEach(Runnable::run); }
+    @Override
+    public void close() {
+        stop(writerThreads);
+        stop(readerThreads);
+        endings.forEach(Runnable::run);
+    }
 }

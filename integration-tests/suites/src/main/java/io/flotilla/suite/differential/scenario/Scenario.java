@@ -21,7 +21,7 @@ public record Scenario(String name, Steps steps) {
                     of("configs", ConfigScenarios::run),
                     of("produce", ProduceScenarios::run),
                     of("producers", ProducerStateScenarios::run),
-                    of("transactions", TransactionScenarios::run), of("record-formats", RecordFormatScenarios::run),
+                    of("record-formats", RecordFormatScenarios::run),
                     of("read", ReadScenarios::run),
                     of("classic-group", GroupScenarios::run),
                     of("consumer-group", GroupAdminScenarios::heartbeat),
@@ -29,7 +29,9 @@ public record Scenario(String name, Steps steps) {
                     of("recreated", RecreatedTopicScenarios::run),
                     of("names", NameScenarios::run),
                     of("operator", OperatorScenarios::run),
-                    of("access", AccessScenarios::run)));
+                    of("access", AccessScenarios::run)),
+            List.of(of("transactions", TransactionScenarios::run)) // uses up the producer ids that "producers" makes up
+            );
 
     /** The stages for three brokers. */
     public static final List<List<Scenario>> ON_THREE_BROKERS = List.of(

@@ -160,9 +160,13 @@ final class ResponseFields {
             add(place, "codec", batch.compressionType());
             add(place, "timestamp_type", batch.timestampType());
             add(place, "max_timestamp", batch.maxTimestamp());
-            add(place, "producer", aliases.getOrDefault(batch.producerId(), Long.toString(batch.producerId())) + "/" + batch.producerEpoch() + "/" + batch.baseSequence());
+            add(
+                    place,
+                    "producer",
+                    aliases.getOrDefault(batch.producerId(), Long.toString(batch.producerId())) + "/"
+                            + batch.producerEpoch() + "/" + batch.baseSequence());
             add(place, "flags", List.of(batch.isTransactional(), batch.isControlBatch()));
-add(place, "encoding", batch.sizeInBytes() + " bytes, CRC " + Long.toHexString(batch.checksum()));
+            add(place, "encoding", batch.sizeInBytes() + " bytes, CRC " + Long.toHexString(batch.checksum()));
             List<String> contents = new ArrayList<>();
             batch.forEach(record -> contents.add(record.offset() + " at " + text("timestamp", record.timestamp()) + ": "
                     + text("key", record.key()) + "=" + text("value", record.value()) + ", "

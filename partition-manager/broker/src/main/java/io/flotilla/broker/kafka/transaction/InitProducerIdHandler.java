@@ -29,7 +29,9 @@ final class InitProducerIdHandler implements Handler<InitProducerIdRequestData> 
 
     @Override
     public CompletableFuture<Response> handle(InitProducerIdRequestData request, RequestContext context) {
-        if ((request.producerId() == RecordBatch.NO_PRODUCER) != (request.producerEpoch() == RecordBatch.NO_PRODUCER)) {
+        if ("".equals(request.transactionalId())
+                || (request.producerId() == RecordBatch.NO_PRODUCER)
+                        != (request.producerEpoch() == RecordBatch.NO_PRODUCER)) {
             return CompletableFuture.completedFuture(Response.of(refusal(Errors.INVALID_REQUEST)));
         }
         @Nullable String id = request.transactionalId();

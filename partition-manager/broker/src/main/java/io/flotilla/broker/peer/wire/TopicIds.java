@@ -1,14 +1,15 @@
 package io.flotilla.broker.peer.wire;
 
-import java.util.UUID;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
+import java.util.UUID;
 
 /** The ids of topics in messages. */
-public final class TopicIds { private TopicIds() {}
+public final class TopicIds {
+    private TopicIds() {}
 
-/** @throws Refused if the text is no id */
-public     static UUID parse(String text) {
+    /** @throws Refused if the text is no id */
+    public static UUID parse(String text) {
         try {
             return UUID.fromString(text);
         } catch (IllegalArgumentException malformed) {

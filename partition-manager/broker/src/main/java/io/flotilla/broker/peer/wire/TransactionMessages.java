@@ -1,6 +1,5 @@
 package io.flotilla.broker.peer.wire;
 
-
 import io.flotilla.broker.internal.v1.PartitionMarker;
 import io.flotilla.broker.internal.v1.PartitionTransaction;
 import io.flotilla.broker.transaction.Marker;
