@@ -67,6 +67,7 @@ public final class MemoryCluster implements ClusterClient, Admin {
     private final SortedMap<TopicPartition, List<ConsumerRecord>> logs = new TreeMap<>();
     private final SortedMap<TopicPartition, Long> trimmed = new TreeMap<>();
     private final MemoryAccess access = new MemoryAccess();
+    private final MemoryTransactions transactions = new MemoryTransactions();
     private final MemoryOperations operations = new MemoryOperations();
     private final MemoryGroups groups =
             new MemoryGroups(partition -> log(partition).size());
@@ -131,7 +132,7 @@ public final class MemoryCluster implements ClusterClient, Admin {
 
     @Override
     public TransactionAdmin transactions() {
-        throw new UnsupportedOperationException("transactions are tested with real brokers");
+        return transactions;
     }
 
     @Override

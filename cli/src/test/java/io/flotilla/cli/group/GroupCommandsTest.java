@@ -66,9 +66,9 @@ class GroupCommandsTest {
                 .map(Object::toString)
                 .containsExactly(
                         "{\"topic\":\"orders\",\"partition\":0,\"committed\":4,\"end\":10,\"lag\":6,\"lagSeconds\":12.34,"
-                                + "\"logStart\":null,\"committedBelowLogStart\":false}",
+                                + "\"logStart\":null,\"committedBelowLogStart\":false,\"openTransaction\":null}",
                         "{\"topic\":\"orders\",\"partition\":1,\"committed\":null,\"end\":0,\"lag\":null,\"lagSeconds\":null,"
-                                + "\"logStart\":null,\"committedBelowLogStart\":false}");
+                                + "\"logStart\":null,\"committedBelowLogStart\":false,\"openTransaction\":null}");
     }
 
     @Test

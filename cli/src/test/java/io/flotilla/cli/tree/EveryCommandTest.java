@@ -6,6 +6,7 @@ import com.google.gson.JsonParser;
 import io.flotilla.cli.CommandRun;
 import io.flotilla.cli.MemoryCluster;
 import io.flotilla.cli.MemoryOperations;
+import io.flotilla.cli.MemoryTransactions;
 import io.flotilla.cli.Terminal;
 import io.flotilla.cli.connection.ClusterClient;
 import io.flotilla.client.AccessOperation;
@@ -46,6 +47,9 @@ class EveryCommandTest {
             Map.entry("group show", List.of("billing")),
             Map.entry("group seek", List.of("billing", "--to", "end", "--yes")),
             Map.entry("group delete", List.of("billing", "--yes")),
+            Map.entry("transaction list", List.of()),
+            Map.entry("transaction show", List.of(MemoryTransactions.ID)),
+            Map.entry("transaction abort", List.of(MemoryTransactions.ID, "--yes")),
             Map.entry("partition move", List.of("orders", "0", "--to", "1,2")),
             Map.entry("partition recover", List.of("orders", "0", "--from", "1")),
             Map.entry("cluster show", List.of()),

@@ -13,7 +13,8 @@ class CorePurityTest {
     void shouldKnowNoClockThreadFileOrLogger() {
         JavaClasses core = new ClassFileImporter()
                 .withImportOption(new ImportOption.DoNotIncludeTests())
-                .importPackages("io.flotilla.metadata.core", "io.flotilla.metadata.group");
+                .importPackages(
+                        "io.flotilla.metadata.core", "io.flotilla.metadata.group", "io.flotilla.metadata.transaction");
 
         classes()
                 .should()
@@ -29,6 +30,7 @@ class CorePurityTest {
                         "io.flotilla.metadata.access",
                         "io.flotilla.metadata.core",
                         "io.flotilla.metadata.group",
+                        "io.flotilla.metadata.transaction",
                         "io.flotilla.protocol.error",
                         "io.flotilla.protocol.text",
                         "io.flotilla.raftlog.partition",

@@ -79,6 +79,12 @@ class ErrorCodeTest {
                         Map.entry(ErrorCode.NOT_AUTHENTICATED, Errors.SASL_AUTHENTICATION_FAILED),
                         Map.entry(ErrorCode.NOT_AUTHORIZED, Errors.CLUSTER_AUTHORIZATION_FAILED),
                         Map.entry(ErrorCode.SECURITY_DISABLED, Errors.SECURITY_DISABLED),
-                        Map.entry(ErrorCode.UNKNOWN_USER, Errors.RESOURCE_NOT_FOUND))));
+                        Map.entry(ErrorCode.UNKNOWN_USER, Errors.RESOURCE_NOT_FOUND),
+                        Map.entry(ErrorCode.INVALID_TRANSACTION_STATE, Errors.INVALID_TXN_STATE),
+                        Map.entry(ErrorCode.CONCURRENT_TRANSACTIONS, Errors.CONCURRENT_TRANSACTIONS),
+                        Map.entry(ErrorCode.UNKNOWN_TRANSACTIONAL_ID, Errors.INVALID_PRODUCER_ID_MAPPING),
+                        Map.entry(ErrorCode.INVALID_TRANSACTION_TIMEOUT, Errors.INVALID_TRANSACTION_TIMEOUT),
+                        Map.entry(ErrorCode.TRANSACTION_ABORTABLE, Errors.TRANSACTION_ABORTABLE),
+                        Map.entry(ErrorCode.UNSTABLE_OFFSETS, Errors.UNSTABLE_OFFSET_COMMIT))));
     }
 }

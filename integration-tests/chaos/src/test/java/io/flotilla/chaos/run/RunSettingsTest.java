@@ -88,6 +88,6 @@ class RunSettingsTest {
     void shouldRefuseAWorkloadThatItDoesNotKnow() {
         RunSettings settings = RunSettings.of("test", PLAN);
 
-        assertThatThrownBy(() -> settings.withWorkloads(Set.of("W4"))).hasMessageContaining("W4");
+        assertThatThrownBy(() -> settings.withWorkloads(Set.of("W8"))).hasMessageContaining("W8");
     }
 }

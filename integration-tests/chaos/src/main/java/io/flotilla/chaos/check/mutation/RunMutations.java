@@ -2,6 +2,7 @@ package io.flotilla.chaos.check.mutation;
 
 import static io.flotilla.chaos.check.core.CheckId.C10;
 import static io.flotilla.chaos.check.core.CheckId.C12;
+import static io.flotilla.chaos.check.core.CheckId.C13;
 import static io.flotilla.chaos.check.core.CheckId.C17;
 import static io.flotilla.chaos.check.core.CheckId.C18;
 import static io.flotilla.chaos.check.core.CheckId.C20;
@@ -57,6 +58,7 @@ final class RunMutations {
                 Mutation.of("two members own a partition", RunMutations::twoOwners, C12),
                 Mutation.of("a new owner begins before the commit", RunMutations::redelivery, C12),
                 Mutation.of("a read of commits is stale", RunMutations::staleCommit, C10),
+                Mutation.of("an aborted transaction is read", RunMutations::abortedTransaction, C13),
                 Mutation.of("a describe reads what was overwritten", RunMutations::staleDescribe, C17),
                 Mutation.of("a topic is created twice", RunMutations::createTwice, C17),
                 Mutation.of("a partition is silent", RunMutations::silence, C18),
@@ -192,6 +194,24 @@ final class RunMutations {
         history.replace(
                 read,
                 new CommittedRead(read.nanos(), read.startNanos(), read.process(), "group", read.partition(), -1));
+    }
+
+    private static void abortedTransaction(MutableHistory history) {
+        long end = history.phase("final");
+        history.add(
+                new Event.TransactionInvoked(end - 9, 1, 1, false),
+                new Event.TransactionCompleted(end - 8, 1, Outcome.OK, false, ""),
+                new Event.TransactionInvoked(end - 7, 2, 1, false),
+                new Event.TransactionCompleted(end - 6, 2, Outcome.FAIL, false, ""),
+                new Event.TransactionInvoked(end - 5, 3, 1, true),
+                new Event.TransactionCompleted(end - 4, 3, Outcome.OK, false, ""));
+        Records all = new Records().add(0, 1, 0, 0).add(2, 2, 0, 0).add(4, 3, 0, 0);
+        for (boolean copy : List.of(false, true)) {
+            PartitionName partition = new PartitionName(copy ? "copies" : "transactions", 0);
+            history.add(
+                    new Event.TransactionsRead(end - 3, partition, copy, false, all),
+                    new Event.TransactionsRead(end - 2, partition, copy, true, all));
+        }
     }
 
     private static void staleDescribe(MutableHistory history) {

@@ -48,7 +48,8 @@ final class HistoryMutationsTest {
 
         assertThat(report.verdict()).as(report.toText()).isEqualTo(Status.VALID);
         assertThat(report.results().values())
-                .filteredOn(result -> result.id() != CheckId.C14) // only mutations add a compacted topic
+                .filteredOn(result ->
+                        result.id() != CheckId.C13 && result.id() != CheckId.C14) // only mutations add their topics
                 .noneMatch(result -> result.status() == Status.SKIPPED);
     }
 

@@ -22,6 +22,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class DescribeProducersHandlerTest {
@@ -54,13 +55,14 @@ class DescribeProducersHandlerTest {
 
     private static List<PartitionResponse> describe(String topic, List<Integer> partitions) {
         FakeReplicas replicas = new FakeReplicas("a");
-        var producer = new ProducerStateEntry(1, (short) 0, List.of(new BatchMetadata(0, 1, 0, 1, 0)));
+        List<ProducerStateEntry> producers = LongStream.range(0, PRODUCERS)
+                .mapToObj(id -> new ProducerStateEntry(id, (short) 0, List.of(new BatchMetadata(0, 1, 0, 1, 0))))
+                .toList();
         Partition crowded = (Partition) Proxy.newProxyInstance(
                 Partition.class.getClassLoader(),
                 new Class<?>[] {Partition.class},
-                (proxy, method, arguments) -> method.getName().equals("producers")
-                        ? Collections.nCopies(PRODUCERS, producer)
-                        : method.invoke(replicas.of("a"), arguments));
+                (proxy, method, arguments) ->
+                        method.getName().equals("producers") ? producers : method.invoke(replicas.of("a"), arguments));
         var service = new ProduceService(
                 replicas,
                 new ReplicaLookup(replicas, id -> Optional.of(crowded)),
