@@ -67,7 +67,8 @@ class FlotillaClient:
 
     def transactional_producer(self, settings: str | TransactionSettings) -> TransactionalProducer:
         """`settings` is the transactional id, or TransactionSettings. The caller closes the producer."""
-        used = settings if isinstance(settings, TransactionSettings) else TransactionSettings(settings)
+        given = TransactionSettings(settings) if isinstance(settings, str) else settings
+        used = checks.of_type("settings", given, TransactionSettings, "a transactional id, or TransactionSettings")
         coordinator = TransactionCalls(used, self._coordinator_calls)
         producer = self._producer(used.producer, coordinator)
         return TransactionalProducer(TransactionCore(coordinator, producer._core), producer)

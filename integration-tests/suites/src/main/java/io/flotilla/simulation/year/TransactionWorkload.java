@@ -16,18 +16,19 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
 
-/** Transactions over two topics that commit, abort or time out. A third of them have an id of their own, as Flink's do. */
+/** Transactions over two topics that commit, abort or time out. Two thirds of them have an id of their own, as Flink's do. */
 final class TransactionWorkload {
     private static final Duration TIMEOUT = Duration.ofHours(1);
     private static final int LASTING_IDS = 20;
     private static final int KEYS = 100;
+
+    /** A partition keeps 4,096 producers however long they are idle, and takes a month to get that many. */
+    private static final Duration WARM_UP = Duration.ofDays(40);
+
     private static final List<TopicPlan> PLANS = List.of(
-            TopicPlan.steady("ledger", "retention.ms=2d segment.ms=3h", TopicPlan.Content.EVENTS, Duration.ofDays(20)),
+            TopicPlan.steady("ledger", "retention.ms=2d segment.ms=3h", TopicPlan.Content.EVENTS, WARM_UP),
             TopicPlan.steady(
-                    "balances",
-                    "cleanup.policy=compact segment.ms=3h",
-                    TopicPlan.Content.FIXED_KEYS,
-                    Duration.ofDays(20)));
+                    "balances", "cleanup.policy=compact segment.ms=3h", TopicPlan.Content.FIXED_KEYS, WARM_UP));
 
     private final Timeline time;
     private final SimulatedBroker broker;
@@ -50,7 +51,7 @@ final class TransactionWorkload {
         for (TopicPlan plan : PLANS) {
             topics.add(new TransactionalTopic(plan, broker, new UUID(random.nextLong(), random.nextLong())));
         }
-        time.repeat(() -> Timeline.between(random, Duration.ZERO, Duration.ofMinutes(30)), this::begin);
+        time.repeat(() -> Timeline.between(random, Duration.ZERO, Duration.ofMinutes(15)), this::begin);
     }
 
     List<TransactionalTopic> topics() {
@@ -59,7 +60,7 @@ final class TransactionWorkload {
 
     /** Taking over a lasting id aborts its open transaction. */
     private void begin() {
-        String id = ++begun % 3 == 0 ? "once-" + begun : "lasting-" + random.nextInt(LASTING_IDS);
+        String id = ++begun % 3 != 0 ? "once-" + begun : "lasting-" + random.nextInt(LASTING_IDS);
         TransactionCoordinator coordinator = broker.running().transactions();
         ProducerEpoch producer = coordinator
                 .initProducer(id, ProducerEpoch.NONE, TIMEOUT.toMillis())

@@ -7,6 +7,8 @@ import io.flotilla.broker.identity.DataDirectory;
 import io.flotilla.broker.identity.Identity;
 import io.flotilla.broker.internal.v1.AbortOpenTransactionRequest;
 import io.flotilla.broker.internal.v1.AbortOpenTransactionResponse;
+import io.flotilla.broker.internal.v1.AddTransactionPartitionsRequest;
+import io.flotilla.broker.internal.v1.AddTransactionPartitionsResponse;
 import io.flotilla.broker.internal.v1.AwaitImageRequest;
 import io.flotilla.broker.internal.v1.AwaitImageResponse;
 import io.flotilla.broker.internal.v1.ChangePeerRequest;
@@ -343,7 +345,7 @@ public final class InternalEndpoint extends InternalServiceImplBase {
 
     @Override
     public void addTransactionPartitions(
-            ProposeMetadataRequest request, StreamObserver<ProposeMetadataResponse> observer) {
+            AddTransactionPartitionsRequest request, StreamObserver<AddTransactionPartitionsResponse> observer) {
         respond(observer, () -> opened(transactions).addPartitions(request));
     }
 

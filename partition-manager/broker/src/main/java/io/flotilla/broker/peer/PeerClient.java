@@ -1,5 +1,6 @@
 package io.flotilla.broker.peer;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.flotilla.broker.group.PartitionOffsets;
 import io.flotilla.broker.group.RecordPosition;
@@ -150,12 +151,12 @@ public final class PeerClient implements AutoCloseable {
                         image,
                         PROPOSE_DEADLINE,
                         (stub, unaryObserver) -> stub.proposeMetadata(request, unaryObserver))
-                .thenApply(response -> outcome(brokerId, response));
+                .thenApply(response -> outcome(brokerId, response.getOutcome()));
     }
 
-    static Outcome outcome(int brokerId, ProposeMetadataResponse response) {
+    static Outcome outcome(int brokerId, ByteString encoded) {
         try {
-            return OutcomeFormat.decode(response.getOutcome().asReadOnlyByteBuffer());
+            return OutcomeFormat.decode(encoded.asReadOnlyByteBuffer());
         } catch (IOException undecodable) {
             throw new Refused(
                     ErrorCode.INTERNAL,

@@ -3,8 +3,8 @@ package io.flotilla.broker.peer;
 import com.google.protobuf.UnsafeByteOperations;
 import io.flotilla.broker.internal.v1.AbortOpenTransactionRequest;
 import io.flotilla.broker.internal.v1.AbortOpenTransactionResponse;
-import io.flotilla.broker.internal.v1.ProposeMetadataRequest;
-import io.flotilla.broker.internal.v1.ProposeMetadataResponse;
+import io.flotilla.broker.internal.v1.AddTransactionPartitionsRequest;
+import io.flotilla.broker.internal.v1.AddTransactionPartitionsResponse;
 import io.flotilla.broker.internal.v1.WriteMarkersRequest;
 import io.flotilla.broker.internal.v1.WriteMarkersResponse;
 import io.flotilla.broker.peer.wire.TransactionMessages;
@@ -39,17 +39,17 @@ public final class RemoteTransactions implements TransactionPeers {
     @Override
     public CompletableFuture<List<TransactionResult>> addPartitions(
             int brokerId, List<TransactionCommand.AddPartitions> commands) {
-        ProposeMetadataRequest request = ProposeMetadataRequest.newBuilder()
+        AddTransactionPartitionsRequest request = AddTransactionPartitionsRequest.newBuilder()
                 .setClusterId(image.get().clusterId())
                 .setCommand(UnsafeByteOperations.unsafeWrap(
                         CommandFormat.encode(new MetadataCommand.ChangeTransactions(List.copyOf(commands), 0))))
                 .build();
-        return client.<ProposeMetadataResponse>call(
+        return client.<AddTransactionPartitionsResponse>call(
                         brokerId,
                         image.get(),
                         DEADLINE,
                         (stub, observer) -> stub.addTransactionPartitions(request, observer))
-                .thenApply(response -> PeerClient.outcome(brokerId, response)
+                .thenApply(response -> PeerClient.outcome(brokerId, response.getOutcome())
                         .resultAs(Result.TransactionsChanged.class)
                         .results());
     }

@@ -3,8 +3,8 @@ package io.flotilla.broker.peer;
 import com.google.protobuf.UnsafeByteOperations;
 import io.flotilla.broker.internal.v1.AbortOpenTransactionRequest;
 import io.flotilla.broker.internal.v1.AbortOpenTransactionResponse;
-import io.flotilla.broker.internal.v1.ProposeMetadataRequest;
-import io.flotilla.broker.internal.v1.ProposeMetadataResponse;
+import io.flotilla.broker.internal.v1.AddTransactionPartitionsRequest;
+import io.flotilla.broker.internal.v1.AddTransactionPartitionsResponse;
 import io.flotilla.broker.internal.v1.WriteMarkersRequest;
 import io.flotilla.broker.internal.v1.WriteMarkersResponse;
 import io.flotilla.broker.peer.wire.TransactionMessages;
@@ -36,7 +36,7 @@ public final class TransactionRequestHandler {
         this.markers = markers;
     }
 
-    CompletableFuture<ProposeMetadataResponse> addPartitions(ProposeMetadataRequest request) {
+    CompletableFuture<AddTransactionPartitionsResponse> addPartitions(AddTransactionPartitionsRequest request) {
         InternalRequests.requireCluster(clusterId, request.getClusterId());
         List<CompletableFuture<TransactionResult>> results =
                 commandsOf(request).stream().map(coordinator::addPartitions).toList();
@@ -47,13 +47,13 @@ public final class TransactionRequestHandler {
                             new Result.TransactionsChanged(results.stream()
                                     .map(CompletableFuture::join)
                                     .toList()));
-                    return ProposeMetadataResponse.newBuilder()
+                    return AddTransactionPartitionsResponse.newBuilder()
                             .setOutcome(UnsafeByteOperations.unsafeWrap(OutcomeFormat.encode(outcome)))
                             .build();
                 });
     }
 
-    private static List<TransactionCommand.AddPartitions> commandsOf(ProposeMetadataRequest request) {
+    private static List<TransactionCommand.AddPartitions> commandsOf(AddTransactionPartitionsRequest request) {
         try {
             if (CommandFormat.decode(request.getCommand().asReadOnlyByteBuffer())
                             instanceof MetadataCommand.ChangeTransactions command
