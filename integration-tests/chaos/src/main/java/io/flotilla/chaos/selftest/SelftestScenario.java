@@ -234,6 +234,11 @@ record SelftestScenario(
                 other);
     }
 
+    /** A scenario that needs Kafka's clients gets them, whichever the selftest was asked to use. */
+    ClientKind clientFor(ClientKind requested) {
+        return client == ClientKind.KAFKA ? client : requested;
+    }
+
     private Duration healed() {
         return mayDie ? recoveryTimeout.plus(BEYOND_PATIENCE) : HEALED;
     }

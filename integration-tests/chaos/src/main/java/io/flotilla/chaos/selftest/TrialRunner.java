@@ -109,7 +109,9 @@ final class TrialRunner {
                 failpoints.register(backend.registry(), backend.site());
             }
             ChaosRun.run(
-                    scenario.settings(Trial.name(bug, injected, seed), seed).with(client), backend, directory);
+                    scenario.settings(Trial.name(bug, injected, seed), seed).with(scenario.clientFor(client)),
+                    backend,
+                    directory);
         }
         CheckReport report = Checker.check(
                 directory.resolve(ChaosRun.HISTORY),
