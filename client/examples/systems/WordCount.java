@@ -12,7 +12,7 @@ import org.apache.kafka.streams.kstream.Materialized;
 public final class WordCount {
     public static void main(String[] arguments) {
         if (arguments.length < 4 || arguments.length > 5) {
-            throw new IllegalArgumentException("give SERVERS INPUT OUTPUT FOLDER, and optionally exactly_once_v2");
+            throw new IllegalArgumentException("give SERVERS INPUT OUTPUT DIRECTORY, and optionally exactly_once_v2");
         }
         Properties settings = new Properties();
         settings.put("bootstrap.servers", arguments[0]);

@@ -175,7 +175,7 @@ public final class TransactionRules implements TransactionCommand.Cases<Transact
             String id, ProducerEpoch sender, Function<Transaction, TransactionResult> step) {
         Optional<Transaction> known = transactions.get(id);
         if (known.isEmpty() || !isCurrent(known.get(), sender)) {
-            return stranger(known, sender);
+            return notOwner(known, sender);
         }
         return known.get().state().isPrepared() ? concurrent(known.get()) : step.apply(known.get());
     }
@@ -215,7 +215,7 @@ public final class TransactionRules implements TransactionCommand.Cases<Transact
     public TransactionResult endTransaction(TransactionCommand.EndTransaction command) {
         Optional<Transaction> known = transactions.get(command.id());
         if (known.isEmpty()) {
-            return stranger(known, command.producer());
+            return notOwner(known, command.producer());
         }
         Transaction before = known.get();
         TransactionState state = before.state();
@@ -226,7 +226,7 @@ public final class TransactionRules implements TransactionCommand.Cases<Transact
             return state.isCommit() == command.commit() ? repeatEnd(before, command) : cannotEnd(before, command);
         }
         if (!isCurrent(before, command.producer())) {
-            return stranger(known, command.producer());
+            return notOwner(known, command.producer());
         }
         if (state.isPrepared()) {
             return concurrent(before);
@@ -309,7 +309,7 @@ public final class TransactionRules implements TransactionCommand.Cases<Transact
         return TransactionResult.of(changed);
     }
 
-    private static TransactionResult stranger(Optional<Transaction> known, ProducerEpoch sender) {
+    private static TransactionResult notOwner(Optional<Transaction> known, ProducerEpoch sender) {
         return known.filter(each -> each.producer().producerId() == sender.producerId())
                 .map(each -> fenced(each, sender))
                 .orElseGet(() -> TransactionResult.refused(

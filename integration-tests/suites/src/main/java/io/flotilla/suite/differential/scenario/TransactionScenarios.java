@@ -51,7 +51,7 @@ final class TransactionScenarios {
 
     private void versions() throws IOException {
         TransactionRequests own = open("txn-versions");
-        TransactionRequests stranger = new TransactionRequests("txn-unknown", own.producerId(), own.epoch());
+        TransactionRequests unknown = new TransactionRequests("txn-unknown", own.producerId(), own.epoch());
         TransactionRequests zombie = own.inEpoch(own.epoch() + 7);
         for (int version : client.versions(ApiMessageType.INIT_PRODUCER_ID)) {
             client.call("a timeout of 0", version, init("txn-timeout").setTransactionTimeoutMs(0));
@@ -60,12 +60,12 @@ final class TransactionScenarios {
         for (int version = 0; version <= ADD_OF_CLIENTS_MAX; version++) {
             client.call("usual", version, own.add(own.id(), 0));
             client.call("an unknown partition", version, own.add(own.id(), 0, 9));
-            client.call("an unknown id", version, stranger.add(own.id(), 0));
+            client.call("an unknown id", version, unknown.add(own.id(), 0));
             client.call("another epoch", version, zombie.add(own.id(), 0));
         }
         for (int version : client.versions(ApiMessageType.ADD_OFFSETS_TO_TXN)) {
             client.call("usual", version, own.addGroup());
-            client.call("an unknown id", version, stranger.addGroup());
+            client.call("an unknown id", version, unknown.addGroup());
             client.call("another epoch", version, zombie.addGroup());
         }
         for (int version : client.versions(ApiMessageType.TXN_OFFSET_COMMIT)) {
@@ -73,7 +73,7 @@ final class TransactionScenarios {
             client.call("an unknown topic", version, own.offset("txn-missing", 1));
         }
         for (int version : client.versions(ApiMessageType.END_TXN)) {
-            client.call("an unknown id", version, stranger.end(true));
+            client.call("an unknown id", version, unknown.end(true));
             client.call("another epoch", version, zombie.end(true));
         }
         for (int version : client.versions(ApiMessageType.LIST_TRANSACTIONS)) {
@@ -84,7 +84,7 @@ final class TransactionScenarios {
             client.call(
                     "an unknown state", version, new ListTransactionsRequestData().setStateFilters(List.of("Lost")));
         }
-        client.call("an unknown id", stranger.describe());
+        client.call("an unknown id", unknown.describe());
     }
 
     private void firstProtocol() throws IOException {
