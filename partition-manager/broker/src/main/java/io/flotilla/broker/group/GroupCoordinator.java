@@ -33,10 +33,12 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,6 +59,10 @@ public final class GroupCoordinator implements AutoCloseable {
     private static final Duration PROCESS_PAUSE_MIN = Duration.ofSeconds(2);
 
     private final GroupStore store;
+
+    /** How many joins of classic members each server-assigned group has in flight. */
+    private final Map<String, Integer> classicJoins = new ConcurrentHashMap<>();
+
     private final GroupSettings settings;
     private final SteadyClock clock;
     private final LeaseClock sessionClock;
@@ -367,11 +373,22 @@ public final class GroupCoordinator implements AutoCloseable {
     }
 
     /**
-     * Makes a group classic if only classic members are left. It never fails, since the next tick would retry.
+     * Runs the join of a classic member, and then makes its group classic if no other members are left. No tick does that meanwhile, since it would not keep the assignment.
      *
      * @param keepAssignment see {@link GroupCommand.Downgrade}
      */
-    public CompletableFuture<Void> downgradeIfDue(String group, boolean keepAssignment) {
+    public <T> CompletableFuture<T> downgradeAfter(
+            String group, boolean keepAssignment, Supplier<CompletableFuture<T>> join) {
+        classicJoins.merge(group, 1, Integer::sum);
+        return CompletableFuture.completedFuture(join)
+                .thenCompose(Supplier::get)
+                .thenCompose(result -> downgradeIfDue(group, keepAssignment).thenApply(done -> result))
+                .whenComplete((result, failure) ->
+                        classicJoins.computeIfPresent(group, (name, count) -> count == 1 ? null : count - 1));
+    }
+
+    /** It never fails, since the next tick would retry. */
+    private CompletableFuture<Void> downgradeIfDue(String group, boolean keepAssignment) {
         boolean due = groups().group(group)
                 .filter(entry -> entry.isServerAssigned() && settings.downgrades(entry.group()))
                 .isPresent();
@@ -485,7 +502,10 @@ public final class GroupCoordinator implements AutoCloseable {
                     .toList();
             topicsChanged = upkeepInFlight.isDone() && topics.changed(image);
             commands = upkeepInFlight.isDone()
-                    ? upkeep.commands(groups, image, topicsChanged, now, clock.millis())
+                    ? upkeep.commands(groups, image, topicsChanged, now, clock.millis()).stream()
+                            .filter(command -> !(command instanceof GroupCommand.Downgrade downgrade
+                                    && classicJoins.containsKey(downgrade.group())))
+                            .toList()
                     : List.of();
             upkeepInFlight = commands.isEmpty() ? upkeepInFlight : proposed;
         }

@@ -62,10 +62,9 @@ record MixedGroup(GroupCoordinator coordinator, ConsumerGroup group) {
                 consumer.get().owned(),
                 Optional.empty());
         return coordinator
-                .change(group.name(), command)
-                .thenApply(done -> joined(info))
-                .thenCompose(result ->
-                        coordinator.downgradeIfDue(group.name(), replaces).thenApply(done -> result))
+                .downgradeAfter(group.name(), replaces, () -> coordinator
+                        .change(group.name(), command)
+                        .thenApply(done -> joined(info)))
                 .exceptionally(failure -> JoinResult.refused(errorOfJoin(failure), request.memberId()));
     }
 

@@ -84,6 +84,7 @@ class MigrationSimulationTest {
         final Queue<Proposal> log = new ArrayDeque<>();
         final List<MigratingClient> clients = new ArrayList<>();
         final List<String> departed = new ArrayList<>();
+        final GroupCoordinator coordinator;
         final CoordinatorLookup access;
         final ClassicGroups classic;
         Groups groups = Groups.NONE;
@@ -98,8 +99,8 @@ class MigrationSimulationTest {
             Duration hour = Duration.ofHours(1);
             KafkaGroupSettings kafka = new KafkaGroupSettings(Duration.ZERO, false, false, 100, 100, policy, 0, hour);
             GroupSettings settings = new GroupSettings(hour, hour, hour, hour, hour, hour, 1, kafka);
-            access = new CoordinatorLookup(
-                    null, Optional.of(GroupCoordinator.start(this, settings, () -> 0, timer)), Optional.empty());
+            coordinator = GroupCoordinator.start(this, settings, () -> 0, timer);
+            access = new CoordinatorLookup(null, Optional.of(coordinator), Optional.empty());
             classic = ClassicGroups.start(access, timer);
         }
 
@@ -269,6 +270,28 @@ class MigrationSimulationTest {
             }
         }
         assertThat(List.of(upgrades, downgrades)).allMatch(count -> count > 40);
+    }
+
+    @Test
+    void shouldLeaveTheDowngradeToAJoinThatIsInFlight() {
+        try (Cluster cluster = new Cluster(MigrationPolicy.BIDIRECTIONAL, FeatureLevels.FIFTH)) {
+            cluster.start(Protocol.EAGER);
+            cluster.settle("classic");
+            MigratingClient consumer = cluster.start(Protocol.CONSUMER);
+            cluster.settle("mixed");
+            CompletableFuture<Boolean> join = new CompletableFuture<>();
+            var unused = cluster.coordinator.downgradeAfter(GROUP, true, () -> join);
+            cluster.stop(consumer);
+            cluster.applyNext();
+            cluster.log.clear();
+
+            cluster.timer.ticks.forEach(Runnable::run);
+            assertThat(cluster.log).isEmpty();
+
+            join.complete(true);
+            cluster.applyNext();
+            assertThat(cluster.isClassic()).isTrue();
+        }
     }
 
     @Test
