@@ -200,7 +200,7 @@ public enum Metric {
     OPEN_TRANSACTION_AGE(
             "flotilla_open_transaction_age_seconds",
             GAUGE,
-            "s",
+            "seconds",
             "The age of the oldest open transaction in the partitions that this broker leads, 0 if there is none."
                     + " Readers of committed records wait for it."),
 
