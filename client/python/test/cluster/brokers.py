@@ -35,7 +35,7 @@ class Brokers:
                 f"data.dir={folder / str(number)}\n"
                 f"cluster.seeds={seeds}\n"
                 f"listeners=GRPC://127.0.0.1:{client},INTERNAL://127.0.0.1:{internal}\n"
-                "replicas.max=100\n"
+                "replicas.max=200\n"
                 "leader.return.delay.ms=600000\n"  # tests choose who leads
                 "raft.election.timeout.min.ms=500\n"
                 "raft.election.timeout.max.ms=1000\n"

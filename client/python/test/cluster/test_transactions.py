@@ -10,6 +10,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from functools import partial
 from pathlib import Path
+from typing import Any
 
 import pytest
 from brokers import Brokers, flotilla
@@ -24,11 +25,14 @@ from flotilla import (
     LogException,
     NewTopic,
     ProducerRecord,
+    Refused,
     TopicPartition,
     TransactionalProducer,
     TransactionSettings,
     aio,
 )
+from flotilla._group.coordinator import CoordinatorCalls
+from flotilla._transport import methods
 
 
 class Declined(Exception):
@@ -153,6 +157,40 @@ def test_process_repeats_the_records_of_an_aborted_transaction(client: FlotillaC
 
         await_condition("all offsets are committed", step)
     assert polls >= 10
+    assert read(client, target, 30) == [b"%d" % number for number in range(30)]
+
+
+def test_process_copies_each_record_once_if_commits_have_no_response(
+    client: FlotillaClient, new_topic: Callable[..., str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    source, target = new_topic(), new_topic()
+    fill(client, source, 1, 30)
+    ask = CoordinatorCalls.ask
+    losses = ["request", None, "response", None] * 2
+
+    async def lossy(calls: CoordinatorCalls, method: Any, request: Any, *rest: float) -> Any:
+        lost = losses.pop(0) if method is methods.END_TRANSACTION and losses else None
+        response = None if lost == "request" else await ask(calls, method, request, *rest)
+        if lost:
+            raise Refused(ErrorCode.TIMEOUT, f"the {lost} was lost")
+        return response
+
+    monkeypatch.setattr(CoordinatorCalls, "ask", lossy)
+    settings = GroupSettings(source, source, reading=ConsumerSettings(poll_records_max=5))
+    outcomes = []
+    with client.transactional_producer(source) as producer, client.group_consumer(settings) as consumer:
+
+        def step() -> bool:
+            try:
+                with producer.process(consumer, 1.0) as transaction:
+                    for record in transaction.records:
+                        transaction.send(ProducerRecord(target, record.value))
+            except LogException as failure:
+                outcomes.append(failure.details["outcome"])
+            return [at.offset for at in client.admin().groups().committed(source).values()] == [30]
+
+        await_condition("all offsets are committed", step)
+    assert outcomes == ["unknown"] * 4
     assert read(client, target, 30) == [b"%d" % number for number in range(30)]
 
 

@@ -19,6 +19,7 @@ import io.flotilla.client.Transaction;
 import io.flotilla.client.TransactionSettings;
 import io.flotilla.client.TransactionState;
 import io.flotilla.client.TransactionalProducer;
+import io.flotilla.client.group.FlotillaGroupConsumer;
 import io.flotilla.junit.FlotillaExtension;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
@@ -29,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert;
@@ -190,6 +192,35 @@ class SdkTransactionsTest {
         await().atMost(PATIENCE).untilAsserted(() -> assertThat(
                         client.admin().groups().describe(name).lagRecords())
                 .hasValue(0));
+    }
+
+    @Test
+    void shouldRepeatRecordsAfterAnUnknownOutcomeOnlyIfTheirOffsetsWereNotCommitted() {
+        TransactionalProducer producer = client.transactionalProducer(name);
+        producer.inTransaction(transaction -> transaction.send(Records.of(name, 0, "a")));
+        try (var consumer = (FlotillaGroupConsumer) client.groupConsumer(GroupSettings.of(name, name))) {
+            Callable<FlotillaGroupConsumer.Polled> poll = () -> consumer.pollForTransaction(POLL);
+            consumer.rewind(
+                    await().atMost(PATIENCE)
+                            .until(poll, polled -> !polled.records().isEmpty()),
+                    true);
+
+            var repeated = await().atMost(PATIENCE)
+                    .until(poll, polled -> !polled.records().isEmpty());
+            assertThat(repeated.records()).map(Records::valueOf).containsExactly("a");
+
+            TopicPartition partition = new TopicPartition(name, 0);
+            consumer.commit(
+                    Map.of(partition, CommittedOffset.of(repeated.positions().getOrDefault(partition, -1L))));
+            consumer.rewind(repeated, true);
+            producer.inTransaction(transaction -> transaction.send(Records.of(name, 0, "b")));
+
+            assertThat(await().atMost(PATIENCE)
+                            .until(poll, polled -> !polled.records().isEmpty())
+                            .records())
+                    .map(Records::valueOf)
+                    .containsExactly("b");
+        }
     }
 
     @Test

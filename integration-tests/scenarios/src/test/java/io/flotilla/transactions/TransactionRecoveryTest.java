@@ -4,6 +4,7 @@ import static io.flotilla.transactions.Records.PATIENCE;
 import static io.flotilla.transactions.Records.awaitCommitted;
 import static io.flotilla.transactions.Records.committed;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
@@ -23,12 +24,14 @@ import io.flotilla.metadata.MetadataCommand;
 import io.flotilla.metadata.store.CommandFormat;
 import io.flotilla.metadata.transaction.ProducerEpoch;
 import io.flotilla.metadata.transaction.TransactionCommand;
+import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.record.Compression;
 import io.flotilla.secured.Shell;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -110,6 +113,29 @@ class TransactionRecoveryTest {
 
         awaitCommitted(client, "orders", 0, "ongoing", "commit=true");
         awaitCommitted(client, "single", 0, "commit=true");
+    }
+
+    @Test
+    void shouldFinishACommitWithoutAResponseBeforeTheNextTransaction() throws IOException {
+        client.admin().createTopic(NewTopic.of("orders", 1, 3));
+        TransactionalProducer producer = client.transactionalProducer(TransactionSettings.of("pay")
+                .withProducer(ProducerSettings.DEFAULT.withDeliveryTimeout(Duration.ofSeconds(8))));
+        await().atMost(PATIENCE).until(() -> cluster.leaderOf("orders", 0).isPresent());
+
+        assertThatThrownBy(() -> producer.inTransaction(transaction -> {
+                    transaction.send(Records.of("orders", 0, "unknown")).join();
+                    cluster.kill(1);
+                    cluster.kill(2);
+                }))
+                .isInstanceOfSatisfying(LogException.class, failure -> assertThat(failure.details())
+                        .containsEntry("outcome", "unknown"));
+        Broker first = cluster.restart(1);
+        cluster.restart(2).awaitReady(PATIENCE);
+        first.awaitReady(PATIENCE);
+        await().atMost(PATIENCE).until(() -> cluster.leaderOf("orders", 0).isPresent());
+        producer.inTransaction(transaction -> transaction.send(Records.of("orders", 0, "next")));
+
+        awaitCommitted(client, "orders", 0, "unknown", "next");
     }
 
     @Test
