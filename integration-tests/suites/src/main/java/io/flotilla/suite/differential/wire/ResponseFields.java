@@ -169,7 +169,8 @@ final class ResponseFields {
             add(place, "encoding", batch.sizeInBytes() + " bytes, CRC " + Long.toHexString(batch.checksum()));
             List<String> contents = new ArrayList<>();
             batch.forEach(record -> contents.add(record.offset() + " at " + text("timestamp", record.timestamp()) + ": "
-                    + text("key", record.key()) + "=" + text("value", record.value()) + ", "
+                    + text("key", record.key()) + "="
+                    + (batch.isControlBatch() ? "(a coordinator epoch)" : text("value", record.value())) + ", "
                     + record.headers().length + " headers"));
             add(place, "contents", contents);
         }
