@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -111,8 +112,18 @@ final class LoadBenchmarks {
     /** Measures with Kafka's Java producer what transactions cost, before and after the cluster has many unused ids. */
     void transactions(int partitions, WriteLoad writeLoad) throws IOException {
         List<BenchmarkTopic> topics = topics(partitions, SystemUnderTest::isPlain);
-        interleave("write without transactions", topics, topic -> TransactionLoad.write(topic, writeLoad, false));
-        interleave("write, commit every 100 ms", topics, topic -> TransactionLoad.write(topic, writeLoad, true));
+        for (int round = 0; round <= repetitions; round++) { // alternately, because the brokers still get faster
+            measureRound(
+                    round,
+                    "write without transactions",
+                    topics,
+                    topic -> TransactionLoad.write(topic, writeLoad, false));
+            measureRound(
+                    round,
+                    "write, commit every 100 ms",
+                    topics,
+                    topic -> TransactionLoad.write(topic, writeLoad, true));
+        }
         for (BenchmarkTopic topic : topics) {
             var unused = TransactionLoad.commit(topic, MANY_PRODUCERS, COMMIT_WARM_UP);
         }
@@ -147,21 +158,31 @@ final class LoadBenchmarks {
         }
     }
 
-    /** Discards the first round as warm-up, and starts each round with a different system. */
     private void interleave(String load, List<BenchmarkTopic> topics, Measurement measurement) throws IOException {
         for (int round = 0; round <= repetitions; round++) {
-            for (int i = 0; i < topics.size(); i++) {
-                BenchmarkTopic topic = topics.get((round + i) % topics.size());
-                SystemCommand.run("sync"); // otherwise the disk would still be writing the previous system's data
-                Map<Metric, Double> measured = measurement.measure(topic);
-                if (round > 0) {
-                    addResult(load, topic, measured);
-                }
+            measureRound(round, load, topics, measurement);
+        }
+    }
+
+    /** Discards round 0 as warm-up, and starts each round with a different system. */
+    private void measureRound(int round, String load, List<BenchmarkTopic> topics, Measurement measurement)
+            throws IOException {
+        for (int i = 0; i < topics.size(); i++) {
+            BenchmarkTopic topic = topics.get((round + i) % topics.size());
+            SystemCommand.run("sync"); // otherwise the disk would still be writing the previous system's data
+            Map<Metric, Double> measured = measurement.measure(topic);
+            if (round > 0) {
+                addResult(load, topic, measured);
             }
         }
     }
 
     private void addResult(String load, BenchmarkTopic topic, Map<Metric, Double> measured) {
-        new TreeMap<>(measured).forEach((metric, value) -> metric.addTo(resultTable, load, topic, value));
+        StringJoiner progress = new StringJoiner(", ", topic.system().name() + ": " + load + ": ", "");
+        new TreeMap<>(measured).forEach((metric, value) -> {
+            metric.addTo(resultTable, load, topic, value);
+            progress.add(metric.label() + " " + ResultTable.decimal(value, 1));
+        });
+        System.err.println(progress);
     }
 }
