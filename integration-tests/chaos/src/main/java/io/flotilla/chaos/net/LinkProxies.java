@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
 import java.nio.channels.AsynchronousCloseException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
@@ -29,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -206,8 +208,13 @@ public final class LinkProxies implements Links, AutoCloseable {
     }
 
     @Override
-    public void stall(int from, int to, boolean stalled) {
-        each(from, to, connection -> connection.stall(stalled));
+    public void stall(int from, int to, Predicate<ByteBuffer> first) {
+        each(from, to, connection -> connection.stall(first));
+    }
+
+    @Override
+    public void release(int from, int to) {
+        each(from, to, ProxyConnection::release);
     }
 
     private void each(int from, int to, Consumer<ProxyConnection> action) {

@@ -1,8 +1,10 @@
 package io.flotilla.chaos.net;
 
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The directed links between the brokers of a cluster, and between its clients and each broker. A link from one end to
@@ -37,13 +39,17 @@ public interface Links {
     void forget(int from, int to);
 
     /**
-     * Holds back, or releases, what is sent on the connections that one end has open to the other. Later connections are not affected.
+     * Holds back what is sent on the connections that one end has open to the other. Later connections are not affected.
      *
+     * @param first recognizes the first bytes to hold back on a connection
      * @throws UnsupportedOperationException if these links cannot tell connections apart
      */
-    default void stall(int from, int to, boolean stalled) {
+    default void stall(int from, int to, Predicate<ByteBuffer> first) {
         throw new UnsupportedOperationException("only proxies can stall single connections; use the local backend");
     }
+
+    /** Ends a {@link #stall}, and passes on what it held back. */
+    default void release(int from, int to) {}
 
     LinkCounters counters(int from, int to);
 

@@ -4,8 +4,10 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * A proxied connection: two sockets joined by two streams. As on a real network, it is established only when packets
@@ -125,9 +127,13 @@ final class ProxyConnection {
         }
     }
 
-    /** Holds back, or releases, what the end that opened the connection sends. */
-    void stall(boolean stalled) {
-        forth.stall(stalled);
+    /** Holds back what the end that opened the connection sends. */
+    void stall(Predicate<ByteBuffer> first) {
+        forth.stall(first);
+    }
+
+    void release() {
+        forth.release();
     }
 
     void abort() {

@@ -7,10 +7,13 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.SocketChannel;
+import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 final class ProxyStream extends SimpleChannelInboundHandler<ByteBuf> {
     /** A stream that holds so many bytes reads no more, so that the sender has to wait. */
     static final int HELD_BYTES_MAX = 1 << 20;
+
+    /** A broker drops the requests of a closed connection, so the end comes this long after stalled bytes. */
+    private static final Duration END_DELAY = Duration.ofMillis(500);
 
     private enum Kind {
         BYTES,
@@ -44,6 +50,8 @@ final class ProxyStream extends SimpleChannelInboundHandler<ByteBuf> {
     private boolean discarding;
     private boolean damaged;
     private boolean stalled;
+    private long endsNanos = System.nanoTime();
+    private Predicate<ByteBuffer> stallsAt = read -> false;
 
     ProxyStream(ProxyConnection connection, Link link, SocketChannel sender, SocketChannel receiver) {
         this.connection = connection;
@@ -54,6 +62,7 @@ final class ProxyStream extends SimpleChannelInboundHandler<ByteBuf> {
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, ByteBuf read) {
+        stalled |= stallsAt.test(read.nioBuffer());
         boolean cut = link.rule().cut() || stalled;
         if (discarding || cut) {
             link.stopped.add(read.readableBytes());
@@ -103,8 +112,16 @@ final class ProxyStream extends SimpleChannelInboundHandler<ByteBuf> {
         }
     }
 
-    void stall(boolean holds) {
-        stalled = holds;
+    void stall(Predicate<ByteBuffer> first) {
+        stallsAt = first;
+    }
+
+    void release() {
+        stallsAt = read -> false;
+        if (stalled) {
+            endsNanos = System.nanoTime() + END_DELAY.toNanos();
+        }
+        stalled = false;
         step();
     }
 
@@ -140,6 +157,9 @@ final class ProxyStream extends SimpleChannelInboundHandler<ByteBuf> {
         long now = System.nanoTime();
         long waitNanos =
                 Math.max(rule.isLate() ? next.dueNanos() - now : 0, rule.isNarrow() ? link.freeAtNanos() - now : 0);
+        if (next.kind() != Kind.BYTES) {
+            waitNanos = Math.max(waitNanos, endsNanos - now);
+        }
         if (waitNanos > 0) {
             if (alarm != null) {
                 alarm.cancel(false);

@@ -3,6 +3,7 @@ package io.flotilla.chaos.net;
 import io.flotilla.chaos.fault.FaultContext;
 import io.flotilla.chaos.fault.FaultException;
 import io.flotilla.chaos.fault.FaultSpec;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,14 +17,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * N7: disrupts the targets' connections to other brokers and, unless {@code clients=false}, to clients. By default it
  * resets them every {@code every.ms}, 10 to 60,000. {@code mode=refuse} refuses all connections. {@code mode=half-open}
- * leaves the open connections, or else the next ones, half open until the fault ends. {@code mode=stall} holds back what clients send on their open connections until the fault ends, so their requests arrive after the retries on new connections.
+ * leaves the open connections, or else the next ones, half open until the fault ends. {@code mode=stall} holds back what clients send on their open connections until the fault ends, so their requests arrive after the retries on new connections. With {@code api.key}, a connection stalls at its first Kafka request with that key.
  */
 final class ResetLinks extends LinkFault {
     private static final Duration END_TIMEOUT = Duration.ofSeconds(10);
 
+    private static final int ANY_REQUEST = -1;
+
     private final String mode;
     private final boolean clients;
     private final long everyNanos;
+    private final long apiKey;
     private final AtomicBoolean over = new AtomicBoolean();
     private List<DirectedLink> directed = List.of();
     private List<DirectedLink> stalled = List.of();
@@ -34,6 +38,7 @@ final class ResetLinks extends LinkFault {
         this.mode = parameters().choice("mode", "reset", "refuse", "half-open", "stall");
         this.clients = parameters().choice("clients", "true", "false").equals("true");
         this.everyNanos = TimeUnit.MILLISECONDS.toNanos(parameters().number("every.ms", 500, 10, 60_000));
+        this.apiKey = parameters().number("api.key", ANY_REQUEST, ANY_REQUEST, Short.MAX_VALUE);
         parameters().requireAllKnown();
     }
 
@@ -74,11 +79,18 @@ final class ResetLinks extends LinkFault {
         List<DirectedLink> fromClients = directedLinks(List.of(Links.CLIENTS), group);
         claim(fromClients, rule -> rule);
         try {
-            fromClients.forEach(link -> links().stall(link.from(), link.to(), true));
+            fromClients.forEach(link -> links().stall(link.from(), link.to(), this::beginsStall));
         } catch (UnsupportedOperationException impossible) {
             throw new FaultException("mode=stall is not possible here: " + impossible.getMessage(), impossible);
         }
         stalled = fromClients;
+    }
+
+    /** A Kafka request begins with its length and its key. */
+    private boolean beginsStall(ByteBuffer read) {
+        return apiKey == ANY_REQUEST
+                || (read.remaining() >= Integer.BYTES + Short.BYTES
+                        && read.getShort(read.position() + Integer.BYTES) == apiKey);
     }
 
     /** @param blow returns whether to repeat */
@@ -121,7 +133,7 @@ final class ResetLinks extends LinkFault {
     @Override
     public void disarm() {
         over.set(true);
-        stalled.forEach(link -> links().stall(link.from(), link.to(), false));
+        stalled.forEach(link -> links().release(link.from(), link.to()));
         Thread striking = resetter;
         if (striking != null) {
             LockSupport.unpark(striking);

@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import lombok.AccessLevel;
+import lombok.With;
 
 /**
  * The cluster, workloads and faults that expose one injected bug. It is small and short, because a selftest runs it
@@ -35,6 +37,7 @@ import java.util.TreeMap;
  * @param requiresDisks whether each broker needs its own file system, whose power can be cut
  * @param client the client library of the workloads
  */
+@With(AccessLevel.PRIVATE)
 record SelftestScenario(
         int brokers,
         Map<String, String> overrides,
@@ -114,18 +117,7 @@ record SelftestScenario(
     }
 
     SelftestScenario onBrokers(int count) {
-        return new SelftestScenario(
-                count,
-                overrides,
-                workloads,
-                faults,
-                episodes,
-                quiet,
-                lasting,
-                recoveryTimeout,
-                mayDie,
-                requiresDisks,
-                client);
+        return withBrokers(count);
     }
 
     SelftestScenario with(String setting, String value) {
@@ -135,103 +127,35 @@ record SelftestScenario(
     SelftestScenario with(Map<String, String> settings) {
         Map<String, String> more = new TreeMap<>(overrides);
         more.putAll(settings);
-        return new SelftestScenario(
-                brokers,
-                more,
-                workloads,
-                faults,
-                episodes,
-                quiet,
-                lasting,
-                recoveryTimeout,
-                mayDie,
-                requiresDisks,
-                client);
+        return withOverrides(more);
     }
 
     SelftestScenario running(String... names) {
-        return new SelftestScenario(
-                brokers,
-                overrides,
-                Set.of(names),
-                faults,
-                episodes,
-                quiet,
-                lasting,
-                recoveryTimeout,
-                mayDie,
-                requiresDisks,
-                client);
+        return withWorkloads(Set.of(names));
     }
 
     SelftestScenario times(int count) {
-        return new SelftestScenario(
-                brokers,
-                overrides,
-                workloads,
-                faults,
-                count,
-                quiet,
-                lasting,
-                recoveryTimeout,
-                mayDie,
-                requiresDisks,
-                client);
+        return withEpisodes(count);
     }
 
     SelftestScenario quiet(Duration longer) {
-        return new SelftestScenario(
-                brokers,
-                overrides,
-                workloads,
-                faults,
-                episodes,
-                longer,
-                lasting,
-                recoveryTimeout,
-                mayDie,
-                requiresDisks,
-                client);
+        return withQuiet(longer);
     }
 
     SelftestScenario lasting(Duration longer) {
-        return new SelftestScenario(
-                brokers,
-                overrides,
-                workloads,
-                faults,
-                episodes,
-                quiet,
-                longer,
-                recoveryTimeout,
-                mayDie,
-                requiresDisks,
-                client);
+        return withLasting(longer);
     }
 
     SelftestScenario orDeadAfter(Duration limit) {
-        return new SelftestScenario(
-                brokers, overrides, workloads, faults, episodes, quiet, lasting, limit, true, requiresDisks, client);
+        return withRecoveryTimeout(limit).withMayDie(true);
     }
 
     SelftestScenario onDisks() {
-        return new SelftestScenario(
-                brokers, overrides, workloads, faults, episodes, quiet, lasting, recoveryTimeout, mayDie, true, client);
+        return withRequiresDisks(true);
     }
 
     SelftestScenario through(ClientKind other) {
-        return new SelftestScenario(
-                brokers,
-                overrides,
-                workloads,
-                faults,
-                episodes,
-                quiet,
-                lasting,
-                recoveryTimeout,
-                mayDie,
-                requiresDisks,
-                other);
+        return withClient(other);
     }
 
     /** A scenario that needs Kafka's clients gets them, whichever the selftest was asked to use. */

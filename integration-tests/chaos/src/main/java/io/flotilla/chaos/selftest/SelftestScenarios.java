@@ -17,6 +17,8 @@ import java.util.Map;
 
 /** The scenario in which each injected bug must be found. */
 final class SelftestScenarios {
+    private static final String END_TXN_KEY = "26";
+
     private static final String THIRTY_DAYS_MILLIS =
             Long.toString(Duration.ofDays(30).toMillis());
 
@@ -131,11 +133,12 @@ final class SelftestScenarios {
             // Clients retry after five seconds, and have begun other transactions when the first attempts arrive.
             case P28 ->
                 SelftestScenario.of(FaultTemplate.of(FaultId.RESET, CONTROLLER, 0, 7_000)
-                                .with("mode", "stall"))
+                                .with("mode", "stall")
+                                .with("api.key", END_TXN_KEY))
                         .running("W4")
                         .through(ClientKind.KAFKA)
                         .with("transaction.version", "1")
-                        .times(8);
+                        .times(4);
         };
     }
 }

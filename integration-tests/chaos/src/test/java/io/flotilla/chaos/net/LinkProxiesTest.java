@@ -81,6 +81,26 @@ class LinkProxiesTest {
     }
 
     @Test
+    void shouldDeliverAStalledRequestAfterItsRetry() throws IOException {
+        try (Socket client = connect(1)) {
+            ask(client, 'a');
+            proxies.stall(Links.CLIENTS, 1, read -> read.get(read.position()) == 'c');
+            assertThat(ask(client, 'b')).isEqualTo('b');
+            client.getOutputStream().write('c');
+            assertSilent(client);
+            try (Socket retry = connect(1)) {
+                assertThat(ask(retry, 'c')).isEqualTo('c');
+            }
+
+            proxies.release(Links.CLIENTS, 1);
+
+            client.setSoTimeout(SOON_MILLIS);
+            assertThat(client.getInputStream().read()).isEqualTo('c');
+            assertThat(ask(client, 'c')).isEqualTo('c');
+        }
+    }
+
+    @Test
     void shouldCutOneDirectionOnly() throws IOException {
         try (Socket client = connect(1)) {
             ask(client, 'a');

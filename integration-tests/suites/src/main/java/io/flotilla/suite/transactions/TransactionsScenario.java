@@ -25,6 +25,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Runs W4 while brokers are killed, paused and cut off, and while requests are delayed until after their retries. */
 record TransactionsScenario(long seed, ClientKind client, Duration length) implements SuiteScenario {
@@ -38,6 +40,13 @@ record TransactionsScenario(long seed, ClientKind client, Duration length) imple
     private static final Disruption STALL =
             new Disruption(FaultId.RESET, Role.CONTROLLER, 6_000, 8_000, Map.of("mode", "stall"));
 
+    private static final Disruption STALL_END_TXN = new Disruption(
+            FaultId.RESET,
+            Role.CONTROLLER,
+            6_000,
+            8_000,
+            Map.of("mode", "stall", "api.key", Short.toString(ApiKeys.END_TXN.id)));
+
     private static final List<Disruption> DISRUPTIONS = List.of(
             new Disruption(FaultId.KILL, Role.CONTROLLER, 2_000, 4_000, Map.of()),
             new Disruption(FaultId.KILL, Role.ANY, 500, 4_000, Map.of()),
@@ -48,9 +57,12 @@ record TransactionsScenario(long seed, ClientKind client, Duration length) imple
             new Disruption(FaultId.PARTITION, Role.ANY, 2_000, 8_000, Map.of()),
             new Disruption(FaultId.RESET, Role.ANY, 1_000, 3_000, Map.of()),
             new Disruption(FaultId.RESET, Role.ALL, 6_000, 8_000, Map.of("mode", "stall")),
-            STALL,
-            STALL,
             STALL);
+
+    private List<Disruption> disruptions() {
+        Disruption ofEnds = client == ClientKind.KAFKA ? STALL_END_TXN : STALL;
+        return Stream.concat(DISRUPTIONS.stream(), Stream.of(ofEnds, ofEnds)).toList();
+    }
 
     /** Returns the version of Kafka's transaction protocol. Four consecutive seeds combine each with both group protocols. */
     int version() {
@@ -77,7 +89,7 @@ record TransactionsScenario(long seed, ClientKind client, Duration length) imple
     @Override
     public void run(ScenarioContext context) {
         Random random = new Random(seed);
-        List<Disruption> left = new ArrayList<>(DISRUPTIONS);
+        List<Disruption> left = new ArrayList<>(disruptions());
         Disruption next = left.remove(0);
         long endNanos = System.nanoTime() + length.toNanos();
         while (awaitProgress(context) && System.nanoTime() - endNanos < 0) {
@@ -85,7 +97,7 @@ record TransactionsScenario(long seed, ClientKind client, Duration length) imple
             context.inject(
                     new PlannedFault(spec, random.nextLong(), 0, random.nextInt(next.millisMin(), next.millisMax())));
             if (left.isEmpty()) {
-                left.addAll(DISRUPTIONS);
+                left.addAll(disruptions());
             }
             next = left.remove(random.nextInt(left.size()));
         }
