@@ -74,7 +74,7 @@
 
     <!-- Set on the command line to run a subset, or by a module that has no tests. -->
     <surefire.forkCount>1</surefire.forkCount>
-    <tests.excluded>long</tests.excluded>
+    <tests.excluded>long,faults</tests.excluded>
     <!-- JVMs of tests live for a minute or two: the second compiler would only take the processors from them. -->
     <surefire.argLine>-XX:TieredStopAtLevel=1</surefire.argLine>
   </properties>
@@ -415,7 +415,7 @@
           <!-- On two cores the JDK would start a thread for each async stage; brokers run with the same setting. -->
           <argLine>-Djava.util.concurrent.ForkJoinPool.common.parallelism=4 -XX:+EnableDynamicAgentLoading ${surefire.argLine}</argLine>
           <trimStackTrace>false</trimStackTrace>
-          <!-- Tests tagged "long" run by integration-tests/run long-tests. -->
+          <!-- integration-tests/run long-tests runs the tests tagged "long", and fault-tests those tagged "faults". -->
           <excludedGroups>${tests.excluded}</excludedGroups>
         </configuration>
       </plugin>

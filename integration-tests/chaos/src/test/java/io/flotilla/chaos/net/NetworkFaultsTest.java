@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** All faults of links, one after the other, on one cluster of three brokers behind proxies. */
-@Tag("long")
+@Tag("faults")
 class NetworkFaultsTest {
     private static final int HEAP_MIB = 192;
 

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A real cluster, a leader that is killed and one that is paused, and the checker's word on what was seen. */
-@Tag("long")
+@Tag("faults")
 class ChaosRunTest {
     private static final long SEED = 20_261_128;
     private static final int HEAP_MIB = 256;

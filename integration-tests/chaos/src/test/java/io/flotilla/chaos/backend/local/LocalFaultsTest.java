@@ -47,7 +47,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each kind of fault in turn hits one cluster, proves itself, and leaves all brokers running. */
-@Tag("long")
+@Tag("faults")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LocalFaultsTest {
     private static final int BROKERS = 3;

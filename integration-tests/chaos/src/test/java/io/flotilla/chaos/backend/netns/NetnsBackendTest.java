@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** All faults that take namespaces or disks of one's own, one after the other, on one cluster of three brokers. */
-@Tag("long")
+@Tag("faults")
 class NetnsBackendTest {
     private static final int HEAP_MIB = 192;
 

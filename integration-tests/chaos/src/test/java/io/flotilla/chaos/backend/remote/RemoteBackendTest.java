@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster of this machine, hit by commands as if it were somebody else's. */
-@Tag("long")
+@Tag("faults")
 class RemoteBackendTest {
     private static final int HEAP_MIB = 160;
 
