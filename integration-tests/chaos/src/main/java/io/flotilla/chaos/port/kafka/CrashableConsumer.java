@@ -96,9 +96,20 @@ final class CrashableConsumer {
     /** Fetches follow at the first record of each partition. */
     void beginAtStart(Set<TopicPartition> partitions) {
         use(one -> {
-            one.seekToBeginning(partitions);
+            partitions.forEach(partition -> beginAtStart(one, partition));
             return partitions;
         });
+    }
+
+    /** The new group protocol can take a partition away at any time. */
+    private static void beginAtStart(Consumer<byte[], byte[]> consumer, TopicPartition partition) {
+        try {
+            consumer.seekToBeginning(Set.of(partition));
+        } catch (IllegalStateException failure) {
+            if (consumer.assignment().contains(partition)) {
+                throw failure;
+            }
+        }
     }
 
     /** Returns no records if the bounds are not available; the next poll tries again. */
