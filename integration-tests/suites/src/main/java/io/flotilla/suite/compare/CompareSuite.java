@@ -178,7 +178,11 @@ public final class CompareSuite implements Callable<Integer> {
                     false);
         }
         if (parts.contains(Part.TRANSACTIONS)) {
-            loadBenchmarks.transactions(most, new WriteLoad(records, recordBytes, 64 << 10, false));
+            loadBenchmarks.transactions(
+                    most,
+                    batchKibs.stream()
+                            .map(kib -> new WriteLoad(records, recordBytes, kib << 10, false))
+                            .toList());
         }
         if (parts.contains(Part.LATENCY)) {
             for (int partitions : partitionCounts) {

@@ -110,20 +110,11 @@ final class LoadBenchmarks {
     }
 
     /** Measures with Kafka's Java producer what transactions cost, before and after the cluster has many unused ids. */
-    void transactions(int partitions, WriteLoad writeLoad) throws IOException {
-        List<BenchmarkTopic> topics = topics(partitions, SystemUnderTest::isPlain);
-        for (int round = 0; round <= repetitions; round++) { // alternately, because the brokers still get faster
-            measureRound(
-                    round,
-                    "write without transactions",
-                    topics,
-                    topic -> TransactionLoad.write(topic, writeLoad, false));
-            measureRound(
-                    round,
-                    "write, commit every 100 ms",
-                    topics,
-                    topic -> TransactionLoad.write(topic, writeLoad, true));
+    void transactions(int partitions, List<WriteLoad> writeLoads) throws IOException {
+        for (WriteLoad writeLoad : writeLoads) {
+            writeInTransactions(partitions, writeLoad);
         }
+        List<BenchmarkTopic> topics = topics(partitions, SystemUnderTest::isPlain);
         for (BenchmarkTopic topic : topics) {
             var unused = TransactionLoad.commit(topic, MANY_PRODUCERS, COMMIT_WARM_UP);
         }
@@ -132,6 +123,22 @@ final class LoadBenchmarks {
             TransactionLoad.createIds(topic, UNUSED_IDS);
         }
         commits(topics, ", 100,000 ids");
+        delete(topics);
+    }
+
+    /** Writes alternately with and without transactions, because the brokers still get faster. */
+    private void writeInTransactions(int partitions, WriteLoad writeLoad) throws IOException {
+        List<BenchmarkTopic> topics = topics(partitions, SystemUnderTest::isPlain);
+        String load = "batches of " + (writeLoad.batchBytes() >> 10) + " KiB, ";
+        for (int round = 0; round <= repetitions; round++) {
+            measureRound(
+                    round, load + "no transactions", topics, topic -> TransactionLoad.write(topic, writeLoad, false));
+            measureRound(
+                    round,
+                    load + "commit every 100 ms",
+                    topics,
+                    topic -> TransactionLoad.write(topic, writeLoad, true));
+        }
         delete(topics);
     }
 
