@@ -42,6 +42,7 @@ public final class TransactionWorkload implements Workload {
     private final Topic originals;
     private final Topic copies;
     private final List<TransactionWriter> writers = new ArrayList<>();
+    private final List<TransactionCopier> copiers = new ArrayList<>();
     private final List<ClientThreads.ClientThread> writerThreads = new ArrayList<>();
     private final List<ClientThreads.ClientThread> readerThreads = new ArrayList<>();
     private final List<Runnable> endings = new ArrayList<>();
@@ -93,6 +94,7 @@ public final class TransactionWorkload implements Workload {
         for (int number = 1; number <= COPIERS; number++) {
             String id = "W4-copier-" + number;
             TransactionCopier copier = new TransactionCopier(context, id, originals, copies);
+            copiers.add(copier);
             endings.add(copier::close);
             readerThreads.add(context.threads().start(id, 0, copier));
         }
@@ -116,6 +118,8 @@ public final class TransactionWorkload implements Workload {
         });
         boolean unused = committed && await(TIMEOUT, () -> tail.isAt(last.get()));
         stop(readerThreads);
+        // Kafka's consumer never finishes closing if its poll interval ends at that moment.
+        copiers.forEach(TransactionCopier::close);
         if (committed) {
             readAgain(last.get());
         }
