@@ -6,13 +6,16 @@ import io.flotilla.protocol.error.Refused;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
 /**
@@ -32,6 +35,9 @@ public final class Batcher<Q, R> {
     static final int PENDING_BYTES_MAX = 32 << 20;
 
     private static final Duration HOLD_MAX = Duration.ofMillis(20);
+
+    /** The batchers to which the thread has submitted within {@link #combining}; unset outside of it. */
+    private static final ThreadLocal<Set<Batcher<?, ?>>> DEFERRED = new ThreadLocal<>();
 
     private final Function<List<Q>, CompletableFuture<List<R>>> call;
     private final ToIntFunction<Q> bytesOf;
@@ -70,13 +76,42 @@ public final class Batcher<Q, R> {
             }
             pendingBytes += pending.bytes();
             queue.add(pending);
+        }
+        Set<Batcher<?, ?>> deferred = DEFERRED.get();
+        if (deferred == null) {
+            callIfIdle();
+        } else {
+            deferred.add(this);
+        }
+        return pending.result();
+    }
+
+    /**
+     * Runs work whose requests, to any batcher, begin no call before it ends. Otherwise the first of them would be a call of its own,
+     * for which the others wait. The work must not wait for their results.
+     */
+    public static <T> T combining(Supplier<T> work) {
+        if (DEFERRED.get() != null) {
+            return work.get();
+        }
+        Set<Batcher<?, ?>> deferred = new HashSet<>();
+        DEFERRED.set(deferred);
+        try {
+            return work.get();
+        } finally {
+            DEFERRED.remove();
+            deferred.forEach(Batcher::callIfIdle);
+        }
+    }
+
+    private void callIfIdle() {
+        synchronized (this) {
             if (busy) {
-                return pending.result();
+                return;
             }
             busy = true;
         }
         execute(this::callNext);
-        return pending.result();
     }
 
     private void callNext() {

@@ -1,6 +1,7 @@
 package io.flotilla.broker.peer;
 
 import com.google.protobuf.UnsafeByteOperations;
+import io.flotilla.broker.concurrent.Batcher;
 import io.flotilla.broker.internal.v1.AbortOpenTransactionRequest;
 import io.flotilla.broker.internal.v1.AbortOpenTransactionResponse;
 import io.flotilla.broker.internal.v1.AddTransactionPartitionsRequest;
@@ -38,8 +39,8 @@ public final class TransactionRequestHandler {
 
     CompletableFuture<AddTransactionPartitionsResponse> addPartitions(AddTransactionPartitionsRequest request) {
         InternalRequests.requireCluster(clusterId, request.getClusterId());
-        List<CompletableFuture<TransactionResult>> results =
-                commandsOf(request).stream().map(coordinator::addPartitions).toList();
+        List<CompletableFuture<TransactionResult>> results = Batcher.combining(() ->
+                commandsOf(request).stream().map(coordinator::addPartitions).toList());
         return CompletableFuture.allOf(results.toArray(CompletableFuture[]::new))
                 .thenApply(all -> {
                     Outcome outcome = new Outcome.Accepted(

@@ -1,5 +1,6 @@
 package io.flotilla.broker.transaction;
 
+import io.flotilla.broker.concurrent.Batcher;
 import io.flotilla.metadata.transaction.ProducerEpoch;
 import io.flotilla.metadata.transaction.Transaction;
 import io.flotilla.metadata.transaction.TransactionCommand;
@@ -108,7 +109,7 @@ final class Completions {
                 return;
             }
             int attempt = attempts.getAndIncrement();
-            CompletableFuture<?>[] sent = transaction.partitions().stream()
+            CompletableFuture<?>[] sent = Batcher.combining(() -> transaction.partitions().stream()
                     .filter(partition -> !written.contains(partition))
                     .map(partition -> sender.send(partition, marker, transaction.number(), attempt)
                             .thenAccept(done -> {
@@ -116,12 +117,13 @@ final class Completions {
                                     written.add(partition);
                                 }
                             }))
-                    .toArray(CompletableFuture[]::new);
+                    .toArray(CompletableFuture[]::new));
             var unused = CompletableFuture.allOf(sent)
-                    .thenCompose(all -> completeIfWritten())
+                    .thenCompose(all -> Batcher.combining(this::completeIfWritten))
                     .whenComplete((done, failure) -> busy.set(false));
         }
 
+        /** The commands that have waited are submitted here too, so that they share the entry. */
         private CompletableFuture<Void> completeIfWritten() {
             if (written.size() < transaction.partitions().size()) {
                 return CompletableFuture.completedFuture(null);

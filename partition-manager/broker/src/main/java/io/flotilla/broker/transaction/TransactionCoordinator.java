@@ -287,9 +287,10 @@ public final class TransactionCoordinator implements AutoCloseable {
     }
 
     private CompletableFuture<List<TransactionResult>> proposeAll(List<TransactionCommand> changes) {
-        return store.propose(new MetadataCommand.ChangeTransactions(changes, clock.millis()))
-                .thenApply(outcome ->
-                        outcome.resultAs(Result.TransactionsChanged.class).results());
+        MergedCommands merged = MergedCommands.of(changes);
+        return store.propose(new MetadataCommand.ChangeTransactions(merged.commands(), clock.millis()))
+                .thenApply(outcome -> merged.resultsOfOriginals(
+                        outcome.resultAs(Result.TransactionsChanged.class).results()));
     }
 
     /** Returns an upper bound of a command's size in an entry. */

@@ -1,6 +1,7 @@
 package io.flotilla.broker.concurrent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.util.List;
@@ -65,5 +66,26 @@ class BatcherTest {
         responses.get(0).complete(List.of(1));
         runTasks();
         assertThat(batcher.submit(1)).isNotDone();
+    }
+
+    @Test
+    void shouldBeginNoCallBeforeCombinedWorkEnds() {
+        assertThatThrownBy(() -> Batcher.combining(() -> {
+                    var unused = Batcher.combining(() -> batcher.submit(1));
+                    runTasks();
+                    unused = batcher.submit(2);
+                    throw new IllegalStateException("interrupted work");
+                }))
+                .hasMessage("interrupted work");
+        runTasks();
+        assertThat(calls).containsExactly(List.of(1, 2));
+
+        responses.get(0).complete(List.of(10, 20));
+        runTasks();
+        assertThat(batcher.submit(3)).isNotDone();
+        await().until(() -> {
+            runTasks();
+            return calls.size() == 2;
+        });
     }
 }

@@ -1,5 +1,6 @@
 package io.flotilla.broker.kafka.data;
 
+import io.flotilla.broker.concurrent.Batcher;
 import io.flotilla.broker.kafka.Denial;
 import io.flotilla.broker.kafka.Handler;
 import io.flotilla.broker.kafka.ProduceOrder.Ticket;
@@ -88,17 +89,7 @@ public final class ProduceHandler implements Handler<ProduceRequestData> {
                 new ProduceErrors(image.featureLevel()),
                 new ArrayList<>(),
                 response);
-        List<CompletableFuture<?>> appends = new ArrayList<>();
-        for (TopicProduceData topic : request.topicData()) {
-            TopicProduceResponse topicResponse =
-                    new TopicProduceResponse().setName(topic.name()).setTopicId(topic.topicId());
-            response.responses().add(topicResponse);
-            for (PartitionProduceData partition : topic.partitionData()) {
-                PartitionProduceResponse result = new PartitionProduceResponse().setIndex(partition.index());
-                topicResponse.partitionResponses().add(result);
-                appends.add(append(call, topic, ProducedBatch.recordsOf(partition), result));
-            }
-        }
+        List<CompletableFuture<?>> appends = Batcher.combining(() -> appendAll(call, request));
         Runnable sent = () -> call.tickets().forEach(Ticket::responded);
         return CompletableFuture.allOf(appends.toArray(CompletableFuture[]::new))
                 .thenApply(done -> request.acks() == NO_ACKS ? silent(response, sent) : Response.of(response, sent));
@@ -126,6 +117,21 @@ public final class ProduceHandler implements Handler<ProduceRequestData> {
             }
         }
         return bytes;
+    }
+
+    private List<CompletableFuture<?>> appendAll(Call call, ProduceRequestData request) {
+        List<CompletableFuture<?>> appends = new ArrayList<>();
+        for (TopicProduceData topic : request.topicData()) {
+            TopicProduceResponse topicResponse =
+                    new TopicProduceResponse().setName(topic.name()).setTopicId(topic.topicId());
+            call.response().responses().add(topicResponse);
+            for (PartitionProduceData partition : topic.partitionData()) {
+                PartitionProduceResponse result = new PartitionProduceResponse().setIndex(partition.index());
+                topicResponse.partitionResponses().add(result);
+                appends.add(append(call, topic, ProducedBatch.recordsOf(partition), result));
+            }
+        }
+        return appends;
     }
 
     /** Appends the records of one partition, and fills in the result. The future does not fail. */
