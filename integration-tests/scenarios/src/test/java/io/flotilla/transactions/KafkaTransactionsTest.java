@@ -201,7 +201,7 @@ class KafkaTransactionsTest {
                     .get();
 
             awaitValues("read_committed", 2);
-            assertThatThrownBy(producer::commitTransaction).isInstanceOf(org.apache.kafka.common.KafkaException.class);
+            assertThatThrownBy(producer::commitTransaction).isInstanceOf(ProducerFencedException.class);
         }
     }
 }

@@ -88,6 +88,7 @@ record KafkaTransactionPort(ClientConfig config, Consumer<Runnable> endings) imp
                     abort();
                     return CallResult.fail("");
                 }
+                producer.flush(); // otherwise the client's EndTxn can overtake its last records
             } catch (KafkaException | IllegalStateException failure) {
                 abort();
                 return CallResult.fail(KafkaErrors.text(failure));

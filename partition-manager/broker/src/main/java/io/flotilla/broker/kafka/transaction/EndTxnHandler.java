@@ -44,17 +44,31 @@ final class EndTxnHandler implements Handler<EndTxnRequestData> {
 
     private CompletableFuture<Response> end(EndTxnRequestData request, boolean bumpsEpoch) {
         return coordinator
-                .endTransaction(
-                        request.transactionalId(),
-                        new ProducerEpoch(request.producerId(), request.producerEpoch()),
-                        request.committed(),
-                        bumpsEpoch)
+                .endTransaction(request.transactionalId(), producerOf(request), request.committed(), bumpsEpoch)
                 .thenApply(TransactionResult::orThrow)
                 .handle((result, failure) -> failure == null
                         ? Response.of(new EndTxnResponseData()
                                 .setProducerId(result.producer().producerId())
                                 .setProducerEpoch(result.producer().epoch()))
-                        : refusal(TransactionErrors.of(failure)));
+                        : refusal(errorOf(failure, request, bumpsEpoch)));
+    }
+
+    /** Streams recovers from being fenced, as the first protocol reports a timeout, but not from INVALID_TXN_STATE (KAFKA-20785). */
+    private Errors errorOf(Throwable failure, EndTxnRequestData request, boolean bumpsEpoch) {
+        Errors error = TransactionErrors.of(failure);
+        boolean wasAborted = bumpsEpoch
+                && request.committed()
+                && coordinator
+                        .transactions()
+                        .get(request.transactionalId())
+                        .filter(known ->
+                                known.state().isAbort() && known.previous().equals(producerOf(request)))
+                        .isPresent();
+        return error == Errors.INVALID_TXN_STATE && wasAborted ? Errors.PRODUCER_FENCED : error;
+    }
+
+    private static ProducerEpoch producerOf(EndTxnRequestData request) {
+        return new ProducerEpoch(request.producerId(), request.producerEpoch());
     }
 
     private static Response refusal(Errors error) {
