@@ -10,8 +10,7 @@ import java.util.Map;
 
 /** Runs five systems with transactions at the same time, while brokers and the systems themselves are killed. Each record must come out exactly once. */
 final class ExactlyOnceScenario {
-    private static final int BROKER_KILLS = 10;
-    private static final int BROKER_KILLS_PER_CRASH = 4;
+    private static final int KILLS = 10;
     private final SystemHarness systemHarness;
 
     ExactlyOnceScenario(SystemHarness systemHarness) {
@@ -39,16 +38,15 @@ final class ExactlyOnceScenario {
                                 "file-in.json", "\"file\":", "\"exactly.once.support\": \"required\", \"file\":"),
                 "http://127.0.0.1:" + port + "/connectors");
         systemHarness.passRecords();
-        for (int kill = 1; kill <= BROKER_KILLS; kill++) {
+        for (int kill = 0; kill < KILLS; kill++) {
             systemHarness.killNextBroker();
-            if (kill % BROKER_KILLS_PER_CRASH == 0) {
-                systemHarness.feed();
-                systemHarness.client().flush();
-                for (Process system : systems) {
-                    systemHarness.outputOf(system.destroyForcibly());
-                }
-                systems = startAll(port);
+
+            systemHarness.feed();
+            systemHarness.client().flush();
+            for (Process system : systems) {
+                systemHarness.outputOf(system.destroyForcibly());
             }
+            systems = startAll(port);
         }
         systemHarness.passRecords();
         systemHarness.report();
