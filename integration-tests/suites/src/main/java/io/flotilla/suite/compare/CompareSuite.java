@@ -41,10 +41,11 @@ public final class CompareSuite implements Callable<Integer> {
     /** The parts of the comparison, in the order in which they run. */
     enum Part {
         WRITE,
+        TRANSACTIONS,
+        COMMITS,
         LATENCY,
         FAILOVER,
-        MANY,
-        TRANSACTIONS
+        MANY
     }
 
     @Option(
@@ -178,11 +179,14 @@ public final class CompareSuite implements Callable<Integer> {
                     false);
         }
         if (parts.contains(Part.TRANSACTIONS)) {
-            loadBenchmarks.transactions(
-                    most,
-                    batchKibs.stream()
-                            .map(kib -> new WriteLoad(records, recordBytes, kib << 10, false))
-                            .toList());
+            for (int partitions : partitionCounts) {
+                for (int kib : batchKibs) {
+                    loadBenchmarks.transactions(partitions, new WriteLoad(records, recordBytes, kib << 10, false));
+                }
+            }
+        }
+        if (parts.contains(Part.COMMITS)) {
+            loadBenchmarks.commits(most);
         }
         if (parts.contains(Part.LATENCY)) {
             for (int partitions : partitionCounts) {

@@ -3,12 +3,15 @@ package io.flotilla.suite.compare;
 import io.flotilla.benchmarks.ResultTable;
 import io.flotilla.cluster.SystemCommand;
 import io.flotilla.suite.benchmark.ResourceUsage;
+import io.flotilla.suite.compare.TransactionLoad.Periodic;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -109,11 +112,8 @@ final class LoadBenchmarks {
         delete(topics);
     }
 
-    /** Measures with Kafka's Java producer what transactions cost, before and after the cluster has many unused ids. */
-    void transactions(int partitions, List<WriteLoad> writeLoads) throws IOException {
-        for (WriteLoad writeLoad : writeLoads) {
-            writeInTransactions(partitions, writeLoad);
-        }
+    /** Measures the commit rate of Kafka's Java producer, before and after the cluster has many unused ids. */
+    void commits(int partitions) throws IOException {
         List<BenchmarkTopic> topics = topics(partitions, SystemUnderTest::isPlain);
         for (BenchmarkTopic topic : topics) {
             var unused = TransactionLoad.commit(topic, MANY_PRODUCERS, COMMIT_WARM_UP);
@@ -126,20 +126,36 @@ final class LoadBenchmarks {
         delete(topics);
     }
 
-    /** Writes alternately with and without transactions, because the brokers still get faster. */
-    private void writeInTransactions(int partitions, WriteLoad writeLoad) throws IOException {
+    /** Each round compares its own writes with and without transactions, because the machine's speed varies and the brokers still get faster. */
+    void transactions(int partitions, WriteLoad writeLoad) throws IOException {
         List<BenchmarkTopic> topics = topics(partitions, SystemUnderTest::isPlain);
-        String load = "batches of " + (writeLoad.batchBytes() >> 10) + " KiB, ";
         for (int round = 0; round <= repetitions; round++) {
-            measureRound(
-                    round, load + "no transactions", topics, topic -> TransactionLoad.write(topic, writeLoad, false));
-            measureRound(
-                    round,
-                    load + "commit every 100 ms",
-                    topics,
-                    topic -> TransactionLoad.write(topic, writeLoad, true));
+            for (BenchmarkTopic topic : topics) {
+                compareWrites(round, topic, writeLoad);
+            }
         }
         delete(topics);
+    }
+
+    /** Discards round 0 as warm-up, and starts each round with a different kind of write. */
+    private void compareWrites(int round, BenchmarkTopic topic, WriteLoad writeLoad) throws IOException {
+        List<Periodic> order = new ArrayList<>(List.of(Periodic.values()));
+        Collections.rotate(order, round);
+        Map<Periodic, Double> throughputs = new EnumMap<>(Periodic.class);
+        for (Periodic periodic : order) {
+            SystemCommand.run("sync");
+            throughputs.put(periodic, TransactionLoad.write(topic, writeLoad, periodic));
+        }
+        if (round == 0) {
+            return;
+        }
+        double plain = Objects.requireNonNull(throughputs.get(Periodic.NOTHING));
+        throughputs.forEach((periodic, throughput) -> addResult(
+                "batches of " + (writeLoad.batchBytes() >> 10) + " KiB, " + periodic.label(),
+                topic,
+                periodic == Periodic.NOTHING
+                        ? Map.of(Metric.THROUGHPUT, throughput)
+                        : Map.of(Metric.THROUGHPUT, throughput, Metric.SHARE, throughput / plain)));
     }
 
     private void commits(List<BenchmarkTopic> topics, String suffix) throws IOException {

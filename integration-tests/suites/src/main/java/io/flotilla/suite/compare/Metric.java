@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 /** A measured quantity. CPU time and threads are totals over all brokers of a system. */
 enum Metric {
     THROUGHPUT("MB/s", "megabytesPerSecond", 0),
+    SHARE("of the plain writes", "shareOfPlainWrites", 2),
     COMMITS("commits/s", "commitsPerSecond", 0),
     CPU("CPU s/GB", "cpuSecondsPerGigabyte", 1),
     AMPLIFICATION("disk bytes/byte", "diskBytesPerByte", 2),

@@ -20,17 +20,35 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
-/** The loads of the part TRANSACTIONS. */
+/** The loads of the parts TRANSACTIONS and COMMITS. Each flushes before it commits, because the client's EndTxn can otherwise overtake records. */
 final class TransactionLoad {
     private static final Duration COMMIT_INTERVAL = Duration.ofMillis(100);
     private static final int SMALL_RECORD_BYTES = 100;
     private static final int IDS_IN_FLIGHT = 50;
     private static final int ADMIN_CLIENTS = 40;
 
+    /** What the writer does every 100 ms. A flush is what a commit costs in the client alone. */
+    enum Periodic {
+        NOTHING("no transactions"),
+        FLUSH("flush every 100 ms"),
+        COMMIT("commit every 100 ms");
+
+        private final String label;
+
+        Periodic(String label) {
+            this.label = label;
+        }
+
+        String label() {
+            return label;
+        }
+    }
+
     private TransactionLoad() {}
 
-    /** Writes with one producer as fast as it can. */
-    static Map<Metric, Double> write(BenchmarkTopic topic, WriteLoad load, boolean transactional) {
+    /** Writes with one producer as fast as it can, and returns the MB/s. */
+    static double write(BenchmarkTopic topic, WriteLoad load, Periodic periodic) {
+        boolean transactional = periodic == Periodic.COMMIT;
         byte[] value = load.values().get(0).getBytes(StandardCharsets.US_ASCII);
         Map<String, Object> settings = new HashMap<>(Map.of("batch.size", load.batchBytes()));
         if (transactional) {
@@ -49,6 +67,9 @@ final class TransactionLoad {
                             new ProducerRecord<>(topic.name(), value),
                             (stored, failure) -> failed.compareAndSet(null, failure));
                 }
+                if (periodic != Periodic.NOTHING) {
+                    producer.flush();
+                }
                 if (transactional) {
                     producer.commitTransaction();
                 }
@@ -57,7 +78,7 @@ final class TransactionLoad {
             if (failed.get() != null) {
                 throw new IllegalStateException("records to " + topic.name() + " failed", failed.get());
             }
-            return Map.of(Metric.THROUGHPUT, load.bytes() * 1e3 / (System.nanoTime() - beganNanos));
+            return load.bytes() * 1e3 / (System.nanoTime() - beganNanos);
         }
     }
 
@@ -78,6 +99,7 @@ final class TransactionLoad {
                     producer.beginTransaction();
                     var unused = producer.send(new ProducerRecord<>(
                             topic.name(), (number + commits) % topic.partitions(), null, new byte[SMALL_RECORD_BYTES]));
+                    producer.flush();
                     producer.commitTransaction();
                 }
                 return commits * 1e9 / (System.nanoTime() - beganNanos);
