@@ -21,6 +21,8 @@ import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.StaleMemberEpochException;
+import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.Headers;
@@ -85,7 +87,8 @@ final class CrashableConsumer {
         } catch (NoOffsetForPartitionException nothingCommitted) {
             beginAtStart(nothingCommitted.partitions());
             return List.of();
-        } catch (RetriableException passing) {
+        } catch (RetriableException | UnknownMemberIdException | StaleMemberEpochException passing) {
+            // The latter two come from an OffsetFetch of a member whose session has expired. It joins again by itself.
             error = KafkaErrors.text(passing);
             return List.of();
         } catch (KafkaException fatal) {
