@@ -137,6 +137,7 @@ class Channels:
             ("grpc.keepalive_time_ms", round(settings.keep_alive_interval * 1000)),
             ("grpc.keepalive_timeout_ms", round(settings.keep_alive_timeout * 1000)),
             ("grpc.keepalive_permit_without_calls", 1),
+            ("grpc.primary_user_agent", "flotilla-python"),
             ("grpc.http2.max_pings_without_data", 0),
             ("grpc.max_receive_message_length", settings.message_bytes_max),
             ("grpc.max_send_message_length", settings.message_bytes_max),

@@ -98,13 +98,16 @@ class CheckAccessResponse(_message.Message):
     def __init__(self, allowed: bool = ..., rule: _Optional[_Union[AccessRule, _Mapping]] = ...) -> None: ...
 
 class ClientSummary(_message.Message):
-    __slots__ = ["client_id", "closed_ago", "host", "port", "protocol", "refusals", "tls", "user"]
+    __slots__ = ["client_id", "closed_ago", "host", "port", "protocol", "received_bytes", "refusals", "sent_bytes", "software", "tls", "user"]
     CLIENT_ID_FIELD_NUMBER: _ClassVar[int]
     CLOSED_AGO_FIELD_NUMBER: _ClassVar[int]
     HOST_FIELD_NUMBER: _ClassVar[int]
     PORT_FIELD_NUMBER: _ClassVar[int]
     PROTOCOL_FIELD_NUMBER: _ClassVar[int]
+    RECEIVED_BYTES_FIELD_NUMBER: _ClassVar[int]
     REFUSALS_FIELD_NUMBER: _ClassVar[int]
+    SENT_BYTES_FIELD_NUMBER: _ClassVar[int]
+    SOFTWARE_FIELD_NUMBER: _ClassVar[int]
     TLS_FIELD_NUMBER: _ClassVar[int]
     USER_FIELD_NUMBER: _ClassVar[int]
     client_id: str
@@ -112,10 +115,13 @@ class ClientSummary(_message.Message):
     host: str
     port: int
     protocol: str
+    received_bytes: int
     refusals: _containers.RepeatedScalarFieldContainer[str]
+    sent_bytes: int
+    software: str
     tls: bool
     user: str
-    def __init__(self, protocol: _Optional[str] = ..., host: _Optional[str] = ..., port: _Optional[int] = ..., tls: bool = ..., user: _Optional[str] = ..., client_id: _Optional[str] = ..., refusals: _Optional[_Iterable[str]] = ..., closed_ago: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ...) -> None: ...
+    def __init__(self, protocol: _Optional[str] = ..., host: _Optional[str] = ..., port: _Optional[int] = ..., tls: bool = ..., user: _Optional[str] = ..., client_id: _Optional[str] = ..., refusals: _Optional[_Iterable[str]] = ..., closed_ago: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., software: _Optional[str] = ..., received_bytes: _Optional[int] = ..., sent_bytes: _Optional[int] = ...) -> None: ...
 
 class DeleteUserRequest(_message.Message):
     __slots__ = ["name"]

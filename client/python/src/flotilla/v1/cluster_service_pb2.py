@@ -14,10 +14,11 @@ _sym_db = _symbol_database.Default()
 from flotilla.v1 import access_service_pb2 as flotilla_dot_v1_dot_access__service__pb2
 from flotilla.v1 import common_pb2 as flotilla_dot_v1_dot_common__pb2
 from flotilla.v1 import operation_service_pb2 as flotilla_dot_v1_dot_operation__service__pb2
+from google.protobuf import duration_pb2 as google_dot_protobuf_dot_duration__pb2
 from google.protobuf import timestamp_pb2 as google_dot_protobuf_dot_timestamp__pb2
 
 
-DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n!flotilla/v1/cluster_service.proto\x12\x0b\x66lotilla.v1\x1a flotilla/v1/access_service.proto\x1a\x18\x66lotilla/v1/common.proto\x1a#flotilla/v1/operation_service.proto\x1a\x1fgoogle/protobuf/timestamp.proto\"\x18\n\x16\x44\x65scribeClusterRequest\"\x99\x02\n\x17\x44\x65scribeClusterResponse\x12\x12\n\ncluster_id\x18\x01 \x01(\t\x12&\n\x19metadata_leader_broker_id\x18\x02 \x01(\x05H\x00\x88\x01\x01\x12!\n\x19metadata_voter_broker_ids\x18\x03 \x03(\x05\x12\x18\n\x10metadata_version\x18\x04 \x01(\x03\x12/\n\x07\x62rokers\x18\x05 \x03(\x0b\x32\x1e.flotilla.v1.BrokerDescription\x12\x15\n\rfeature_level\x18\x06 \x01(\x05\x12\x1f\n\x17supported_feature_level\x18\x07 \x01(\x05\x42\x1c\n\x1a_metadata_leader_broker_id\"\xae\x02\n\x11\x42rokerDescription\x12-\n\x08\x65ndpoint\x18\x01 \x01(\x0b\x32\x1b.flotilla.v1.BrokerEndpoint\x12\x0c\n\x04rack\x18\x02 \x01(\t\x12\x14\n\x0c\x64irectory_id\x18\x03 \x01(\t\x12\x31\n\rregistered_at\x18\x04 \x01(\x0b\x32\x1a.google.protobuf.Timestamp\x12\x14\n\x0cleader_count\x18\x05 \x01(\x05\x12\x15\n\rreplica_count\x18\x06 \x01(\x05\x12\x10\n\x08\x64raining\x18\x07 \x01(\x08\x12\x0f\n\x07leaving\x18\x08 \x01(\x08\x12\x30\n\x0c\x66\x65nced_since\x18\t \x01(\x0b\x32\x1a.google.protobuf.Timestamp\x12\x11\n\tdisk_full\x18\n \x01(\x08\"9\n\x12\x44rainBrokerRequest\x12\x11\n\tbroker_id\x18\x01 \x01(\x05\x12\x10\n\x08\x64raining\x18\x02 \x01(\x08\"E\n\x13\x44rainBrokerResponse\x12.\n\x06\x62roker\x18\x01 \x01(\x0b\x32\x1e.flotilla.v1.BrokerDescription\"D\n\x19\x44\x65\x63ommissionBrokerRequest\x12\x11\n\tbroker_id\x18\x01 \x01(\x05\x12\x14\n\x0coperation_id\x18\x02 \x01(\t\"G\n\x1a\x44\x65\x63ommissionBrokerResponse\x12)\n\toperation\x18\x01 \x01(\x0b\x32\x16.flotilla.v1.Operation\"/\n\x17RebalanceClusterRequest\x12\x14\n\x0coperation_id\x18\x01 \x01(\t\"E\n\x18RebalanceClusterResponse\x12)\n\toperation\x18\x01 \x01(\x0b\x32\x16.flotilla.v1.Operation\".\n\x15UpgradeClusterRequest\x12\x15\n\rfeature_level\x18\x01 \x01(\x05\"/\n\x16UpgradeClusterResponse\x12\x15\n\rfeature_level\x18\x01 \x01(\x05\"\x17\n\x15\x44\x65scribeBrokerRequest\"\x83\x01\n\x16\x44\x65scribeBrokerResponse\x12\x11\n\tbroker_id\x18\x01 \x01(\x05\x12\x12\n\ncluster_id\x18\x02 \x01(\t\x12\x0f\n\x07version\x18\x03 \x01(\t\x12\x31\n\x08replicas\x18\x04 \x03(\x0b\x32\x1f.flotilla.v1.ReplicaDescription\"\xcb\x01\n\x12ReplicaDescription\x12.\n\tpartition\x18\x01 \x01(\x0b\x32\x1b.flotilla.v1.TopicPartition\x12&\n\x04role\x18\x02 \x01(\x0e\x32\x18.flotilla.v1.ReplicaRole\x12\x14\n\x0cleader_epoch\x18\x03 \x01(\x05\x12\x18\n\x10log_start_offset\x18\x04 \x01(\x03\x12\x16\n\x0ehigh_watermark\x18\x05 \x01(\x03\x12\x15\n\rapplied_index\x18\x06 \x01(\x03\"\x92\x01\n\x16\x43heckPermissionRequest\x12/\n\toperation\x18\x01 \x01(\x0e\x32\x1c.flotilla.v1.AccessOperation\x12\x30\n\rresource_type\x18\x02 \x01(\x0e\x32\x19.flotilla.v1.ResourceType\x12\x15\n\rresource_name\x18\x03 \x01(\t\"\x19\n\x17\x43heckPermissionResponse*\x94\x01\n\x0bReplicaRole\x12\x1c\n\x18REPLICA_ROLE_UNSPECIFIED\x10\x00\x12\x17\n\x13REPLICA_ROLE_LEADER\x10\x01\x12\x19\n\x15REPLICA_ROLE_FOLLOWER\x10\x02\x12\x1a\n\x16REPLICA_ROLE_CANDIDATE\x10\x03\x12\x17\n\x13REPLICA_ROLE_FAILED\x10\x04\x32\x9c\x05\n\x0e\x43lusterService\x12\\\n\x0f\x44\x65scribeCluster\x12#.flotilla.v1.DescribeClusterRequest\x1a$.flotilla.v1.DescribeClusterResponse\x12Y\n\x0e\x44\x65scribeBroker\x12\".flotilla.v1.DescribeBrokerRequest\x1a#.flotilla.v1.DescribeBrokerResponse\x12P\n\x0b\x44rainBroker\x12\x1f.flotilla.v1.DrainBrokerRequest\x1a .flotilla.v1.DrainBrokerResponse\x12\x65\n\x12\x44\x65\x63ommissionBroker\x12&.flotilla.v1.DecommissionBrokerRequest\x1a\'.flotilla.v1.DecommissionBrokerResponse\x12_\n\x10RebalanceCluster\x12$.flotilla.v1.RebalanceClusterRequest\x1a%.flotilla.v1.RebalanceClusterResponse\x12Y\n\x0eUpgradeCluster\x12\".flotilla.v1.UpgradeClusterRequest\x1a#.flotilla.v1.UpgradeClusterResponse\x12\\\n\x0f\x43heckPermission\x12#.flotilla.v1.CheckPermissionRequest\x1a$.flotilla.v1.CheckPermissionResponseB\x1b\n\x17io.flotilla.protocol.v1P\x01\x62\x06proto3')
+DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n!flotilla/v1/cluster_service.proto\x12\x0b\x66lotilla.v1\x1a flotilla/v1/access_service.proto\x1a\x18\x66lotilla/v1/common.proto\x1a#flotilla/v1/operation_service.proto\x1a\x1egoogle/protobuf/duration.proto\x1a\x1fgoogle/protobuf/timestamp.proto\"\x18\n\x16\x44\x65scribeClusterRequest\"\x99\x02\n\x17\x44\x65scribeClusterResponse\x12\x12\n\ncluster_id\x18\x01 \x01(\t\x12&\n\x19metadata_leader_broker_id\x18\x02 \x01(\x05H\x00\x88\x01\x01\x12!\n\x19metadata_voter_broker_ids\x18\x03 \x03(\x05\x12\x18\n\x10metadata_version\x18\x04 \x01(\x03\x12/\n\x07\x62rokers\x18\x05 \x03(\x0b\x32\x1e.flotilla.v1.BrokerDescription\x12\x15\n\rfeature_level\x18\x06 \x01(\x05\x12\x1f\n\x17supported_feature_level\x18\x07 \x01(\x05\x42\x1c\n\x1a_metadata_leader_broker_id\"\xae\x02\n\x11\x42rokerDescription\x12-\n\x08\x65ndpoint\x18\x01 \x01(\x0b\x32\x1b.flotilla.v1.BrokerEndpoint\x12\x0c\n\x04rack\x18\x02 \x01(\t\x12\x14\n\x0c\x64irectory_id\x18\x03 \x01(\t\x12\x31\n\rregistered_at\x18\x04 \x01(\x0b\x32\x1a.google.protobuf.Timestamp\x12\x14\n\x0cleader_count\x18\x05 \x01(\x05\x12\x15\n\rreplica_count\x18\x06 \x01(\x05\x12\x10\n\x08\x64raining\x18\x07 \x01(\x08\x12\x0f\n\x07leaving\x18\x08 \x01(\x08\x12\x30\n\x0c\x66\x65nced_since\x18\t \x01(\x0b\x32\x1a.google.protobuf.Timestamp\x12\x11\n\tdisk_full\x18\n \x01(\x08\"9\n\x12\x44rainBrokerRequest\x12\x11\n\tbroker_id\x18\x01 \x01(\x05\x12\x10\n\x08\x64raining\x18\x02 \x01(\x08\"E\n\x13\x44rainBrokerResponse\x12.\n\x06\x62roker\x18\x01 \x01(\x0b\x32\x1e.flotilla.v1.BrokerDescription\"D\n\x19\x44\x65\x63ommissionBrokerRequest\x12\x11\n\tbroker_id\x18\x01 \x01(\x05\x12\x14\n\x0coperation_id\x18\x02 \x01(\t\"G\n\x1a\x44\x65\x63ommissionBrokerResponse\x12)\n\toperation\x18\x01 \x01(\x0b\x32\x16.flotilla.v1.Operation\"/\n\x17RebalanceClusterRequest\x12\x14\n\x0coperation_id\x18\x01 \x01(\t\"E\n\x18RebalanceClusterResponse\x12)\n\toperation\x18\x01 \x01(\x0b\x32\x16.flotilla.v1.Operation\".\n\x15UpgradeClusterRequest\x12\x15\n\rfeature_level\x18\x01 \x01(\x05\"/\n\x16UpgradeClusterResponse\x12\x15\n\rfeature_level\x18\x01 \x01(\x05\"`\n\x15\x44\x65scribeBrokerRequest\x12\x17\n\x0fwith_statistics\x18\x01 \x01(\x08\x12.\n\tpartition\x18\x02 \x01(\x0b\x32\x1b.flotilla.v1.TopicPartition\"\xb6\x01\n\x16\x44\x65scribeBrokerResponse\x12\x11\n\tbroker_id\x18\x01 \x01(\x05\x12\x12\n\ncluster_id\x18\x02 \x01(\t\x12\x0f\n\x07version\x18\x03 \x01(\t\x12\x31\n\x08replicas\x18\x04 \x03(\x0b\x32\x1f.flotilla.v1.ReplicaDescription\x12\x31\n\nstatistics\x18\x05 \x01(\x0b\x32\x1d.flotilla.v1.BrokerStatistics\"\x95\x03\n\x10\x42rokerStatistics\x12\x16\n\x0e\x61ppended_bytes\x18\x01 \x01(\x03\x12\x18\n\x10\x61ppended_records\x18\x02 \x01(\x03\x12\x15\n\rfetched_bytes\x18\x03 \x01(\x03\x12\x32\n\x0e\x61ppend_latency\x18\x04 \x03(\x0b\x32\x1a.flotilla.v1.LatencyBucket\x12\x17\n\x0f\x64isk_free_bytes\x18\x05 \x01(\x03\x12\x18\n\x10\x64isk_total_bytes\x18\x06 \x01(\x03\x12\x1a\n\x12\x64isk_reserve_bytes\x18\x07 \x01(\x03\x12\x10\n\x08problems\x18\x08 \x03(\t\x12&\n\x19metadata_leader_broker_id\x18\t \x01(\x05H\x00\x88\x01\x01\x12:\n\x16\x63\x65rtificate_expires_at\x18\n \x01(\x0b\x32\x1a.google.protobuf.Timestamp\x12!\n\x19\x63\x65rtificate_files_invalid\x18\x0b \x01(\x08\x42\x1c\n\x1a_metadata_leader_broker_id\"5\n\rLatencyBucket\x12\x15\n\rbound_seconds\x18\x01 \x01(\x01\x12\r\n\x05\x63ount\x18\x02 \x01(\x03\"\xff\x01\n\x12ReplicaDescription\x12.\n\tpartition\x18\x01 \x01(\x0b\x32\x1b.flotilla.v1.TopicPartition\x12&\n\x04role\x18\x02 \x01(\x0e\x32\x18.flotilla.v1.ReplicaRole\x12\x14\n\x0cleader_epoch\x18\x03 \x01(\x05\x12\x18\n\x10log_start_offset\x18\x04 \x01(\x03\x12\x16\n\x0ehigh_watermark\x18\x05 \x01(\x03\x12\x15\n\rapplied_index\x18\x06 \x01(\x03\x12\x32\n\nstatistics\x18\x07 \x01(\x0b\x32\x1e.flotilla.v1.ReplicaStatistics\"\xf7\x01\n\x11ReplicaStatistics\x12\x11\n\tlog_bytes\x18\x01 \x01(\x03\x12\x0f\n\x07\x66\x61ilure\x18\x02 \x01(\t\x12\x17\n\nlast_index\x18\x03 \x01(\x03H\x00\x88\x01\x01\x12\x1c\n\x0f\x63ommitted_index\x18\x04 \x01(\x03H\x01\x88\x01\x01\x12\x30\n\tfollowers\x18\x05 \x03(\x0b\x32\x1d.flotilla.v1.FollowerProgress\x12\x1d\n\x10leader_broker_id\x18\x06 \x01(\x05H\x02\x88\x01\x01\x42\r\n\x0b_last_indexB\x12\n\x10_committed_indexB\x13\n\x11_leader_broker_id\"|\n\x10\x46ollowerProgress\x12\x11\n\tbroker_id\x18\x01 \x01(\x05\x12\x13\n\x0blag_entries\x18\x02 \x01(\x03\x12-\n\nsilent_for\x18\x03 \x01(\x0b\x32\x19.google.protobuf.Duration\x12\x11\n\tcaught_up\x18\x04 \x01(\x08\"\x92\x01\n\x16\x43heckPermissionRequest\x12/\n\toperation\x18\x01 \x01(\x0e\x32\x1c.flotilla.v1.AccessOperation\x12\x30\n\rresource_type\x18\x02 \x01(\x0e\x32\x19.flotilla.v1.ResourceType\x12\x15\n\rresource_name\x18\x03 \x01(\t\"\x19\n\x17\x43heckPermissionResponse*\x94\x01\n\x0bReplicaRole\x12\x1c\n\x18REPLICA_ROLE_UNSPECIFIED\x10\x00\x12\x17\n\x13REPLICA_ROLE_LEADER\x10\x01\x12\x19\n\x15REPLICA_ROLE_FOLLOWER\x10\x02\x12\x1a\n\x16REPLICA_ROLE_CANDIDATE\x10\x03\x12\x17\n\x13REPLICA_ROLE_FAILED\x10\x04\x32\x9c\x05\n\x0e\x43lusterService\x12\\\n\x0f\x44\x65scribeCluster\x12#.flotilla.v1.DescribeClusterRequest\x1a$.flotilla.v1.DescribeClusterResponse\x12Y\n\x0e\x44\x65scribeBroker\x12\".flotilla.v1.DescribeBrokerRequest\x1a#.flotilla.v1.DescribeBrokerResponse\x12P\n\x0b\x44rainBroker\x12\x1f.flotilla.v1.DrainBrokerRequest\x1a .flotilla.v1.DrainBrokerResponse\x12\x65\n\x12\x44\x65\x63ommissionBroker\x12&.flotilla.v1.DecommissionBrokerRequest\x1a\'.flotilla.v1.DecommissionBrokerResponse\x12_\n\x10RebalanceCluster\x12$.flotilla.v1.RebalanceClusterRequest\x1a%.flotilla.v1.RebalanceClusterResponse\x12Y\n\x0eUpgradeCluster\x12\".flotilla.v1.UpgradeClusterRequest\x1a#.flotilla.v1.UpgradeClusterResponse\x12\\\n\x0f\x43heckPermission\x12#.flotilla.v1.CheckPermissionRequest\x1a$.flotilla.v1.CheckPermissionResponseB\x1b\n\x17io.flotilla.protocol.v1P\x01\x62\x06proto3')
 
 _builder.BuildMessageAndEnumDescriptors(DESCRIPTOR, globals())
 _builder.BuildTopDescriptorsAndMessages(DESCRIPTOR, 'flotilla.v1.cluster_service_pb2', globals())
@@ -25,40 +26,48 @@ if _descriptor._USE_C_DESCRIPTORS == False:
 
   DESCRIPTOR._options = None
   DESCRIPTOR._serialized_options = b'\n\027io.flotilla.protocol.v1P\001'
-  _REPLICAROLE._serialized_start=1827
-  _REPLICAROLE._serialized_end=1975
-  _DESCRIBECLUSTERREQUEST._serialized_start=180
-  _DESCRIBECLUSTERREQUEST._serialized_end=204
-  _DESCRIBECLUSTERRESPONSE._serialized_start=207
-  _DESCRIBECLUSTERRESPONSE._serialized_end=488
-  _BROKERDESCRIPTION._serialized_start=491
-  _BROKERDESCRIPTION._serialized_end=793
-  _DRAINBROKERREQUEST._serialized_start=795
-  _DRAINBROKERREQUEST._serialized_end=852
-  _DRAINBROKERRESPONSE._serialized_start=854
-  _DRAINBROKERRESPONSE._serialized_end=923
-  _DECOMMISSIONBROKERREQUEST._serialized_start=925
-  _DECOMMISSIONBROKERREQUEST._serialized_end=993
-  _DECOMMISSIONBROKERRESPONSE._serialized_start=995
-  _DECOMMISSIONBROKERRESPONSE._serialized_end=1066
-  _REBALANCECLUSTERREQUEST._serialized_start=1068
-  _REBALANCECLUSTERREQUEST._serialized_end=1115
-  _REBALANCECLUSTERRESPONSE._serialized_start=1117
-  _REBALANCECLUSTERRESPONSE._serialized_end=1186
-  _UPGRADECLUSTERREQUEST._serialized_start=1188
-  _UPGRADECLUSTERREQUEST._serialized_end=1234
-  _UPGRADECLUSTERRESPONSE._serialized_start=1236
-  _UPGRADECLUSTERRESPONSE._serialized_end=1283
-  _DESCRIBEBROKERREQUEST._serialized_start=1285
-  _DESCRIBEBROKERREQUEST._serialized_end=1308
-  _DESCRIBEBROKERRESPONSE._serialized_start=1311
-  _DESCRIBEBROKERRESPONSE._serialized_end=1442
-  _REPLICADESCRIPTION._serialized_start=1445
-  _REPLICADESCRIPTION._serialized_end=1648
-  _CHECKPERMISSIONREQUEST._serialized_start=1651
-  _CHECKPERMISSIONREQUEST._serialized_end=1797
-  _CHECKPERMISSIONRESPONSE._serialized_start=1799
-  _CHECKPERMISSIONRESPONSE._serialized_end=1824
-  _CLUSTERSERVICE._serialized_start=1978
-  _CLUSTERSERVICE._serialized_end=2646
+  _REPLICAROLE._serialized_start=2874
+  _REPLICAROLE._serialized_end=3022
+  _DESCRIBECLUSTERREQUEST._serialized_start=212
+  _DESCRIBECLUSTERREQUEST._serialized_end=236
+  _DESCRIBECLUSTERRESPONSE._serialized_start=239
+  _DESCRIBECLUSTERRESPONSE._serialized_end=520
+  _BROKERDESCRIPTION._serialized_start=523
+  _BROKERDESCRIPTION._serialized_end=825
+  _DRAINBROKERREQUEST._serialized_start=827
+  _DRAINBROKERREQUEST._serialized_end=884
+  _DRAINBROKERRESPONSE._serialized_start=886
+  _DRAINBROKERRESPONSE._serialized_end=955
+  _DECOMMISSIONBROKERREQUEST._serialized_start=957
+  _DECOMMISSIONBROKERREQUEST._serialized_end=1025
+  _DECOMMISSIONBROKERRESPONSE._serialized_start=1027
+  _DECOMMISSIONBROKERRESPONSE._serialized_end=1098
+  _REBALANCECLUSTERREQUEST._serialized_start=1100
+  _REBALANCECLUSTERREQUEST._serialized_end=1147
+  _REBALANCECLUSTERRESPONSE._serialized_start=1149
+  _REBALANCECLUSTERRESPONSE._serialized_end=1218
+  _UPGRADECLUSTERREQUEST._serialized_start=1220
+  _UPGRADECLUSTERREQUEST._serialized_end=1266
+  _UPGRADECLUSTERRESPONSE._serialized_start=1268
+  _UPGRADECLUSTERRESPONSE._serialized_end=1315
+  _DESCRIBEBROKERREQUEST._serialized_start=1317
+  _DESCRIBEBROKERREQUEST._serialized_end=1413
+  _DESCRIBEBROKERRESPONSE._serialized_start=1416
+  _DESCRIBEBROKERRESPONSE._serialized_end=1598
+  _BROKERSTATISTICS._serialized_start=1601
+  _BROKERSTATISTICS._serialized_end=2006
+  _LATENCYBUCKET._serialized_start=2008
+  _LATENCYBUCKET._serialized_end=2061
+  _REPLICADESCRIPTION._serialized_start=2064
+  _REPLICADESCRIPTION._serialized_end=2319
+  _REPLICASTATISTICS._serialized_start=2322
+  _REPLICASTATISTICS._serialized_end=2569
+  _FOLLOWERPROGRESS._serialized_start=2571
+  _FOLLOWERPROGRESS._serialized_end=2695
+  _CHECKPERMISSIONREQUEST._serialized_start=2698
+  _CHECKPERMISSIONREQUEST._serialized_end=2844
+  _CHECKPERMISSIONRESPONSE._serialized_start=2846
+  _CHECKPERMISSIONRESPONSE._serialized_end=2871
+  _CLUSTERSERVICE._serialized_start=3025
+  _CLUSTERSERVICE._serialized_end=3693
 # @@protoc_insertion_point(module_scope)

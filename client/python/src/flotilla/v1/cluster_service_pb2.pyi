@@ -1,6 +1,7 @@
 from flotilla.v1 import access_service_pb2 as _access_service_pb2
 from flotilla.v1 import common_pb2 as _common_pb2
 from flotilla.v1 import operation_service_pb2 as _operation_service_pb2
+from google.protobuf import duration_pb2 as _duration_pb2
 from google.protobuf import timestamp_pb2 as _timestamp_pb2
 from google.protobuf.internal import containers as _containers
 from google.protobuf.internal import enum_type_wrapper as _enum_type_wrapper
@@ -39,6 +40,32 @@ class BrokerDescription(_message.Message):
     replica_count: int
     def __init__(self, endpoint: _Optional[_Union[_common_pb2.BrokerEndpoint, _Mapping]] = ..., rack: _Optional[str] = ..., directory_id: _Optional[str] = ..., registered_at: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., leader_count: _Optional[int] = ..., replica_count: _Optional[int] = ..., draining: bool = ..., leaving: bool = ..., fenced_since: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., disk_full: bool = ...) -> None: ...
 
+class BrokerStatistics(_message.Message):
+    __slots__ = ["append_latency", "appended_bytes", "appended_records", "certificate_expires_at", "certificate_files_invalid", "disk_free_bytes", "disk_reserve_bytes", "disk_total_bytes", "fetched_bytes", "metadata_leader_broker_id", "problems"]
+    APPENDED_BYTES_FIELD_NUMBER: _ClassVar[int]
+    APPENDED_RECORDS_FIELD_NUMBER: _ClassVar[int]
+    APPEND_LATENCY_FIELD_NUMBER: _ClassVar[int]
+    CERTIFICATE_EXPIRES_AT_FIELD_NUMBER: _ClassVar[int]
+    CERTIFICATE_FILES_INVALID_FIELD_NUMBER: _ClassVar[int]
+    DISK_FREE_BYTES_FIELD_NUMBER: _ClassVar[int]
+    DISK_RESERVE_BYTES_FIELD_NUMBER: _ClassVar[int]
+    DISK_TOTAL_BYTES_FIELD_NUMBER: _ClassVar[int]
+    FETCHED_BYTES_FIELD_NUMBER: _ClassVar[int]
+    METADATA_LEADER_BROKER_ID_FIELD_NUMBER: _ClassVar[int]
+    PROBLEMS_FIELD_NUMBER: _ClassVar[int]
+    append_latency: _containers.RepeatedCompositeFieldContainer[LatencyBucket]
+    appended_bytes: int
+    appended_records: int
+    certificate_expires_at: _timestamp_pb2.Timestamp
+    certificate_files_invalid: bool
+    disk_free_bytes: int
+    disk_reserve_bytes: int
+    disk_total_bytes: int
+    fetched_bytes: int
+    metadata_leader_broker_id: int
+    problems: _containers.RepeatedScalarFieldContainer[str]
+    def __init__(self, appended_bytes: _Optional[int] = ..., appended_records: _Optional[int] = ..., fetched_bytes: _Optional[int] = ..., append_latency: _Optional[_Iterable[_Union[LatencyBucket, _Mapping]]] = ..., disk_free_bytes: _Optional[int] = ..., disk_total_bytes: _Optional[int] = ..., disk_reserve_bytes: _Optional[int] = ..., problems: _Optional[_Iterable[str]] = ..., metadata_leader_broker_id: _Optional[int] = ..., certificate_expires_at: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., certificate_files_invalid: bool = ...) -> None: ...
+
 class CheckPermissionRequest(_message.Message):
     __slots__ = ["operation", "resource_name", "resource_type"]
     OPERATION_FIELD_NUMBER: _ClassVar[int]
@@ -68,20 +95,26 @@ class DecommissionBrokerResponse(_message.Message):
     def __init__(self, operation: _Optional[_Union[_operation_service_pb2.Operation, _Mapping]] = ...) -> None: ...
 
 class DescribeBrokerRequest(_message.Message):
-    __slots__ = []
-    def __init__(self) -> None: ...
+    __slots__ = ["partition", "with_statistics"]
+    PARTITION_FIELD_NUMBER: _ClassVar[int]
+    WITH_STATISTICS_FIELD_NUMBER: _ClassVar[int]
+    partition: _common_pb2.TopicPartition
+    with_statistics: bool
+    def __init__(self, with_statistics: bool = ..., partition: _Optional[_Union[_common_pb2.TopicPartition, _Mapping]] = ...) -> None: ...
 
 class DescribeBrokerResponse(_message.Message):
-    __slots__ = ["broker_id", "cluster_id", "replicas", "version"]
+    __slots__ = ["broker_id", "cluster_id", "replicas", "statistics", "version"]
     BROKER_ID_FIELD_NUMBER: _ClassVar[int]
     CLUSTER_ID_FIELD_NUMBER: _ClassVar[int]
     REPLICAS_FIELD_NUMBER: _ClassVar[int]
+    STATISTICS_FIELD_NUMBER: _ClassVar[int]
     VERSION_FIELD_NUMBER: _ClassVar[int]
     broker_id: int
     cluster_id: str
     replicas: _containers.RepeatedCompositeFieldContainer[ReplicaDescription]
+    statistics: BrokerStatistics
     version: str
-    def __init__(self, broker_id: _Optional[int] = ..., cluster_id: _Optional[str] = ..., version: _Optional[str] = ..., replicas: _Optional[_Iterable[_Union[ReplicaDescription, _Mapping]]] = ...) -> None: ...
+    def __init__(self, broker_id: _Optional[int] = ..., cluster_id: _Optional[str] = ..., version: _Optional[str] = ..., replicas: _Optional[_Iterable[_Union[ReplicaDescription, _Mapping]]] = ..., statistics: _Optional[_Union[BrokerStatistics, _Mapping]] = ...) -> None: ...
 
 class DescribeClusterRequest(_message.Message):
     __slots__ = []
@@ -119,6 +152,26 @@ class DrainBrokerResponse(_message.Message):
     broker: BrokerDescription
     def __init__(self, broker: _Optional[_Union[BrokerDescription, _Mapping]] = ...) -> None: ...
 
+class FollowerProgress(_message.Message):
+    __slots__ = ["broker_id", "caught_up", "lag_entries", "silent_for"]
+    BROKER_ID_FIELD_NUMBER: _ClassVar[int]
+    CAUGHT_UP_FIELD_NUMBER: _ClassVar[int]
+    LAG_ENTRIES_FIELD_NUMBER: _ClassVar[int]
+    SILENT_FOR_FIELD_NUMBER: _ClassVar[int]
+    broker_id: int
+    caught_up: bool
+    lag_entries: int
+    silent_for: _duration_pb2.Duration
+    def __init__(self, broker_id: _Optional[int] = ..., lag_entries: _Optional[int] = ..., silent_for: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., caught_up: bool = ...) -> None: ...
+
+class LatencyBucket(_message.Message):
+    __slots__ = ["bound_seconds", "count"]
+    BOUND_SECONDS_FIELD_NUMBER: _ClassVar[int]
+    COUNT_FIELD_NUMBER: _ClassVar[int]
+    bound_seconds: float
+    count: int
+    def __init__(self, bound_seconds: _Optional[float] = ..., count: _Optional[int] = ...) -> None: ...
+
 class RebalanceClusterRequest(_message.Message):
     __slots__ = ["operation_id"]
     OPERATION_ID_FIELD_NUMBER: _ClassVar[int]
@@ -132,20 +185,38 @@ class RebalanceClusterResponse(_message.Message):
     def __init__(self, operation: _Optional[_Union[_operation_service_pb2.Operation, _Mapping]] = ...) -> None: ...
 
 class ReplicaDescription(_message.Message):
-    __slots__ = ["applied_index", "high_watermark", "leader_epoch", "log_start_offset", "partition", "role"]
+    __slots__ = ["applied_index", "high_watermark", "leader_epoch", "log_start_offset", "partition", "role", "statistics"]
     APPLIED_INDEX_FIELD_NUMBER: _ClassVar[int]
     HIGH_WATERMARK_FIELD_NUMBER: _ClassVar[int]
     LEADER_EPOCH_FIELD_NUMBER: _ClassVar[int]
     LOG_START_OFFSET_FIELD_NUMBER: _ClassVar[int]
     PARTITION_FIELD_NUMBER: _ClassVar[int]
     ROLE_FIELD_NUMBER: _ClassVar[int]
+    STATISTICS_FIELD_NUMBER: _ClassVar[int]
     applied_index: int
     high_watermark: int
     leader_epoch: int
     log_start_offset: int
     partition: _common_pb2.TopicPartition
     role: ReplicaRole
-    def __init__(self, partition: _Optional[_Union[_common_pb2.TopicPartition, _Mapping]] = ..., role: _Optional[_Union[ReplicaRole, str]] = ..., leader_epoch: _Optional[int] = ..., log_start_offset: _Optional[int] = ..., high_watermark: _Optional[int] = ..., applied_index: _Optional[int] = ...) -> None: ...
+    statistics: ReplicaStatistics
+    def __init__(self, partition: _Optional[_Union[_common_pb2.TopicPartition, _Mapping]] = ..., role: _Optional[_Union[ReplicaRole, str]] = ..., leader_epoch: _Optional[int] = ..., log_start_offset: _Optional[int] = ..., high_watermark: _Optional[int] = ..., applied_index: _Optional[int] = ..., statistics: _Optional[_Union[ReplicaStatistics, _Mapping]] = ...) -> None: ...
+
+class ReplicaStatistics(_message.Message):
+    __slots__ = ["committed_index", "failure", "followers", "last_index", "leader_broker_id", "log_bytes"]
+    COMMITTED_INDEX_FIELD_NUMBER: _ClassVar[int]
+    FAILURE_FIELD_NUMBER: _ClassVar[int]
+    FOLLOWERS_FIELD_NUMBER: _ClassVar[int]
+    LAST_INDEX_FIELD_NUMBER: _ClassVar[int]
+    LEADER_BROKER_ID_FIELD_NUMBER: _ClassVar[int]
+    LOG_BYTES_FIELD_NUMBER: _ClassVar[int]
+    committed_index: int
+    failure: str
+    followers: _containers.RepeatedCompositeFieldContainer[FollowerProgress]
+    last_index: int
+    leader_broker_id: int
+    log_bytes: int
+    def __init__(self, log_bytes: _Optional[int] = ..., failure: _Optional[str] = ..., last_index: _Optional[int] = ..., committed_index: _Optional[int] = ..., followers: _Optional[_Iterable[_Union[FollowerProgress, _Mapping]]] = ..., leader_broker_id: _Optional[int] = ...) -> None: ...
 
 class UpgradeClusterRequest(_message.Message):
     __slots__ = ["feature_level"]

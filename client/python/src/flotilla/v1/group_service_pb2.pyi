@@ -236,18 +236,22 @@ class GroupSubscription(_message.Message):
     def __init__(self, topics: _Optional[_Iterable[str]] = ..., topic_pattern: _Optional[str] = ...) -> None: ...
 
 class GroupSummary(_message.Message):
-    __slots__ = ["group", "lag_records", "member_count", "offset_count", "state"]
+    __slots__ = ["group", "lag_records", "member_count", "offset_count", "rebalancing_for", "recent_lags", "state"]
     GROUP_FIELD_NUMBER: _ClassVar[int]
     LAG_RECORDS_FIELD_NUMBER: _ClassVar[int]
     MEMBER_COUNT_FIELD_NUMBER: _ClassVar[int]
     OFFSET_COUNT_FIELD_NUMBER: _ClassVar[int]
+    REBALANCING_FOR_FIELD_NUMBER: _ClassVar[int]
+    RECENT_LAGS_FIELD_NUMBER: _ClassVar[int]
     STATE_FIELD_NUMBER: _ClassVar[int]
     group: str
     lag_records: int
     member_count: int
     offset_count: int
+    rebalancing_for: _duration_pb2.Duration
+    recent_lags: _containers.RepeatedCompositeFieldContainer[TopicLag]
     state: GroupState
-    def __init__(self, group: _Optional[str] = ..., state: _Optional[_Union[GroupState, str]] = ..., member_count: _Optional[int] = ..., offset_count: _Optional[int] = ..., lag_records: _Optional[int] = ...) -> None: ...
+    def __init__(self, group: _Optional[str] = ..., state: _Optional[_Union[GroupState, str]] = ..., member_count: _Optional[int] = ..., offset_count: _Optional[int] = ..., lag_records: _Optional[int] = ..., recent_lags: _Optional[_Iterable[_Union[TopicLag, _Mapping]]] = ..., rebalancing_for: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ...) -> None: ...
 
 class JoinGroupAcknowledge(_message.Message):
     __slots__ = ["assignment_version"]
@@ -340,10 +344,12 @@ class JoinGroupSubscribe(_message.Message):
     def __init__(self, subscription: _Optional[_Union[GroupSubscription, _Mapping]] = ...) -> None: ...
 
 class ListGroupsRequest(_message.Message):
-    __slots__ = ["with_lag"]
+    __slots__ = ["with_lag", "with_recent_lag"]
     WITH_LAG_FIELD_NUMBER: _ClassVar[int]
+    WITH_RECENT_LAG_FIELD_NUMBER: _ClassVar[int]
     with_lag: bool
-    def __init__(self, with_lag: bool = ...) -> None: ...
+    with_recent_lag: bool
+    def __init__(self, with_lag: bool = ..., with_recent_lag: bool = ...) -> None: ...
 
 class ListGroupsResponse(_message.Message):
     __slots__ = ["groups"]
@@ -418,6 +424,38 @@ class ResetOffsetsResponse(_message.Message):
     RESULTS_FIELD_NUMBER: _ClassVar[int]
     results: _containers.RepeatedCompositeFieldContainer[OffsetReset]
     def __init__(self, results: _Optional[_Iterable[_Union[OffsetReset, _Mapping]]] = ...) -> None: ...
+
+class StalledPartition(_message.Message):
+    __slots__ = ["appended_records", "behind_transaction", "committed_offset", "lag_records", "log_start_offset", "partition", "stalled_for"]
+    APPENDED_RECORDS_FIELD_NUMBER: _ClassVar[int]
+    BEHIND_TRANSACTION_FIELD_NUMBER: _ClassVar[int]
+    COMMITTED_OFFSET_FIELD_NUMBER: _ClassVar[int]
+    LAG_RECORDS_FIELD_NUMBER: _ClassVar[int]
+    LOG_START_OFFSET_FIELD_NUMBER: _ClassVar[int]
+    PARTITION_FIELD_NUMBER: _ClassVar[int]
+    STALLED_FOR_FIELD_NUMBER: _ClassVar[int]
+    appended_records: int
+    behind_transaction: bool
+    committed_offset: int
+    lag_records: int
+    log_start_offset: int
+    partition: int
+    stalled_for: _duration_pb2.Duration
+    def __init__(self, partition: _Optional[int] = ..., committed_offset: _Optional[int] = ..., log_start_offset: _Optional[int] = ..., lag_records: _Optional[int] = ..., stalled_for: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., appended_records: _Optional[int] = ..., behind_transaction: bool = ...) -> None: ...
+
+class TopicLag(_message.Message):
+    __slots__ = ["age", "records", "stalled", "topic", "unknown_partition_count"]
+    AGE_FIELD_NUMBER: _ClassVar[int]
+    RECORDS_FIELD_NUMBER: _ClassVar[int]
+    STALLED_FIELD_NUMBER: _ClassVar[int]
+    TOPIC_FIELD_NUMBER: _ClassVar[int]
+    UNKNOWN_PARTITION_COUNT_FIELD_NUMBER: _ClassVar[int]
+    age: _duration_pb2.Duration
+    records: int
+    stalled: StalledPartition
+    topic: str
+    unknown_partition_count: int
+    def __init__(self, topic: _Optional[str] = ..., records: _Optional[int] = ..., age: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., unknown_partition_count: _Optional[int] = ..., stalled: _Optional[_Union[StalledPartition, _Mapping]] = ...) -> None: ...
 
 class GroupAssignor(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
     __slots__ = []

@@ -21,6 +21,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -34,7 +35,17 @@ public final class MemoryAccess implements AccessAdmin {
 
     private Supplier<BrokerClients> clients = () -> new BrokerClients(
             List.of(new ClientSummary(
-                    "grpc", "10.0.0.1", 40_000, true, Optional.of("ann"), "", List.of(), Optional.empty())),
+                    "grpc",
+                    "10.0.0.1",
+                    40_000,
+                    true,
+                    Optional.of("ann"),
+                    "",
+                    List.of(),
+                    Optional.empty(),
+                    "flotilla-java/0.3.0",
+                    OptionalLong.of(120),
+                    OptionalLong.of(4_096))),
             0,
             Duration.ZERO,
             false);

@@ -512,7 +512,12 @@ public final class MemoryCluster implements ClusterClient, Admin {
             try {
                 List<ConsumerRecord> log = log(partition);
                 log.add(new ConsumerRecord(
-                        partition, log.size(), TIMESTAMP_MILLIS, record.key(), record.value(), record.headers()));
+                        partition,
+                        log.size(),
+                        record.timestampMillis().orElse(TIMESTAMP_MILLIS),
+                        record.key(),
+                        record.value(),
+                        record.headers()));
                 return CompletableFuture.completedFuture(
                         new RecordMetadata(partition, log.size() - 1, TIMESTAMP_MILLIS, 7, false));
             } catch (Refused refused) {

@@ -8,6 +8,7 @@ import io.flotilla.cli.connection.ClusterClient;
 import io.flotilla.cli.failure.CommandFailed;
 import io.flotilla.cli.failure.ExitCode;
 import io.flotilla.cli.failure.Failure;
+import io.flotilla.cli.output.DurationFormat;
 import io.flotilla.client.BrokerClients;
 import io.flotilla.client.BrokerDescription;
 import io.flotilla.protocol.error.LogException;
@@ -23,7 +24,8 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "list",
-        description = "List client connections on all brokers. Fails if any broker cannot report its connections.",
+        description =
+                "List the client connections on all brokers, with their users, software and traffic. Fails if any broker cannot report its connections.",
         footerHeading = "%nExamples:%n",
         footer = {"  flotilla client list", "  flotilla client list --insecure --since 8d"})
 final class ClientList extends ClusterCommand {
@@ -108,7 +110,8 @@ final class ClientList extends ClusterCommand {
                         .collect(Collectors.joining("; ")),
                 first.exitCode() == ExitCode.NOT_AUTHORIZED
                         ? first.remedy()
-                        : "every broker must run, with release 0.3.0 or later and security=optional or required",
+                        : "every broker must run, with release 0.3.0 or later"
+                                + (insecure ? " and security=optional or required" : ""),
                 first.exitCode()));
     }
 
@@ -122,7 +125,7 @@ final class ClientList extends ClusterCommand {
                 .filter(report -> !report.getValue().securityRequired()
                         && report.getValue().observedFor().compareTo(period) < 0)
                 .map(report -> "broker " + report.getKey() + " knows only the last "
-                        + ClientViews.text(report.getValue().observedFor()))
+                        + DurationFormat.text(report.getValue().observedFor()))
                 .collect(Collectors.joining("; "));
         if (!tooShort.isEmpty()) {
             throw notClear(
@@ -132,7 +135,7 @@ final class ClientList extends ClusterCommand {
         note(
                 period.isZero()
                         ? "no open connection would be refused; add --since to cover clients that connect only now and then"
-                        : "no connection of the last " + ClientViews.text(period) + " would be refused");
+                        : "no connection of the last " + DurationFormat.text(period) + " would be refused");
     }
 
     private static CommandFailed notClear(String why, String remedy) {

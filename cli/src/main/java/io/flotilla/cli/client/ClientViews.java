@@ -3,12 +3,12 @@ package io.flotilla.cli.client;
 import static io.flotilla.cli.output.Escaping.printable;
 
 import io.flotilla.cli.output.Column;
+import io.flotilla.cli.output.DurationFormat;
 import io.flotilla.cli.output.View;
 import io.flotilla.client.ClientSummary;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /** How client connections are printed. */
@@ -22,11 +22,14 @@ final class ClientViews {
                     Column.text("PROTOCOL", row -> cell(row.client().protocol())),
                     Column.text("ADDRESS", Connection::address),
                     Column.text("CLIENT-ID", row -> cell(row.client().clientId())),
+                    Column.text("SOFTWARE", row -> cell(row.client().software())),
                     Column.text("USER", row -> cell(row.client().user().orElse(""))),
                     Column.text("TLS", row -> row.client().tls() ? "yes" : "no"),
+                    Column.numberIfKnown("BYTES-IN", row -> row.client().receivedBytes()),
+                    Column.numberIfKnown("BYTES-OUT", row -> row.client().sentBytes()),
                     Column.text("STATE", row -> row.client()
                             .closedAgo()
-                            .map(ago -> "closed " + text(ago) + " ago")
+                            .map(ago -> "closed " + DurationFormat.text(ago) + " ago")
                             .orElse("open")),
                     Column.text(
                             "WOULD-BE-REFUSED",
@@ -41,11 +44,6 @@ final class ClientViews {
     }
 
     private ClientViews() {}
-
-    /** Formats whole seconds in a form that {@code WaitTime} reads, such as {@code 26h3m}. */
-    static String text(Duration time) {
-        return Duration.ofSeconds(time.toSeconds()).toString().substring(2).toLowerCase(Locale.ROOT);
-    }
 
     private static String cell(String text) {
         return text.isEmpty() ? "-" : printable(text);
@@ -64,6 +62,11 @@ final class ClientViews {
         fields.put("tls", client.tls());
         fields.put("closedAgoMillis", client.closedAgo().map(Duration::toMillis).orElse(null));
         fields.put("refusals", client.refusals());
+        fields.put("software", client.software());
+        fields.put(
+                "receivedBytes",
+                client.receivedBytes().stream().boxed().findAny().orElse(null));
+        fields.put("sentBytes", client.sentBytes().stream().boxed().findAny().orElse(null));
         return fields;
     }
 }

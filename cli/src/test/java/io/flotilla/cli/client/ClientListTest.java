@@ -11,6 +11,7 @@ import io.flotilla.protocol.error.Refused;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,14 +34,17 @@ class ClientListTest {
                 Optional.empty(),
                 "a\u001b[2J\nb",
                 List.of("plain text"),
-                Optional.of(Duration.ofMinutes(61)));
+                Optional.of(Duration.ofMinutes(61)),
+                "kcat\u001b/1.7",
+                OptionalLong.of(120),
+                OptionalLong.empty());
         cluster.access().reportClients(() -> new BrokerClients(List.of(client), 7, Duration.ofDays(9), false));
 
         var run = run("client list --insecure --since 8d");
 
         assertThat(run.exitCode()).isEqualTo(6);
         assertThat(run.out())
-                .contains("[::1]:40000", "[2J", "closed 1h1m ago", "plain text")
+                .contains("[::1]:40000", "[2J", "closed 1h1m ago", "plain text", "kcat", " 120 ")
                 .doesNotContain("\u001b")
                 .hasLineCount(2);
         assertThat(run.err()).contains("has 7 more", "not ready for security=required");

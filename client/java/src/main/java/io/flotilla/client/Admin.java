@@ -142,6 +142,15 @@ public interface Admin {
     BrokerStatus describeBroker(int brokerId);
 
     /**
+     * Like {@link #describeBroker(BrokerAddress)}, with the statistics of the broker and of its replicas.
+     *
+     * @param partition describes only the replica of this partition; empty for all replicas
+     */
+    default BrokerStatus brokerStatistics(BrokerAddress address, Optional<TopicPartition> partition) {
+        throw new UnsupportedOperationException("this Admin has no statistics");
+    }
+
+    /**
      * Resolves positions to offsets at each partition's leader. The call is linearizable: {@link Position#end()} covers
      * every record that was acknowledged before it. An explicit offset ({@link Position#offset}) is returned unchanged.
      *

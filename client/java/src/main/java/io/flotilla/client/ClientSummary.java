@@ -3,6 +3,7 @@ package io.flotilla.client;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * A client's connection to a broker.
@@ -14,6 +15,9 @@ import java.util.Optional;
  * @param clientId as the client sent it, so escape it for display; only Kafka's clients have one
  * @param refusals why {@code security=required} would reject the connection or a request on it
  * @param closedAgo empty while the connection is open
+ * @param software the client library and its version as the client reported them, so escape it for display; empty if unknown
+ * @param receivedBytes what the broker has received on the connection; empty for HTTP
+ * @param sentBytes what the broker has sent on the connection; empty for HTTP
  */
 public record ClientSummary(
         String protocol,
@@ -23,7 +27,10 @@ public record ClientSummary(
         Optional<String> user,
         String clientId,
         List<String> refusals,
-        Optional<Duration> closedAgo) {
+        Optional<Duration> closedAgo,
+        String software,
+        OptionalLong receivedBytes,
+        OptionalLong sentBytes) {
     public ClientSummary {
         refusals = List.copyOf(refusals);
     }

@@ -20,6 +20,11 @@ public interface GroupAdmin {
      */
     List<GroupSummary> list();
 
+    /** Like {@link #list}, with the lag that the coordinator last measured. It makes no request to the partitions' leaders. */
+    default List<RecentGroupLag> listWithRecentLag() {
+        throw new UnsupportedOperationException("this GroupAdmin has no recent lag");
+    }
+
     /**
      * Describes a group's members and their assignments, and its lag in the partitions whose leaders respond within 2
      * seconds.

@@ -247,7 +247,14 @@ public final class Broker implements AutoCloseable {
                     threads.timer());
             CoordinatorLookup groups = new CoordinatorLookup(joined.metadata(), joined.groups(), joined.groupLag());
             grpcListener.open(
-                    config, joined.metadata(), services, joined.partitions(), groups, transactions.local(), peerClient);
+                    config,
+                    joined.metadata(),
+                    services,
+                    joined.partitions(),
+                    groups,
+                    transactions.local(),
+                    peerClient,
+                    () -> observability.statistics(joined, security));
             kafka.open(
                     config,
                     joined.metadata(),

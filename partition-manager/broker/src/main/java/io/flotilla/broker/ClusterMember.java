@@ -342,9 +342,7 @@ final class ClusterMember implements AutoCloseable {
         GroupLag lag = own(new GroupLag(coordinator, peerClient::readHighWatermarks, Clock.systemUTC()));
         groupLag = lag;
         transactions = startTransactions();
-        if (config.listeners().http().or(config.listeners()::https).isPresent()) { // only the metrics need it
-            lag.refresh(threads.timer());
-        }
+        lag.refresh(threads.timer());
     }
 
     private TransactionRouter startTransactions() {

@@ -3,6 +3,7 @@ package io.flotilla.broker;
 import io.flotilla.broker.access.Security;
 import io.flotilla.broker.config.BrokerConfig;
 import io.flotilla.broker.config.InsecureListenerException;
+import io.flotilla.broker.grpc.wire.WireTimes;
 import io.flotilla.broker.health.HealthReport;
 import io.flotilla.broker.http.HttpAuthorizer;
 import io.flotilla.broker.http.HttpCaller;
@@ -12,6 +13,8 @@ import io.flotilla.broker.metrics.BrokerMetrics;
 import io.flotilla.broker.metrics.Metric;
 import io.flotilla.broker.metrics.Samples;
 import io.flotilla.protocol.address.HostPort;
+import io.flotilla.protocol.v1.BrokerStatistics;
+import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.List;
@@ -105,6 +108,25 @@ final class Observability implements AutoCloseable {
     private static String version() {
         String version = Observability.class.getPackage().getImplementationVersion();
         return version == null ? "development" : version;
+    }
+
+    /** Returns the part of the metrics and health checks that DescribeBroker reports. */
+    BrokerStatistics statistics(ClusterMember member, Security security) {
+        File disk = config.dataDirectory().toFile();
+        BrokerStatistics.Builder statistics = BrokerStatistics.newBuilder()
+                .setDiskFreeBytes(disk.getUsableSpace())
+                .setDiskTotalBytes(disk.getTotalSpace())
+                .setDiskReserveBytes(config.disk().reserveBytes());
+        metrics.clients().addTo(statistics);
+        health.ready().problems().stream()
+                .limit(HealthReport.PROBLEMS_LISTED_MAX)
+                .forEach(problem -> statistics.addProblems(problem.subject() + ": " + problem.reason()));
+        member.metadata().quorum().leader().ifPresent(statistics::setMetadataLeaderBrokerId);
+        security.tls().ifPresent(tls -> statistics
+                .setCertificateExpiresAt(
+                        WireTimes.timestamp(tls.earliestExpiry().toEpochMilli()))
+                .setCertificateFilesInvalid(tls.isOutdated()));
+        return statistics.build();
     }
 
     BrokerMetrics metrics() {

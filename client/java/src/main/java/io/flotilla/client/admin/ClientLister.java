@@ -15,6 +15,7 @@ import io.flotilla.protocol.v1.ListUsersRequest;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Lists the connections of one broker. */
 final class ClientLister {
@@ -77,7 +78,10 @@ final class ClientLister {
                 Optional.of(wire.getUser()).filter(user -> !user.isEmpty()),
                 wire.getClientId(),
                 wire.getRefusalsList(),
-                wire.hasClosedAgo() ? Optional.of(duration(wire.getClosedAgo())) : Optional.empty());
+                wire.hasClosedAgo() ? Optional.of(duration(wire.getClosedAgo())) : Optional.empty(),
+                wire.getSoftware(),
+                wire.hasReceivedBytes() ? OptionalLong.of(wire.getReceivedBytes()) : OptionalLong.empty(),
+                wire.hasSentBytes() ? OptionalLong.of(wire.getSentBytes()) : OptionalLong.empty());
     }
 
     private static Duration duration(com.google.protobuf.Duration wire) {

@@ -24,6 +24,7 @@ import io.flotilla.client.metadata.MetadataCache;
 import io.flotilla.client.metadata.OffsetFetcher;
 import io.flotilla.client.transport.BlockingCalls;
 import io.flotilla.client.transport.BrokerCalls;
+import io.flotilla.client.transport.WirePartition;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.Refused;
@@ -283,17 +284,33 @@ public final class FlotillaAdmin implements Admin {
 
     @Override
     public ClusterDescription describeCluster() {
-        return WireDescriptions.cluster(
+        ClusterDescription cluster = WireDescriptions.cluster(
                 call(ClusterServiceGrpc.getDescribeClusterMethod(), DescribeClusterRequest.getDefaultInstance()));
+        calls.brokers()
+                .setFallback(cluster.brokers().stream()
+                        .map(BrokerDescription::address)
+                        .toList());
+        return cluster;
     }
 
     @Override
     public BrokerStatus describeBroker(BrokerAddress address) {
-        return WireDescriptions.status(BlockingCalls.await(calls.call(
-                address,
-                ClusterServiceGrpc.getDescribeBrokerMethod(),
-                DescribeBrokerRequest.getDefaultInstance(),
-                settings.attemptTimeout())));
+        return describeBroker(address, DescribeBrokerRequest.getDefaultInstance());
+    }
+
+    @Override
+    public BrokerStatus brokerStatistics(BrokerAddress address, Optional<TopicPartition> partition) {
+        DescribeBrokerRequest.Builder request =
+                DescribeBrokerRequest.newBuilder().setWithStatistics(true);
+        partition.map(WirePartition::toProto).ifPresent(request::setPartition);
+        return describeBroker(address, request.build());
+    }
+
+    private BrokerStatus describeBroker(BrokerAddress address, DescribeBrokerRequest request) {
+        return WireBrokers.status(
+                BlockingCalls.await(calls.call(
+                        address, ClusterServiceGrpc.getDescribeBrokerMethod(), request, settings.attemptTimeout())),
+                request);
     }
 
     @Override

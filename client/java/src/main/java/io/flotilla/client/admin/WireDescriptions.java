@@ -4,17 +4,12 @@ import com.google.protobuf.Timestamp;
 import io.flotilla.client.BrokerAddress;
 import io.flotilla.client.BrokerAvailability;
 import io.flotilla.client.BrokerDescription;
-import io.flotilla.client.BrokerStatus;
 import io.flotilla.client.ClusterDescription;
 import io.flotilla.client.DeletedTopic;
 import io.flotilla.client.PartitionDescription;
-import io.flotilla.client.ReplicaDescription;
-import io.flotilla.client.ReplicaRole;
 import io.flotilla.client.TopicDescription;
 import io.flotilla.client.TopicPartition;
 import io.flotilla.client.TopicSummary;
-import io.flotilla.client.transport.WirePartition;
-import io.flotilla.protocol.v1.DescribeBrokerResponse;
 import io.flotilla.protocol.v1.DescribeClusterResponse;
 import java.time.Duration;
 import java.time.Instant;
@@ -101,32 +96,5 @@ final class WireDescriptions {
 
     static Instant instant(Timestamp wire) {
         return Instant.ofEpochSecond(wire.getSeconds(), wire.getNanos());
-    }
-
-    static BrokerStatus status(DescribeBrokerResponse wire) {
-        return new BrokerStatus(
-                wire.getBrokerId(),
-                wire.getClusterId(),
-                wire.getVersion(),
-                wire.getReplicasList().stream()
-                        .map(replica -> new ReplicaDescription(
-                                WirePartition.fromProto(replica.getPartition()),
-                                role(replica.getRole()),
-                                replica.getLeaderEpoch(),
-                                replica.getLogStartOffset(),
-                                replica.getHighWatermark(),
-                                replica.getAppliedIndex()))
-                        .sorted(Comparator.comparing(ReplicaDescription::partition))
-                        .toList());
-    }
-
-    private static ReplicaRole role(io.flotilla.protocol.v1.ReplicaRole wire) {
-        return switch (wire) {
-            case REPLICA_ROLE_LEADER -> ReplicaRole.LEADER;
-            case REPLICA_ROLE_FOLLOWER -> ReplicaRole.FOLLOWER;
-            case REPLICA_ROLE_CANDIDATE -> ReplicaRole.CANDIDATE;
-            case REPLICA_ROLE_FAILED -> ReplicaRole.FAILED;
-            case REPLICA_ROLE_UNSPECIFIED, UNRECOGNIZED -> ReplicaRole.UNKNOWN;
-        };
     }
 }

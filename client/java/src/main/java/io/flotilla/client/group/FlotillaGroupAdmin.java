@@ -5,6 +5,7 @@ import io.flotilla.client.CommittedOffset;
 import io.flotilla.client.GroupAdmin;
 import io.flotilla.client.GroupDescription;
 import io.flotilla.client.GroupSummary;
+import io.flotilla.client.RecentGroupLag;
 import io.flotilla.client.TopicPartition;
 import io.flotilla.client.transport.BlockingCalls;
 import io.flotilla.client.transport.WirePartition;
@@ -40,6 +41,15 @@ public final class FlotillaGroupAdmin implements GroupAdmin {
                 ListGroupsRequest.newBuilder().setWithLag(true).build();
         return call(GroupServiceGrpc.getListGroupsMethod(), request).getGroupsList().stream()
                 .map(WireGroups::summary)
+                .toList();
+    }
+
+    @Override
+    public List<RecentGroupLag> listWithRecentLag() {
+        ListGroupsRequest request =
+                ListGroupsRequest.newBuilder().setWithRecentLag(true).build();
+        return call(GroupServiceGrpc.getListGroupsMethod(), request).getGroupsList().stream()
+                .map(WireGroups::recentLag)
                 .toList();
     }
 

@@ -11,9 +11,12 @@ import io.flotilla.client.GroupPhase;
 import io.flotilla.client.GroupRebalance;
 import io.flotilla.client.GroupSummary;
 import io.flotilla.client.OpenTransaction;
+import io.flotilla.client.RecentGroupLag;
 import io.flotilla.client.TopicPartition;
 import io.flotilla.client.transport.WirePartition;
 import io.flotilla.protocol.v1.AssignedPartition;
+import io.flotilla.protocol.v1.StalledPartition;
+import io.flotilla.protocol.v1.TopicLag;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +34,33 @@ public final class WireGroups {
                 wire.getOffsetCount(),
                 wire.hasLagRecords() ? OptionalLong.of(wire.getLagRecords()) : OptionalLong.empty(),
                 phase(wire.getState()));
+    }
+
+    static RecentGroupLag recentLag(io.flotilla.protocol.v1.GroupSummary wire) {
+        return new RecentGroupLag(
+                summary(wire),
+                wire.getRecentLagsList().stream().map(WireGroups::topicLag).toList(),
+                wire.hasRebalancingFor() ? Optional.of(duration(wire.getRebalancingFor())) : Optional.empty());
+    }
+
+    private static RecentGroupLag.TopicLag topicLag(TopicLag wire) {
+        return new RecentGroupLag.TopicLag(
+                wire.getTopic(),
+                wire.hasRecords() ? OptionalLong.of(wire.getRecords()) : OptionalLong.empty(),
+                wire.hasAge() ? Optional.of(duration(wire.getAge())) : Optional.empty(),
+                wire.getUnknownPartitionCount(),
+                wire.hasStalled() ? Optional.of(stall(wire.getTopic(), wire.getStalled())) : Optional.empty());
+    }
+
+    private static RecentGroupLag.Stall stall(String topic, StalledPartition wire) {
+        return new RecentGroupLag.Stall(
+                new TopicPartition(topic, wire.getPartition()),
+                wire.hasCommittedOffset() ? OptionalLong.of(wire.getCommittedOffset()) : OptionalLong.empty(),
+                wire.getLogStartOffset(),
+                wire.getLagRecords(),
+                duration(wire.getStalledFor()),
+                wire.getAppendedRecords(),
+                wire.getBehindTransaction());
     }
 
     static GroupDescription description(io.flotilla.protocol.v1.GroupDescription wire) {

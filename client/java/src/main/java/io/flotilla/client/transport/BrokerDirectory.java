@@ -17,6 +17,7 @@ public final class BrokerDirectory {
     private final List<BrokerAddress> bootstrap;
     private List<BrokerAddress> discovered = List.of();
     private final Set<BrokerAddress> nonGrpcAddresses = new HashSet<>();
+    private List<BrokerAddress> fallback = List.of();
     private long discoveredAtVersion;
     private int start;
 
@@ -34,6 +35,11 @@ public final class BrokerDirectory {
             discovered = List.copyOf(brokers);
             discoveredAtVersion = metadataVersion;
         }
+    }
+
+    /** Replaces the brokers that are tried after all others, so that an admin client outlives its bootstrap brokers. */
+    public synchronized void setFallback(Collection<BrokerAddress> brokers) {
+        fallback = List.copyOf(brokers);
     }
 
     /** Accepts lower metadata versions again, after the cluster was recreated. */
@@ -81,6 +87,7 @@ public final class BrokerDirectory {
     private List<BrokerAddress> all() {
         Set<BrokerAddress> all = new LinkedHashSet<>(discovered);
         all.addAll(bootstrap);
+        all.addAll(fallback);
         return List.copyOf(all);
     }
 }

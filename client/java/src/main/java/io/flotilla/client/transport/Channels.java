@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +36,9 @@ public final class Channels implements AutoCloseable {
      * ten times as many.
      */
     private static final int STREAMS_PER_CONNECTION_MAX = 100;
+
+    private static final String SOFTWARE = "flotilla-java/"
+            + Objects.requireNonNullElse(Channels.class.getPackage().getImplementationVersion(), "development");
 
     private final ClientSettings settings;
     private final Credentials credentials;
@@ -121,6 +125,7 @@ public final class Channels implements AutoCloseable {
     private ManagedChannel open(BrokerAddress broker) {
         return credentials
                 .channelTo(BrokerTarget.of(new HostPort(broker.host(), broker.port())))
+                .userAgent(SOFTWARE)
                 .directExecutor() // the callbacks only pass work to other threads
                 .keepAliveTime(settings.keepAliveInterval().toNanos(), TimeUnit.NANOSECONDS)
                 .keepAliveTimeout(settings.keepAliveTimeout().toNanos(), TimeUnit.NANOSECONDS)

@@ -8,6 +8,7 @@
  *   <li>{@link io.flotilla.protocol.text.NumericTime}: the time that a wrong offset such as {@code 20261222} was meant as
  *   <li>{@link io.flotilla.protocol.text.NearestName}: what a mistyped name was probably meant to be
  *   <li>{@link io.flotilla.protocol.text.SettingsFile}, {@link io.flotilla.protocol.text.SettingValue}: the lines and values of configuration files and profiles
+ *   <li>{@link io.flotilla.protocol.text.ProgramSize}: how large a regular expression would be when compiled
  * </ul>
  *
  * <p>White space and letter case are ignored, except for {@code M}, which could mean months. Invalid or ambiguous text is

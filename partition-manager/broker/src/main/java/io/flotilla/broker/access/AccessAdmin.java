@@ -31,7 +31,7 @@ public final class AccessAdmin {
     private final Supplier<ClusterMetadata> metadata;
     private final Authorizer authorizer;
     private final Passwords passwords;
-    private final AuditLog auditLog;
+
     private final ClientRegistry clientRegistry;
     private final SecurityMode mode;
     private final Executor checker;
@@ -41,14 +41,13 @@ public final class AccessAdmin {
             Supplier<ClusterMetadata> metadata,
             Authorizer authorizer,
             Passwords passwords,
-            AuditLog auditLog,
             ClientRegistry clientRegistry,
             SecurityMode mode,
             Executor checker) {
         this.metadata = metadata;
         this.authorizer = authorizer;
         this.passwords = passwords;
-        this.auditLog = auditLog;
+
         this.clientRegistry = clientRegistry;
         this.mode = mode;
         this.checker = checker;
@@ -79,7 +78,7 @@ public final class AccessAdmin {
                 .whenComplete((outcome, failure) -> {
                     if (failure != null || outcome instanceof Outcome.Accepted) {
                         String doubt = failure == null ? "" : " (perhaps: the metadata's leader did not answer)";
-                        change.match(new AuditLines()).forEach(line -> auditLog.changed(by, line + doubt));
+                        change.match(new AuditLines()).forEach(line -> AuditLog.changed(by, line + doubt));
                     }
                 })
                 .thenCompose(outcome -> {

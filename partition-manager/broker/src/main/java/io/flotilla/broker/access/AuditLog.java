@@ -3,18 +3,21 @@ package io.flotilla.broker.access;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.flotilla.broker.metrics.Metric;
 import io.flotilla.broker.metrics.Samples;
+import io.flotilla.protocol.error.LogException;
 import io.netty.handler.ssl.NotSslRecordException;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLongArray;
 import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes each change of users, ACLs and quotas, and each refusal, to the logger {@code flotilla.audit}. A repeated refusal is
+ * Writes changes of access, deletions of records, changes of brokers, and each refusal to the logger {@code flotilla.audit}. A repeated refusal is
  * logged once, and then with its count by {@link #logSummary}.
  */
 public final class AuditLog {
@@ -88,7 +91,29 @@ public final class AuditLog {
         }
     }
 
-    void changed(Requester by, String what) {
+    /** Logs a change when it has succeeded, or when its outcome is unknown. The result completes after that. */
+    public static <T> CompletableFuture<T> changing(Requester by, String what, CompletableFuture<T> change) {
+        return change.whenComplete((result, failure) -> {
+                    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+                    if (cause == null) {
+                        changed(by, sanitize(what));
+                    } else if (!(cause instanceof LogException refused)
+                            || refused.code().retriable()) {
+                        changed(by, sanitize(what) + " (perhaps: the outcome is unknown)");
+                    }
+                })
+                .copy(); // cancelling the stage itself would skip the logging
+    }
+
+    public static String trimOf(String topic, int partition, long offset) {
+        return "trimmed partition " + topic + "-" + partition + " to offset " + offset;
+    }
+
+    public static String deletionOf(String topic) {
+        return "deleted topic " + topic;
+    }
+
+    static void changed(Requester by, String what) {
         LOG.info(
                 "changed: {} by={} host={}",
                 escaped(what),

@@ -116,11 +116,11 @@ public final class BrokerTls {
     }
 
     /** Returns when the first of the certificates in use expires, CA certificates included. */
-    Instant earliestExpiry() {
+    public Instant earliestExpiry() {
         return loaded.current().end();
     }
 
-    boolean isOutdated() {
+    public boolean isOutdated() {
         return loaded.isOutdated();
     }
 }

@@ -7,9 +7,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
-/** One client's connection: who uses it, and why {@code security=required} would refuse it. Its listener closes it. */
+/** One client's connection: who uses it, its traffic, and why {@code security=required} would refuse it. Its listener closes it. */
 public final class ClientConnection implements AutoCloseable {
     static final int REFUSALS_MAX = 8;
 
@@ -45,7 +46,10 @@ public final class ClientConnection implements AutoCloseable {
     private volatile boolean encrypted;
     private volatile Principal principal = Principal.ANONYMOUS;
     private volatile String clientId = "";
+    private volatile String software = "";
     private volatile boolean closed;
+    private final AtomicLong receivedBytes = new AtomicLong();
+    private final AtomicLong sentBytes = new AtomicLong();
 
     @GuardedBy("this")
     private Map<String, Refusal> refusals = Map.of();
@@ -67,6 +71,16 @@ public final class ClientConnection implements AutoCloseable {
 
     public void setEncrypted(boolean tls) {
         encrypted = tls;
+    }
+
+    /** Records the client library and its version, as the client reports them. */
+    public void setSoftware(String nameAndVersion) {
+        software = truncate(nameAndVersion);
+    }
+
+    public void countTraffic(long received, long sent) {
+        receivedBytes.addAndGet(received);
+        sentBytes.addAndGet(sent);
     }
 
     /** Records who sends a request, and returns that requester. */
@@ -103,6 +117,18 @@ public final class ClientConnection implements AutoCloseable {
 
     public Identity identity() {
         return new Identity(protocol, host, encrypted, principal, clientId);
+    }
+
+    String software() {
+        return software;
+    }
+
+    long receivedBytes() {
+        return receivedBytes.get();
+    }
+
+    long sentBytes() {
+        return sentBytes.get();
     }
 
     int port() {

@@ -39,7 +39,14 @@ public final class ClientRegistry {
      * @param refusals  why {@code security=required} would refuse it
      * @param closedAgo empty while it is open
      */
-    public record Client(Identity identity, int port, List<String> refusals, Optional<Duration> closedAgo) {}
+    public record Client(
+            Identity identity,
+            int port,
+            List<String> refusals,
+            Optional<Duration> closedAgo,
+            String software,
+            long receivedBytes,
+            long sentBytes) {}
 
     /**
      * A bounded list.
@@ -65,7 +72,7 @@ public final class ClientRegistry {
     @GuardedBy("this")
     private long completeSinceNanos;
 
-    ClientRegistry(LongSupplier nanos) {
+    public ClientRegistry(LongSupplier nanos) {
         this.nanos = nanos;
         this.completeSinceNanos = nanos.getAsLong();
     }
@@ -136,7 +143,14 @@ public final class ClientRegistry {
     }
 
     private static Client describe(ClientConnection connection, Optional<Duration> closedAgo) {
-        return new Client(connection.identity(), connection.port(), reasonsOf(connection), closedAgo);
+        return new Client(
+                connection.identity(),
+                connection.port(),
+                reasonsOf(connection),
+                closedAgo,
+                connection.software(),
+                connection.receivedBytes(),
+                connection.sentBytes());
     }
 
     private static List<String> reasonsOf(ClientConnection connection) {

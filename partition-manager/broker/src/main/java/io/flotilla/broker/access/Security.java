@@ -59,7 +59,7 @@ public final class Security implements AutoCloseable {
         this.authenticator = new PasswordAuthenticator(this::access, passwords, auditLog, thread, later);
         this.userSessions = new UserSessions(this::access, auditLog, System::nanoTime);
         this.quotaManager = new ClientQuotaManager(this::quotas, System::nanoTime);
-        this.admin = new AccessAdmin(this::metadata, authorizer, passwords, auditLog, clientRegistry, mode, thread);
+        this.admin = new AccessAdmin(this::metadata, authorizer, passwords, clientRegistry, mode, thread);
     }
 
     /**

@@ -64,6 +64,11 @@ public final class CoordinatorLookup {
         return lag.map(known -> known.of(group)).orElseGet(() -> CompletableFuture.completedFuture(List.of()));
     }
 
+    /** Returns the periodic measurement of lag; empty if this broker is never the coordinator. */
+    public Optional<GroupLag> recentLag() {
+        return lag;
+    }
+
     /** Returns each group's total lag in records, by name, where it is known. */
     public CompletableFuture<Map<String, Long>> lags(List<GroupEntry> groups) {
         return lag.map(known -> known.totals(groups)).orElseGet(() -> CompletableFuture.completedFuture(Map.of()));

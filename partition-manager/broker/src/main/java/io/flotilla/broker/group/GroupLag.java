@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Computes consumer group lag, in records and in time, from offsets that it requests from partition leaders: on demand for one
- * group, and periodically for the metrics. A value that is unavailable, for example because a leader does not
+ * group, and periodically for the metrics and for lists. A value that is unavailable, for example because a leader does not
  * respond, is reported as unknown.
  *
  * <p>Threading: every method may be called by any thread.
@@ -60,6 +61,7 @@ public final class GroupLag implements AutoCloseable {
     private final int positionsMax;
     private final RecordTimestampCache times = new RecordTimestampCache();
     private volatile List<Lag> lags = List.of();
+    private volatile GroupStalls stalls = GroupStalls.NONE;
     private volatile int omittedGroups;
     private @Nullable ScheduledFuture<?> refreshing;
 
@@ -87,6 +89,11 @@ public final class GroupLag implements AutoCloseable {
         return coordinator.isCoordinator() ? lags : List.of();
     }
 
+    /** Returns the groups that did not advance as of the last refresh. */
+    public GroupStalls stalls() {
+        return stalls;
+    }
+
     /** Returns the number of groups that the last refresh left out, because there were too many. */
     public int omittedGroups() {
         return coordinator.isCoordinator() ? omittedGroups : 0;
@@ -111,6 +118,7 @@ public final class GroupLag implements AutoCloseable {
     void refresh() {
         if (!coordinator.isCoordinator()) {
             lags = List.of();
+            stalls = GroupStalls.NONE;
             return;
         }
         MetadataImage image = coordinator.image();
@@ -126,7 +134,22 @@ public final class GroupLag implements AutoCloseable {
         var unused = query(image, shuffled, positionsMax).thenAccept(offsets -> {
             times.update(offsets.timestamps(), LagRules.positions(image, groups, starts), nowMillis());
             lags = LagRules.byTopic(image, groups, starts, offsets, clock.millis());
+            stalls = stalls.after(
+                    groups.stream()
+                            .map(group -> measure(
+                                    group,
+                                    LagRules.lags(image, group, starts.of(group.name()), offsets, clock.millis()))),
+                    nowMillis());
         });
+    }
+
+    private GroupStalls.Measurement measure(GroupEntry group, List<PartitionLag> partitions) {
+        Optional<GroupView> view = coordinator.views().find(coordinator.groups(), group.name());
+        return new GroupStalls.Measurement(
+                group.name(),
+                view.filter(GroupView::hasMembers).isPresent(),
+                view.filter(known -> known.status().isRebalancing()).isPresent(),
+                partitions);
     }
 
     private CompletableFuture<PartitionOffsets> query(MetadataImage image, List<GroupEntry> groups, int timesAskedMax) {
@@ -141,7 +164,7 @@ public final class GroupLag implements AutoCloseable {
                         asked.stream().map(CompletableFuture::join).reduce(known, PartitionOffsets::merge));
     }
 
-    /** Returns the time for {@link RecordTimestampCache}, in milliseconds. */
+    /** Returns a monotonic time in milliseconds. */
     private static long nowMillis() {
         return System.nanoTime() / 1_000_000;
     }

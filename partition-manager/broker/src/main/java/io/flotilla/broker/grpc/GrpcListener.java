@@ -6,6 +6,7 @@ import io.flotilla.broker.config.BrokerConfig;
 import io.flotilla.broker.config.BrokerConfig.Limits;
 import io.flotilla.broker.group.CoordinatorLookup;
 import io.flotilla.broker.grpc.admin.AccessEndpoint;
+import io.flotilla.broker.grpc.admin.BrokerDescriber;
 import io.flotilla.broker.grpc.admin.ClusterEndpoint;
 import io.flotilla.broker.grpc.admin.ControlRequests;
 import io.flotilla.broker.grpc.admin.OperationEndpoint;
@@ -16,6 +17,7 @@ import io.flotilla.broker.grpc.admin.TopicChanges;
 import io.flotilla.broker.grpc.admin.TopicDescriptions;
 import io.flotilla.broker.grpc.admin.TopicEndpoint;
 import io.flotilla.broker.grpc.auth.AuthenticationInterceptor;
+import io.flotilla.broker.grpc.auth.GrpcClient;
 import io.flotilla.broker.grpc.auth.OptionalTlsNegotiator;
 import io.flotilla.broker.grpc.auth.PermissionTable;
 import io.flotilla.broker.grpc.auth.RequiredPermissions;
@@ -39,6 +41,7 @@ import io.flotilla.broker.settings.SettingsAdmin;
 import io.flotilla.broker.transaction.HangingTransactions;
 import io.flotilla.broker.transaction.TransactionCoordinator;
 import io.flotilla.protocol.address.HostPort;
+import io.flotilla.protocol.v1.BrokerStatistics;
 import io.flotilla.raftlog.partition.replica.PartitionHost;
 import io.grpc.BindableService;
 import io.grpc.InsecureServerCredentials;
@@ -58,6 +61,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * The gRPC listener. It serves inter-broker calls, health and reflection from the start, and the client services after
@@ -167,6 +171,8 @@ public final class GrpcListener implements AutoCloseable {
                 .permitKeepAliveTime(CLIENT_KEEPALIVE_MIN.toMillis(), TimeUnit.MILLISECONDS)
                 .permitKeepAliveWithoutCalls(true)
                 .handshakeTimeout(HANDSHAKE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .addTransportFilter(GrpcClient.transportFilter(security.clients()))
+                .addStreamTracerFactory(GrpcClient.trafficCounter())
                 .intercept(new CallTimingInterceptor(metrics))
                 .intercept(new AuthenticationInterceptor(
                         security, errors, executor, timer)) // the last one sees a call first
@@ -215,7 +221,8 @@ public final class GrpcListener implements AutoCloseable {
             PartitionHost partitions,
             CoordinatorLookup groups,
             TransactionCoordinator transactions,
-            PeerClient peerClient) {
+            PeerClient peerClient,
+            Supplier<BrokerStatistics> statistics) {
         Limits limits = config.limits();
         PermissionTable permissionTable = RequiredPermissions.forClients(metadata::image);
         WallClockTimestamps timestamps = new WallClockTimestamps(partitions.clock());
@@ -255,7 +262,8 @@ public final class GrpcListener implements AutoCloseable {
                 executor));
         ControlRequests requests =
                 new ControlRequests(metadata, config.control().controller(), Clock.systemUTC(), executor);
-        serve.accept(new ClusterEndpoint(config.nodeId(), metadata, partitions::all, requests, errors, executor));
+        serve.accept(new ClusterEndpoint(
+                metadata, new BrokerDescriber(config.nodeId(), partitions, statistics), requests, errors, executor));
         serve.accept(
                 new PartitionEndpoint(requests, new PartitionRecovery(requests, peerClient, survey), errors, executor));
         serve.accept(

@@ -30,7 +30,7 @@ public final class RequestAuthorizer {
         return new RequestAuthorizer(requester, null);
     }
 
-    Requester requester() {
+    public Requester requester() {
         return requester;
     }
 

@@ -28,22 +28,17 @@ public record RequestContext(
         long connectedNanos) {
     /** Creates the context of an anonymous client without ACLs or quotas, as with {@code security=off}. */
     public RequestContext(String clientId, String host, short version, ProduceOrder order, ListenerName listener) {
-        this(clientId, host, version, order, listener, System.nanoTime());
+        this(new Requester(Principal.ANONYMOUS, host, clientId), version, order, listener, System.nanoTime());
     }
 
     /** As above, for a connection that was accepted earlier. */
     public RequestContext(
-            String clientId,
-            String host,
-            short version,
-            ProduceOrder order,
-            ListenerName listener,
-            long connectedNanos) {
+            Requester anonymous, short version, ProduceOrder order, ListenerName listener, long connectedNanos) {
         this(
-                clientId,
-                host,
+                anonymous.clientId(),
+                anonymous.host(),
                 version,
-                RequestAuthorizer.unchecked(new Requester(Principal.ANONYMOUS, host, clientId)),
+                RequestAuthorizer.unchecked(anonymous),
                 ConnectionThrottle.UNLIMITED,
                 order,
                 listener,

@@ -2,6 +2,7 @@ package io.flotilla.broker.metrics;
 
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
+import io.flotilla.protocol.v1.BrokerStatistics;
 import io.flotilla.raftlog.partition.AppendResult;
 import java.util.EnumMap;
 import java.util.Map;
@@ -106,6 +107,19 @@ public final class ClientMetrics {
 
     private static LongAdder counter(Map<ErrorCode, LongAdder> counters, ErrorCode code) {
         return Objects.requireNonNull(counters.get(code)); // there is one for each
+    }
+
+    /** Adds the traffic and the append latency. */
+    public void addTo(BrokerStatistics.Builder statistics) {
+        statistics
+                .setAppendedBytes(appendedBytes.sum())
+                .setAppendedRecords(appendedRecords.sum())
+                .setFetchedBytes(fetchedBytes.sum());
+        double[] bounds = LatencyHistogram.boundsSeconds();
+        long[] counts = appends.counts();
+        for (int bucket = 0; bucket < counts.length; bucket++) {
+            statistics.addAppendLatencyBuilder().setBoundSeconds(bounds[bucket]).setCount(counts[bucket]);
+        }
     }
 
     void collect(Samples samples) {

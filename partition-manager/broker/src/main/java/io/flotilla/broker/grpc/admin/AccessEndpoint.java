@@ -218,7 +218,11 @@ public final class AccessEndpoint extends AccessServiceImplBase {
                                 ? ""
                                 : who.principal().name())
                 .setClientId(who.clientId())
+                .setSoftware(client.software())
                 .addAllRefusals(client.refusals());
+        if (who.protocol() != ClientConnection.Protocol.HTTP) {
+            message.setReceivedBytes(client.receivedBytes()).setSentBytes(client.sentBytes());
+        }
         client.closedAgo().map(WireTimes::duration).ifPresent(message::setClosedAgo);
         return message.build();
     }

@@ -1,5 +1,6 @@
 package io.flotilla.broker.grpc.admin;
 
+import io.flotilla.broker.grpc.auth.CallAuthorizer;
 import io.flotilla.broker.grpc.wire.ErrorResponses;
 import io.flotilla.broker.grpc.wire.UnaryResponder;
 import io.flotilla.broker.grpc.wire.WireIds;
@@ -26,41 +27,31 @@ import io.flotilla.protocol.v1.DrainBrokerRequest;
 import io.flotilla.protocol.v1.DrainBrokerResponse;
 import io.flotilla.protocol.v1.RebalanceClusterRequest;
 import io.flotilla.protocol.v1.RebalanceClusterResponse;
-import io.flotilla.protocol.v1.ReplicaDescription;
-import io.flotilla.protocol.v1.ReplicaRole;
-import io.flotilla.protocol.v1.TopicPartition;
 import io.flotilla.protocol.v1.UpgradeClusterRequest;
 import io.flotilla.protocol.v1.UpgradeClusterResponse;
-import io.flotilla.raftlog.partition.Partition;
-import io.flotilla.raftlog.partition.PartitionId;
-import io.flotilla.raftlog.raft.Leadership;
 import io.grpc.stub.StreamObserver;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 
 /** Implements {@code flotilla.v1.ClusterService}. */
 public final class ClusterEndpoint extends ClusterServiceImplBase {
-    private final int nodeId;
+
     private final BrokerMetadata metadata;
-    private final Supplier<Collection<Partition>> replicas;
+    private final BrokerDescriber self;
     private final ControlRequests requests;
     private final UnaryResponder responder;
 
     public ClusterEndpoint(
-            int nodeId,
             BrokerMetadata metadata,
-            Supplier<Collection<Partition>> replicas,
+            BrokerDescriber self,
             ControlRequests requests,
             ErrorResponses errors,
             Executor executor) {
-        this.nodeId = nodeId;
+
         this.metadata = metadata;
-        this.replicas = replicas;
+        this.self = self;
         this.requests = requests;
         this.responder = new UnaryResponder(errors, executor);
     }
@@ -123,7 +114,11 @@ public final class ClusterEndpoint extends ClusterServiceImplBase {
         responder.send(
                 observer,
                 null,
-                () -> requests.drain(request.getBrokerId(), request.getDraining()),
+                () -> CallAuthorizer.current()
+                        .audited(
+                                (request.getDraining() ? "drained broker " : "undrained broker ")
+                                        + request.getBrokerId(),
+                                requests.drain(request.getBrokerId(), request.getDraining())),
                 broker -> DrainBrokerResponse.newBuilder()
                         .setBroker(describe(broker, BrokerLoads.of(metadata.image())))
                         .build());
@@ -135,7 +130,11 @@ public final class ClusterEndpoint extends ClusterServiceImplBase {
         responder.send(
                 observer,
                 null,
-                () -> requests.decommission(WireIds.chosenOperation(request.getOperationId()), request.getBrokerId()),
+                () -> CallAuthorizer.current()
+                        .audited(
+                                "started to decommission broker " + request.getBrokerId(),
+                                requests.decommission(
+                                        WireIds.chosenOperation(request.getOperationId()), request.getBrokerId())),
                 operation -> DecommissionBrokerResponse.newBuilder()
                         .setOperation(OperationDescriptions.describe(operation, metadata.image()))
                         .build());
@@ -172,42 +171,7 @@ public final class ClusterEndpoint extends ClusterServiceImplBase {
 
     @Override
     public void describeBroker(DescribeBrokerRequest request, StreamObserver<DescribeBrokerResponse> observer) {
-        responder.send(observer, null, () -> {
-            MetadataImage image = metadata.image();
-            String version = ClusterEndpoint.class.getPackage().getImplementationVersion();
-            List<ReplicaDescription> described = replicas.get().stream()
-                    .map(replica -> describe(replica, image))
-                    .toList();
-            return CompletableFuture.completedFuture(DescribeBrokerResponse.newBuilder()
-                    .setBrokerId(nodeId)
-                    .setClusterId(image.clusterId())
-                    .setVersion(version == null ? "development" : version)
-                    .addAllReplicas(described)
-                    .build());
-        });
-    }
-
-    private static ReplicaDescription describe(Partition replica, MetadataImage image) {
-        PartitionId id = replica.id();
-        // A replica of a deleted topic exists until the topic is purged, and is shown under the topic's id.
-        String topic = image.topic(id.topicId()).map(Topic::name).orElseGet(() -> Topic.idText(id.topicId()));
-        return ReplicaDescription.newBuilder()
-                .setPartition(TopicPartition.newBuilder().setTopic(topic).setPartition(id.partition()))
-                .setRole(role(replica))
-                .setLeaderEpoch(Math.toIntExact(replica.leadership().term()))
-                .setLogStartOffset(replica.logStartOffset())
-                .setHighWatermark(replica.highWatermark())
-                .setAppliedIndex(replica.appliedIndex())
-                .build();
-    }
-
-    private static ReplicaRole role(Partition replica) {
-        Leadership.Role role = replica.leadership().role();
-        return switch (role) {
-            case LEADER -> ReplicaRole.REPLICA_ROLE_LEADER;
-            case FOLLOWER -> ReplicaRole.REPLICA_ROLE_FOLLOWER;
-            case CANDIDATE -> ReplicaRole.REPLICA_ROLE_CANDIDATE;
-            case STOPPED -> ReplicaRole.REPLICA_ROLE_FAILED;
-        };
+        responder.send(
+                observer, null, () -> CompletableFuture.completedFuture(self.describe(request, metadata.image())));
     }
 }

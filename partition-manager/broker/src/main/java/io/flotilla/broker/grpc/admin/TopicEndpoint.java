@@ -1,5 +1,6 @@
 package io.flotilla.broker.grpc.admin;
 
+import io.flotilla.broker.access.AuditLog;
 import io.flotilla.broker.grpc.auth.CallAuthorizer;
 import io.flotilla.broker.grpc.wire.ErrorResponses;
 import io.flotilla.broker.grpc.wire.UnaryResponder;
@@ -110,13 +111,17 @@ public final class TopicEndpoint extends TopicServiceImplBase {
 
     @Override
     public void deleteTopic(DeleteTopicRequest request, StreamObserver<DeleteTopicResponse> observer) {
-        responder.send(observer, null, () -> changes.delete(request), deleted -> {
-            DeleteTopicResponse.Builder response = DeleteTopicResponse.newBuilder();
-            if (deleted.purgeAtMillis() != 0) {
-                response.setPurgeAt(WireTimes.timestamp(deleted.purgeAtMillis()));
-            }
-            return response.build();
-        });
+        responder.send(
+                observer,
+                null,
+                () -> CallAuthorizer.current().audited(AuditLog.deletionOf(request.getName()), changes.delete(request)),
+                deleted -> {
+                    DeleteTopicResponse.Builder response = DeleteTopicResponse.newBuilder();
+                    if (deleted.purgeAtMillis() != 0) {
+                        response.setPurgeAt(WireTimes.timestamp(deleted.purgeAtMillis()));
+                    }
+                    return response.build();
+                });
     }
 
     @Override
@@ -135,7 +140,10 @@ public final class TopicEndpoint extends TopicServiceImplBase {
         responder.send(
                 observer,
                 request.getPartition(),
-                name -> replicas.leading(name).advanceLogStart(request.getOffset()),
+                name -> CallAuthorizer.current()
+                        .audited(
+                                AuditLog.trimOf(name.topic(), name.partition(), request.getOffset()),
+                                replicas.leading(name).advanceLogStart(request.getOffset())),
                 start -> TrimPartitionResponse.newBuilder()
                         .setLogStartOffset(start)
                         .build());

@@ -3,6 +3,7 @@ package io.flotilla.broker.grpc.auth;
 import io.flotilla.broker.access.BasicAuth;
 import io.flotilla.broker.access.Requester;
 import io.flotilla.broker.access.Security;
+import io.flotilla.broker.access.SecurityMode;
 import io.flotilla.broker.grpc.wire.ErrorResponses;
 import io.flotilla.broker.internal.v1.InternalServiceGrpc;
 import io.flotilla.metadata.access.Principal;
@@ -95,7 +96,7 @@ public final class AuthenticationInterceptor implements ServerInterceptor {
             CompletableFuture<Principal> login) {
         CallAuthorizer authorizer;
         try {
-            authorizer = new CallAuthorizer(admitted(call, login.join()), security, timer);
+            authorizer = new CallAuthorizer(admitted(call, headers, login.join()), security, timer);
         } catch (RuntimeException failure) { // a refusal, in join's wrapper or not
             errors.close(call, failure);
             return new ServerCall.Listener<>() {};
@@ -103,15 +104,18 @@ public final class AuthenticationInterceptor implements ServerInterceptor {
         return Contexts.interceptCall(context.withValue(CallAuthorizer.KEY, authorizer), call, headers, next);
     }
 
-    private Requester admitted(ServerCall<?, ?> call, Principal principal) {
+    private Requester admitted(ServerCall<?, ?> call, Metadata headers, Principal principal) {
         String host = GrpcConnection.hostOf(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
         boolean encrypted = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION) != null;
         GrpcConnection connection = call.getAttributes().get(GrpcConnection.KEY);
-        Requester who = connection == null
+        GrpcClient client = call.getAttributes().get(GrpcClient.KEY);
+        boolean internal = InternalServiceGrpc.SERVICE_NAME.equals(
+                call.getMethodDescriptor().getServiceName());
+        // Without security, only its calls distinguish a broker from a client.
+        Requester who = client == null || (internal && security.mode() == SecurityMode.OFF)
                 ? new Requester(principal, host, "")
-                : connection.client(security.clients(), encrypted).requester(principal, "");
-        Optional<Refused> refusal = InternalServiceGrpc.SERVICE_NAME.equals(
-                        call.getMethodDescriptor().getServiceName())
+                : client.entry(headers).requester(principal, "");
+        Optional<Refused> refusal = internal
                 ? security.authorizer().checkBroker(who)
                 : security.authorizer().checkAuthenticated(who, encrypted);
         if (refusal.isPresent()) {

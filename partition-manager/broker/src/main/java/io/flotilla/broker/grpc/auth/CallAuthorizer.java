@@ -1,5 +1,6 @@
 package io.flotilla.broker.grpc.auth;
 
+import io.flotilla.broker.access.AuditLog;
 import io.flotilla.broker.access.Authorizer;
 import io.flotilla.broker.access.ClientQuotaManager;
 import io.flotilla.broker.access.Requester;
@@ -13,6 +14,7 @@ import io.grpc.Context;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -74,6 +76,18 @@ public final class CallAuthorizer {
 
     void requireAdministration(Operation operation) {
         raise(authorizer.authorizeAdministration(requester, operation));
+    }
+
+    /** Like {@link #requireAdministration}, but a broker with {@code security=off} allows it. */
+    void requireAdministrationIfSecured(Operation operation) {
+        raise(authorizer
+                .authorizeAdministration(requester, operation)
+                .filter(refusal -> refusal.code() != ErrorCode.SECURITY_DISABLED));
+    }
+
+    /** Writes a change that this caller has requested to the audit log. */
+    public <T> CompletableFuture<T> audited(String what, CompletableFuture<T> change) {
+        return AuditLog.changing(requester, what, change);
     }
 
     static void raise(Optional<Refused> refusal) {

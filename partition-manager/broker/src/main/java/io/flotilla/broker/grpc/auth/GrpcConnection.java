@@ -2,8 +2,6 @@ package io.flotilla.broker.grpc.auth;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.flotilla.broker.access.BrokerTls;
-import io.flotilla.broker.access.ClientConnection;
-import io.flotilla.broker.access.ClientRegistry;
 import io.flotilla.broker.access.UserSessions;
 import io.flotilla.metadata.access.Principal;
 import io.flotilla.protocol.error.ErrorCode;
@@ -42,9 +40,6 @@ final class GrpcConnection {
     @GuardedBy("this")
     private @Nullable Principal ofCertificate;
 
-    @GuardedBy("this")
-    private @Nullable ClientConnection client;
-
     /** The last accepted authorization header and its principal. */
     @GuardedBy("this")
     private byte[] header = new byte[0];
@@ -67,18 +62,6 @@ final class GrpcConnection {
 
     String host() {
         return host;
-    }
-
-    /** Returns its entry in the list of clients, which the first call creates. */
-    synchronized ClientConnection client(ClientRegistry clientRegistry, boolean encrypted) {
-        if (client == null) {
-            ClientConnection opened =
-                    clientRegistry.open(ClientConnection.Protocol.GRPC, host, channel.remoteAddress());
-            opened.setEncrypted(encrypted);
-            var unused = channel.closeFuture().addListener(closed -> opened.close());
-            client = opened;
-        }
-        return client;
     }
 
     synchronized Principal ofCertificate(BrokerTls tls, SSLSession session) {

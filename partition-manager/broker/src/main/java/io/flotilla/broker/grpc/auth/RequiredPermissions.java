@@ -253,7 +253,13 @@ public final class RequiredPermissions {
         permissionTable
                 .of(AccessServiceGrpc.getListUsersMethod(), administers(DESCRIBE))
                 .of(AccessServiceGrpc.getListRulesMethod(), administers(DESCRIBE))
-                .of(AccessServiceGrpc.getListClientsMethod(), administers(DESCRIBE))
+                .of(AccessServiceGrpc.getListClientsMethod(), (authorizer, request) -> {
+                    if (request.getInsecureOnly()) { // a broker without security does not know what it would refuse
+                        authorizer.requireAdministration(DESCRIBE);
+                    } else {
+                        authorizer.requireAdministrationIfSecured(DESCRIBE);
+                    }
+                })
                 .of(AccessServiceGrpc.getSetUserMethod(), administers(ALTER))
                 .of(AccessServiceGrpc.getDeleteUserMethod(), administers(ALTER))
                 .of(AccessServiceGrpc.getAddRulesMethod(), administers(ALTER))

@@ -191,22 +191,28 @@ public final class GroupEndpoint extends GroupServiceImplBase {
             GroupCoordinator coordinator = access.coordinator();
             return coordinator
                     .read()
-                    .thenCompose(groups -> list(coordinator.views().all(groups), request.getWithLag(), authorizer));
+                    .thenCompose(
+                            groups -> list(coordinator.views().all(groups), request, coordinator.image(), authorizer));
         });
     }
 
     private CompletableFuture<ListGroupsResponse> list(
-            List<GroupView> all, boolean withLag, CallAuthorizer authorizer) {
+            List<GroupView> all, ListGroupsRequest request, MetadataImage image, CallAuthorizer authorizer) {
         List<GroupView> visible = all.stream()
                 .filter(group -> authorizer.mayDescribe(Resource.CLUSTER)
                         || authorizer.mayDescribe(Resource.group(group.name())))
                 .toList();
-        CompletableFuture<Map<String, Long>> lags = withLag
+        CompletableFuture<Map<String, Long>> lags = request.getWithLag()
                 ? access.lags(visible.stream().map(GroupView::stored).toList())
                 : CompletableFuture.completedFuture(Map.of());
+        Optional<RecentLags> recent = access.recentLag()
+                .filter(measured -> request.getWithRecentLag())
+                .map(measured -> new RecentLags(measured, image, authorizer));
         return lags.thenApply(byGroup -> ListGroupsResponse.newBuilder()
                 .addAllGroups(visible.stream()
                         .map(group -> GroupDescriptions.summary(group, Optional.ofNullable(byGroup.get(group.name()))))
+                        .map(summary ->
+                                recent.map(known -> known.addTo(summary)).orElse(summary))
                         .toList())
                 .build());
     }

@@ -1,5 +1,6 @@
 package io.flotilla.broker.kafka.admin;
 
+import io.flotilla.broker.access.AuditLog;
 import io.flotilla.broker.kafka.Handler;
 import io.flotilla.broker.kafka.RequestAuthorizer;
 import io.flotilla.broker.kafka.RequestContext;
@@ -106,10 +107,14 @@ public final class DeleteTopicsHandler implements Handler<DeleteTopicsRequestDat
                     .anyMatch(gone -> gone.topic().idText().equals(known))) {
                 Topic unused = PartitionName.topicIn(image, known); // a name must not match a deleted topic's id
             }
-            return topics.delete(topics.deletion(known, false)).thenApply(deleted -> {
-                result.setTopicId(RequestedPartition.idOf(deleted.topic()));
-                return deleted;
-            });
+            return AuditLog.changing(
+                            authorizer.requester(),
+                            AuditLog.deletionOf(known),
+                            topics.delete(topics.deletion(known, false)))
+                    .thenApply(deleted -> {
+                        result.setTopicId(RequestedPartition.idOf(deleted.topic()));
+                        return deleted;
+                    });
         } catch (LogException refused) {
             return CompletableFuture.failedFuture(refused);
         }

@@ -1,6 +1,8 @@
 package io.flotilla.broker.kafka.codec;
 
+import io.flotilla.thirdparty.kafka.common.message.ApiVersionsRequestData;
 import io.flotilla.thirdparty.kafka.common.protocol.ApiMessage;
+import java.util.Optional;
 
 /**
  * One decoded request.
@@ -11,4 +13,12 @@ import io.flotilla.thirdparty.kafka.common.protocol.ApiMessage;
  * @param readable false for an ApiVersions request of an unknown version, whose {@code body} is empty
  */
 public record KafkaRequest(
-        Api api, short version, int correlationId, String clientId, ApiMessage body, boolean readable) {}
+        Api api, short version, int correlationId, String clientId, ApiMessage body, boolean readable) {
+    /** Returns the client library and its version, if this request reports them (KIP-511). */
+    public Optional<String> clientSoftware() {
+        return body instanceof ApiVersionsRequestData versions
+                        && !versions.clientSoftwareName().isEmpty()
+                ? Optional.of(versions.clientSoftwareName() + "/" + versions.clientSoftwareVersion())
+                : Optional.empty();
+    }
+}

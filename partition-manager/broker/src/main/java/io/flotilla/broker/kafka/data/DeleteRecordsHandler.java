@@ -1,5 +1,6 @@
 package io.flotilla.broker.kafka.data;
 
+import io.flotilla.broker.access.AuditLog;
 import io.flotilla.broker.fetch.FetchService;
 import io.flotilla.broker.kafka.Handler;
 import io.flotilla.broker.kafka.RequestAuthorizer;
@@ -69,7 +70,11 @@ public final class DeleteRecordsHandler implements Handler<DeleteRecordsRequestD
             if (isCompactedOnly(service.topicOf(name))) {
                 return CompletableFuture.completedFuture(result.setErrorCode(Errors.POLICY_VIOLATION.code()));
             }
-            return leading.advanceLogStart(offset == HIGH_WATERMARK ? leading.highWatermark() : offset)
+            long first = offset == HIGH_WATERMARK ? leading.highWatermark() : offset;
+            return AuditLog.changing(
+                            authorizer.requester(),
+                            AuditLog.trimOf(name.topic(), name.partition(), first),
+                            leading.advanceLogStart(first))
                     .thenApply(result::setLowWatermark);
         } catch (LogException refused) {
             return CompletableFuture.failedFuture(refused);

@@ -1,6 +1,8 @@
 package io.flotilla.broker.kafka.net;
 
 import io.flotilla.broker.access.ClientConnection;
+import io.flotilla.broker.access.ClientRegistry;
+import io.flotilla.broker.access.Requester;
 import io.flotilla.broker.access.Security;
 import io.flotilla.broker.kafka.ConnectionThrottle;
 import io.flotilla.broker.kafka.Handlers;
@@ -37,6 +39,7 @@ final class PipelineInitializer {
     private final ByteBudget fetched;
     private final Executor requests;
     private final Optional<Security> security;
+    private final ClientRegistry clients;
     private final RefusalLog log;
     private final LoginPolicy policy;
 
@@ -47,12 +50,18 @@ final class PipelineInitializer {
      * @param security empty if it is off
      */
     PipelineInitializer(
-            KafkaLimits limits, ByteBudget budget, ByteBudget fetched, Executor requests, Optional<Security> security) {
+            KafkaLimits limits,
+            ByteBudget budget,
+            ByteBudget fetched,
+            Executor requests,
+            Optional<Security> security,
+            ClientRegistry clients) {
         this.limits = limits;
         this.budget = budget;
         this.fetched = fetched;
         this.requests = requests;
         this.security = security;
+        this.clients = clients;
         this.overdraft = new Overdraft();
         this.log = new RefusalLog();
         this.policy = LoginPolicy.DEFAULT;
@@ -64,6 +73,7 @@ final class PipelineInitializer {
         this.fetched = shared.fetched;
         this.requests = shared.requests;
         this.security = shared.security;
+        this.clients = shared.clients;
         this.overdraft = shared.overdraft;
         this.log = shared.log;
         this.policy = policy;
@@ -84,18 +94,23 @@ final class PipelineInitializer {
                 .addLast(new IdleStateHandler(
                         true, 0, WRITE_STALL_MAX.toMillis(), limits.idleMax().toMillis(), TimeUnit.MILLISECONDS));
         String host = Connection.hostOf(channel);
+        ClientConnection client = clients.open(ClientConnection.Protocol.KAFKA, host, channel.remoteAddress());
+        var unused = channel.closeFuture().addListener(closed -> client.close());
+        channel.pipeline().addFirst(new TrafficCounter(client));
         if (security.isEmpty()) {
-            Dispatcher dispatcher = request -> handlers.handle(
-                    request,
-                    new RequestContext(
-                            request.clientId(), host, request.version(), order, policy.listener(), connectedNanos));
+            Dispatcher dispatcher = request -> {
+                request.clientSoftware().ifPresent(client::setSoftware);
+                Requester anonymous = client.requester(Principal.ANONYMOUS, request.clientId());
+                return handlers.handle(
+                        request,
+                        new RequestContext(anonymous, request.version(), order, policy.listener(), connectedNanos));
+            };
             channel.pipeline().addLast(decoder, connection(channel, decoder, dispatcher, ConnectionThrottle.UNLIMITED));
             return;
         }
         Security checks = security.get();
         ConnectionThrottle throttle = ConnectionThrottle.under(checks.quotaManager());
-        ClientConnection client = checks.clients().open(ClientConnection.Protocol.KAFKA, host, channel.remoteAddress());
-        var unused = channel.closeFuture().addListener(closed -> client.close());
+
         BiFunction<Principal, Optional<ExpiringSession.Login>, Connection> connections = (principal, login) -> {
             Dispatcher served = request -> handlers.handle(
                     request,

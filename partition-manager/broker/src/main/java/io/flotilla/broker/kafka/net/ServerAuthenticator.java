@@ -168,6 +168,7 @@ final class ServerAuthenticator {
             return refuse(String.valueOf(refused.getMessage()));
         }
         clientId = request.clientId();
+        request.clientSoftware().ifPresent(client::setSoftware);
         if (begun != null) {
             return request.body() instanceof SaslAuthenticateRequestData token
                     ? authenticate(begun, request, token.authBytes())

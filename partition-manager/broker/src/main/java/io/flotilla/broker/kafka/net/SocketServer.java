@@ -108,7 +108,10 @@ public final class SocketServer implements AutoCloseable {
             throws IOException {
         Optional<Security> checks = security.mode() == SecurityMode.OFF ? Optional.empty() : Optional.of(security);
         SocketServer server = new SocketServer(
-                listeners, limits, sasl, new PipelineInitializer(limits, budget, fetched, requests, checks));
+                listeners,
+                limits,
+                sasl,
+                new PipelineInitializer(limits, budget, fetched, requests, checks, security.clients()));
         try {
             for (ClientListener listener : listeners) {
                 server.reserve(listener);

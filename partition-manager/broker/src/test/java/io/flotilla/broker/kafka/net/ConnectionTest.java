@@ -2,6 +2,7 @@ package io.flotilla.broker.kafka.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.broker.access.ClientRegistry;
 import io.flotilla.broker.kafka.Handlers;
 import io.flotilla.broker.kafka.Response;
 import io.flotilla.broker.kafka.codec.Api;
@@ -72,7 +73,9 @@ class ConnectionTest {
             appends.incrementAndGet();
             return CompletableFuture.completedFuture(Response.NONE);
         });
-        new PipelineInitializer(limits, received, fetched, requests, Optional.empty()).serve(channel, handlers);
+        new PipelineInitializer(
+                        limits, received, fetched, requests, Optional.empty(), new ClientRegistry(System::nanoTime))
+                .serve(channel, handlers);
     }
 
     private static ByteBuf request(Api api, int version, byte... body) {

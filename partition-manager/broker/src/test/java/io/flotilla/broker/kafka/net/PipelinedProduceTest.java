@@ -2,6 +2,7 @@ package io.flotilla.broker.kafka.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.broker.access.ClientRegistry;
 import io.flotilla.broker.grpc.data.FakeReplicas;
 import io.flotilla.broker.kafka.Handlers;
 import io.flotilla.broker.kafka.WireKafka;
@@ -55,7 +56,8 @@ class PipelinedProduceTest {
             budget,
             new ByteBudget(BUDGET),
             Runnable::run,
-            Optional.empty());
+            Optional.empty(),
+            new ClientRegistry(System::nanoTime));
     private final List<EmbeddedChannel> channels = new ArrayList<>();
     private Optional<Refused> diskRefusal = Optional.empty();
 

@@ -1,4 +1,4 @@
-package io.flotilla.broker.group.subscription;
+package io.flotilla.protocol.text;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * exhaust memory before the program can be measured. The estimate is never below half the real size, and is arbitrary for
  * a malformed pattern.
  */
-final class ProgramSize {
+public final class ProgramSize {
     private static final String ESCAPE = "\\\\(?:[pPx]\\{[^}]*\\}|[pP].|x..|[0-7]{1,3}|.)";
     private static final String CHARACTER = "(?:" + ESCAPE + "|.)";
 
@@ -40,7 +40,7 @@ final class ProgramSize {
     }
 
     /** Returns whether the estimate is above a number of instructions. */
-    static boolean exceeds(String pattern, int instructionsMax) {
+    public static boolean exceeds(String pattern, int instructionsMax) {
         return new ProgramSize(pattern).exceeds(instructionsMax);
     }
 
