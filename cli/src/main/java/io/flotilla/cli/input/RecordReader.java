@@ -1,10 +1,13 @@
 package io.flotilla.cli.input;
 
 import io.flotilla.cli.input.InputNotes.Anomaly;
+import io.flotilla.cli.output.Escaping;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +19,12 @@ public final class RecordReader {
     /** Longest line, in bytes: a broker's hard limit for a batch. Topics may allow less. */
     private static final int LINE_BYTES_MAX = 16 << 20;
 
+    /** JSON can write a byte as an escape of six characters. */
+    private static final int JSON_LINE_BYTES_MAX = 6 * LINE_BYTES_MAX;
+
+    private static final Anomaly EXPORTED = new Anomaly(
+            "looks like output of `flotilla consume -o jsonl`, and becomes a value as it is: --input-format jsonl restores the records instead",
+            "that look like exported records");
     private static final Anomaly BLANK_AROUND_KEY = new Anomaly(
             "has a blank before or behind its key, which stays: such a key is another one than without",
             "with a blank around the key");
@@ -45,7 +54,8 @@ public final class RecordReader {
             @Nullable KeySeparator separator,
             boolean requiresKey,
             boolean unquotes,
-            long linesSkipped) {}
+            long linesSkipped,
+            InputFormat format) {}
 
     private RecordReader(Options options, InputNotes notes, InputLines lines) {
         this.options = options;
@@ -65,8 +75,9 @@ public final class RecordReader {
      * @throws UnreadableInput if the input's encoding contradicts the options
      */
     public static RecordReader open(InputStream in, Options options, InputNotes notes) throws IOException {
+        int lineBytesMax = options.format() == InputFormat.JSONL ? JSON_LINE_BYTES_MAX : LINE_BYTES_MAX;
         RecordReader reader =
-                new RecordReader(options, notes, InputLines.open(in, options.encoding(), LINE_BYTES_MAX, notes));
+                new RecordReader(options, notes, InputLines.open(in, options.encoding(), lineBytesMax, notes));
         reader.lines.skip(options.linesSkipped());
         return reader;
     }
@@ -77,11 +88,14 @@ public final class RecordReader {
      * @throws UnreadableInput if the next line cannot be converted to a record
      */
     public @Nullable RecordLine next() throws IOException {
+        if (options.format() == InputFormat.JSONL) {
+            return json();
+        }
         long lineNumber = lines.lineNumber() + 1;
         RecordLine record = options.unquotes() ? unquoted() : plain();
         if (record != null && options.separator() != null) {
             checkKey(record.key(), lineNumber);
-        } else if (record != null && record.value().length == 0) {
+        } else if (record != null && record.value() != null && record.value().length == 0) {
             notes.count("empty");
         }
         return record;
@@ -92,10 +106,31 @@ public final class RecordReader {
         return lines.hasNextWithoutWaiting();
     }
 
+    private @Nullable RecordLine json() throws IOException {
+        for (byte[] line = lines.next(); line != null; line = lines.next()) {
+            if (!new String(line, StandardCharsets.ISO_8859_1).isBlank()) {
+                return JsonRecord.parse(line, lines.lineNumber(), this::noteUnknownField);
+            }
+        }
+        return null;
+    }
+
+    private void noteUnknownField(String name) {
+        notes.count(
+                new Anomaly(
+                        "has the field \"" + Escaping.printable(name)
+                                + "\", which is not part of a record and is ignored",
+                        "unknown fields"),
+                lines.lineNumber());
+    }
+
     private @Nullable RecordLine plain() throws IOException {
         byte[] line = lines.next();
         if (line == null) {
             return null;
+        }
+        if (JsonRecord.looksExported(line)) {
+            notes.count(EXPORTED, lines.lineNumber());
         }
         KeySeparator separator = options.separator();
         if (separator == null) {
@@ -103,7 +138,7 @@ public final class RecordReader {
             return new RecordLine(options.key(), line);
         }
         RecordLine record = RecordLine.parse(line, separator);
-        checkQuotes(record.key(), record.value());
+        checkQuotes(record.key(), Objects.requireNonNull(record.value()));
         return record;
     }
 

@@ -1,6 +1,7 @@
 package io.flotilla.cli.produce;
 
 import io.flotilla.cli.input.InputEncoding;
+import io.flotilla.cli.input.InputFormat;
 import io.flotilla.cli.input.KeySeparator;
 import io.flotilla.cli.input.RecordReader;
 import java.io.IOException;
@@ -16,6 +17,15 @@ final class InputOptions {
 
     @Option(names = "--file", paramLabel = "FILE", description = "Read lines from this file instead of stdin.")
     private @Nullable Path file;
+
+    @Option(
+            names = "--input-format",
+            paramLabel = "FORMAT",
+            defaultValue = "lines",
+            description =
+                    "What a line is: lines, the default, for a value; jsonl for a record as `flotilla consume -o jsonl`"
+                            + " prints it, with its key, headers and timestamp.")
+    private InputFormat format;
 
     @Option(
             names = {"-k", "--key"},
@@ -60,6 +70,10 @@ final class InputOptions {
         if (key != null && keySeparator != null) {
             throw new IllegalArgumentException("--key and --key-separator exclude each other");
         }
+        if (format == InputFormat.JSONL && (key != null || keySeparator != null || unquote)) {
+            throw new IllegalArgumentException(
+                    "--input-format jsonl takes keys and values from their fields; leave out --key, --key-separator and --unquote");
+        }
         if (requireKey && keySeparator == null) {
             throw new IllegalArgumentException("--require-key goes with --key-separator");
         }
@@ -75,7 +89,8 @@ final class InputOptions {
                 keySeparator == null ? null : KeySeparator.parse(keySeparator),
                 requireKey,
                 unquote,
-                skipLines);
+                skipLines,
+                format);
     }
 
     /** Opens the file if one was given, and otherwise returns stdin. The caller closes the stream. */

@@ -1,7 +1,6 @@
 package io.flotilla.cli.produce;
 
 import io.flotilla.cli.Terminal;
-import io.flotilla.cli.argument.PartitionNumberConverter;
 import io.flotilla.cli.command.ClusterCommand;
 import io.flotilla.cli.command.ShutdownHook;
 import io.flotilla.cli.connection.ClusterClient;
@@ -16,7 +15,6 @@ import io.flotilla.cli.output.Escaping;
 import io.flotilla.client.Producer;
 import io.flotilla.client.ProducerRecord;
 import io.flotilla.client.ProducerSettings;
-import io.flotilla.client.TopicPartition;
 import io.flotilla.protocol.record.Compression;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,7 +22,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -50,7 +48,9 @@ import picocli.CommandLine.Parameters;
             "  flotilla produce orders --file lines.txt --compression zstd",
             "  echo 'customer-7=paid' | flotilla produce orders --key-separator = -v",
             "  flotilla produce orders --file orders.tsv --key-separator '\\t' --skip-lines 1 --unquote",
-            "  flotilla produce orders -k customer-7 -p 3 -o jsonl < lines.txt"
+            "  flotilla produce orders -k customer-7 -p 3 -o jsonl < lines.txt",
+            "  flotilla produce orders --header source=import < lines.txt",
+            "  flotilla consume orders --until end -o jsonl | flotilla produce copy --input-format jsonl"
         })
 public final class Produce extends ClusterCommand {
     /** How long Ctrl-C waits for a pending read of the input, which never returns at a terminal. */
@@ -65,12 +65,8 @@ public final class Produce extends ClusterCommand {
     @Mixin
     private InputOptions input;
 
-    @Option(
-            names = {"-p", "--partition"},
-            paramLabel = "NUMBER",
-            converter = PartitionNumberConverter.class,
-            description = "Write to this partition (default: partition by key, and spread records that have no key).")
-    private @Nullable Integer partition;
+    @Mixin
+    private RecordOptions recordOptions;
 
     @Option(
             names = "--compression",
@@ -108,7 +104,7 @@ public final class Produce extends ClusterCommand {
     @Override
     protected void checkArguments() {
         try {
-            input.readerOptions();
+            recordOptions.check(input.readerOptions().format());
         } catch (IllegalArgumentException malformed) {
             throw usageError(String.valueOf(malformed.getMessage()));
         }
@@ -145,13 +141,10 @@ public final class Produce extends ClusterCommand {
             InputStream in, InputNotes notes, RecordSender run, AcknowledgementPrinter acknowledgementPrinter)
             throws IOException {
         try {
+            Function<RecordLine, ProducerRecord> toRecord = recordOptions.recordsOf(topic);
             RecordReader records = RecordReader.open(in, input.readerOptions(), notes);
             for (RecordLine record = records.next(); record != null && !stopping; record = records.next()) {
-                run.send(
-                        partition == null
-                                ? ProducerRecord.of(topic, record.key(), record.value())
-                                : ProducerRecord.of(
-                                        new TopicPartition(topic, partition), record.key(), record.value()));
+                run.send(toRecord.apply(record));
                 if (acknowledgementPrinter.printsEach() && !records.hasNextWithoutWaiting()) {
                     // An interactive user is waiting for the acknowledgement.
                     run.finish();
