@@ -21,7 +21,7 @@ public final class StartPositionConverter implements ITypeConverter<Position> {
         this(Clock.systemUTC());
     }
 
-    StartPositionConverter(Clock clock) {
+    public StartPositionConverter(Clock clock) {
         this.clock = clock;
     }
 

@@ -47,6 +47,11 @@ public interface ClusterClient extends AutoCloseable {
      */
     static ClusterClient overNetwork(ClientSettings settings) {
         BootstrapProbe.check(settings);
+        return withoutProbe(settings);
+    }
+
+    /** Connects at the first request, so that a process can start while the cluster is down. */
+    static ClusterClient withoutProbe(ClientSettings settings) {
         FlotillaClient client = clientOf(settings);
         return new ClusterClient() {
             @Override

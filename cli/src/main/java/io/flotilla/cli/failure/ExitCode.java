@@ -13,6 +13,8 @@ public enum ExitCode {
     NOT_AUTHORIZED(5, "authentication or authorization failed"),
     CONFLICT(6, "the request conflicts with the cluster's state, for example because the name is taken"),
     TIMEOUT(7, "timeout: the outcome of a request is unknown, and a long-running operation continues"),
+    WARNINGS(8, "doctor has found problems, none of them critical"),
+    CRITICAL(9, "doctor has found a critical problem"),
     INTERRUPTED(130, "interrupted by Ctrl-C");
 
     private final int number;

@@ -38,10 +38,15 @@ public final class OperationViews {
                             "ENDED",
                             operation ->
                                     operation.endedAt().map(Instant::toString).orElse(NOTHING)),
-                    Column.text("JOB", operation -> operation.job().match(new JobText()))),
+                    Column.text("JOB", OperationViews::job)),
             OperationViews::details);
 
     private OperationViews() {}
+
+    /** Describes what an operation does, such as {@code decommission broker 4}. */
+    public static String job(OperationDescription operation) {
+        return operation.job().match(new JobText());
+    }
 
     static String state(OperationDescription operation) {
         return operation.state().name().toLowerCase(Locale.ROOT);

@@ -9,6 +9,7 @@ import io.flotilla.cli.cluster.ClusterNoun;
 import io.flotilla.cli.connection.ClusterClient;
 import io.flotilla.cli.consume.Consume;
 import io.flotilla.cli.consume.Get;
+import io.flotilla.cli.doctor.Doctor;
 import io.flotilla.cli.group.GroupNoun;
 import io.flotilla.cli.operation.OperationNoun;
 import io.flotilla.cli.partition.PartitionNoun;
@@ -39,6 +40,7 @@ public final class ClientCommands {
         root.addSubcommand(TransactionNoun.create(terminal, connector));
         root.addSubcommand(PartitionNoun.create(terminal, connector));
         root.addSubcommand(ClusterNoun.create(terminal, connector));
+        root.addSubcommand(new Doctor(terminal, connector));
         root.addSubcommand(BrokerNoun.create(terminal, connector));
         root.addSubcommand(OperationNoun.create(terminal, connector));
         root.addSubcommand(CertNoun.create(terminal));

@@ -75,6 +75,7 @@ class EveryCommandTest {
             Map.entry("acl check", List.of("ann", "--produce", "orders")),
             Map.entry("quota set", List.of("--for-user", "ann", "--produce-rate", "1MiB")),
             Map.entry("client list", List.of()),
+            Map.entry("doctor", List.of()),
             Map.entry("quota list", List.of()),
             Map.entry("quota delete", List.of("--for-user", "ann")));
 
@@ -84,6 +85,11 @@ class EveryCommandTest {
         List<String> names = new ArrayList<>();
         collect(CommandRun.root(Terminal.ofProcess(), ClusterClient::overNetwork), "", names);
         return names.stream().filter(name -> !name.equals("cert create")); // it asks no cluster
+    }
+
+    /** The doctor prints nothing while it succeeds. */
+    static Stream<String> commandsWithOutput() {
+        return commands().filter(name -> !name.equals("doctor"));
     }
 
     private static void collect(CommandLine command, String path, List<String> names) {
@@ -107,7 +113,7 @@ class EveryCommandTest {
     }
 
     @ParameterizedTest
-    @MethodSource("commands")
+    @MethodSource("commandsWithOutput")
     void shouldPrintOneDocumentOfItsKindAsJson(String command) {
         var run = succeeded(command, "json");
 
@@ -117,7 +123,7 @@ class EveryCommandTest {
     }
 
     @ParameterizedTest
-    @MethodSource("commands")
+    @MethodSource("commandsWithOutput")
     void shouldPrintAnObjectOnEachLineAsJsonl(String command) {
         var run = succeeded(command, "jsonl");
 
@@ -128,7 +134,7 @@ class EveryCommandTest {
     }
 
     @ParameterizedTest
-    @MethodSource("commands")
+    @MethodSource("commandsWithOutput")
     void shouldPrintOneWordOnEachLineAsName(String command) {
         var run = succeeded(command, "name");
 

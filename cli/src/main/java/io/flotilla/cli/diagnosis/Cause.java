@@ -1,0 +1,42 @@
+package io.flotilla.cli.diagnosis;
+
+/** What a finding is about, from the most fundamental to the least. Scripts rely on the names. */
+public enum Cause {
+    CLUSTER_UNREACHABLE(Severity.CRITICAL),
+    METADATA_WITHOUT_LEADER(Severity.CRITICAL),
+    MAJORITY_DOWN(Severity.CRITICAL),
+    DISK_FULL(Severity.CRITICAL),
+    PARTITION_WITHOUT_LEADER(Severity.CRITICAL),
+    TRANSACTION_HANGING(Severity.CRITICAL),
+    BROKER_DOWN(Severity.WARNING),
+    BROKER_ISOLATED(Severity.WARNING),
+    REPLICA_FAILED(Severity.WARNING),
+    REPLICA_MISSING(Severity.WARNING),
+    FOLLOWER_BEHIND(Severity.WARNING),
+    CERTIFICATE_EXPIRING(Severity.WARNING),
+    CERTIFICATE_FILES_INVALID(Severity.WARNING),
+    TRANSACTION_OPEN(Severity.WARNING),
+    OFFSET_BEHIND_RETENTION(Severity.WARNING),
+    REBALANCE_STUCK(Severity.WARNING),
+    CONSUMER_STUCK(Severity.WARNING),
+    GROUP_WAITS_FOR_TRANSACTION(Severity.WARNING),
+    GROUP_WITHOUT_MEMBERS(Severity.WARNING),
+    NOT_CHECKED(Severity.WARNING);
+
+    /** How urgent a finding is. */
+    public enum Severity {
+        /** Records cannot be written or read until an operator acts. */
+        CRITICAL,
+        WARNING
+    }
+
+    private final Severity severity;
+
+    Cause(Severity severity) {
+        this.severity = severity;
+    }
+
+    public Severity severity() {
+        return severity;
+    }
+}

@@ -1,0 +1,77 @@
+package io.flotilla.cli.diagnosis;
+
+import io.flotilla.client.BrokerDescription;
+import io.flotilla.client.BrokerStatistics;
+import io.flotilla.client.BrokerStatus;
+import io.flotilla.client.ClusterDescription;
+import io.flotilla.client.GroupDescription;
+import io.flotilla.client.RecentGroupLag;
+import io.flotilla.client.TopicDescription;
+import io.flotilla.client.TransactionAdmin;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SortedMap;
+
+/**
+ * What the cluster reported in one round of requests.
+ *
+ * @param brokers each registered broker's own report, by id
+ * @param stuckGroups the descriptions of a few of the groups that do not advance, by name
+ */
+public record ClusterSample(
+        Instant at,
+        Observation<ClusterDescription> cluster,
+        Observation<List<TopicDescription>> topics,
+        SortedMap<Integer, Observation<BrokerStatus>> brokers,
+        Observation<List<RecentGroupLag>> groups,
+        Map<String, GroupDescription> stuckGroups,
+        Observation<TransactionAdmin.Listing> transactions) {
+    /** The state before the first round. */
+    public static final ClusterSample NONE = new ClusterSample(
+            Instant.EPOCH,
+            Observation.none(),
+            Observation.none(),
+            Collections.emptySortedMap(),
+            Observation.none(),
+            Map.of(),
+            Observation.none());
+
+    public List<BrokerDescription> registeredBrokers() {
+        return cluster.last().map(ClusterDescription::brokers).orElse(List.of());
+    }
+
+    public Observation<BrokerStatus> broker(int id) {
+        return brokers.getOrDefault(id, Observation.none());
+    }
+
+    /** Returns a broker's statistics; empty if it did not report any in this round. */
+    public Optional<BrokerStatistics> statistics(int id) {
+        return broker(id).current().flatMap(BrokerStatus::statistics);
+    }
+
+    /** Returns the metadata leader according to any broker, because one that is cut off knows none. */
+    public OptionalInt metadataLeader() {
+        List<BrokerStatistics> reports =
+                brokers.keySet().stream().flatMap(id -> statistics(id).stream()).toList();
+        if (reports.isEmpty()) {
+            return cluster.current()
+                    .map(ClusterDescription::metadataLeaderBrokerId)
+                    .orElse(OptionalInt.empty());
+        }
+        return reports.stream()
+                .flatMapToInt(report -> report.metadataLeaderBrokerId().stream())
+                .findFirst();
+    }
+
+    /** Returns whether a broker responds to clients, but has no contact with a metadata leader that other brokers know. */
+    public boolean isIsolated(int id) {
+        return statistics(id)
+                        .filter(report -> report.metadataLeaderBrokerId().isEmpty())
+                        .isPresent()
+                && metadataLeader().isPresent();
+    }
+}

@@ -1,0 +1,190 @@
+package io.flotilla.cli.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.flotilla.client.BrokerAddress;
+import io.flotilla.client.BrokerAvailability;
+import io.flotilla.client.BrokerDescription;
+import io.flotilla.client.BrokerStatistics;
+import io.flotilla.client.BrokerStatus;
+import io.flotilla.client.ClusterDescription;
+import io.flotilla.client.GroupState;
+import io.flotilla.client.GroupSummary;
+import io.flotilla.client.PartitionDescription;
+import io.flotilla.client.RecentGroupLag;
+import io.flotilla.client.ReplicaDescription;
+import io.flotilla.client.ReplicaRole;
+import io.flotilla.client.ReplicaStatistics;
+import io.flotilla.client.TopicDescription;
+import io.flotilla.client.TopicPartition;
+import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.protocol.error.Refused;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The distinctions that real clusters cannot be brought to show reliably. {@code integration-tests/run console} has each cause. */
+class DiagnosisTest {
+    private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
+    private static final List<Integer> IDS = List.of(1, 2, 3);
+    private static final Instant NOW = Instant.parse("2026-12-22T10:00:00Z");
+
+    private final SortedMap<Integer, Observation<BrokerStatus>> brokers = new TreeMap<>();
+    private List<RecentGroupLag> groups = List.of();
+
+    @BeforeEach
+    void beHealthy() {
+        IDS.forEach(id -> report(id, id == 1 ? ReplicaRole.LEADER : ReplicaRole.FOLLOWER, OptionalInt.of(1)));
+    }
+
+    private void report(int id, ReplicaRole role, OptionalInt leader) {
+        var replica = new ReplicaDescription(
+                ORDERS,
+                role,
+                1,
+                0,
+                10,
+                5,
+                Optional.of(new ReplicaStatistics(
+                        0, Optional.empty(), OptionalLong.of(5), OptionalLong.of(5), leader, List.of())));
+        var statistics = new BrokerStatistics(
+                0, 0, 0, List.of(), 100, 200, 10, List.of(), OptionalInt.of(2), Optional.empty(), false);
+        brokers.put(
+                id, Observation.of(new BrokerStatus(id, "c", "0.3.0", List.of(replica), Optional.of(statistics)), NOW));
+    }
+
+    private void fail(int id, ErrorCode code) {
+        brokers.put(id, Observation.<BrokerStatus>none().failed(new Refused(code, "its reason")));
+    }
+
+    private void stall(int members, Duration time, long appended) {
+        var stall = new RecentGroupLag.Stall(ORDERS, OptionalLong.of(5), 0, 5, time, appended, false);
+        groups = List.of(new RecentGroupLag(
+                new GroupSummary("it's $(here)", members == 0 ? GroupState.EMPTY : GroupState.STABLE, members, 1),
+                List.of(new RecentGroupLag.TopicLag(
+                        "orders", OptionalLong.of(5), Optional.empty(), 0, Optional.of(stall))),
+                Optional.empty()));
+    }
+
+    private List<Finding> findings() {
+        var cluster = new ClusterDescription(
+                "c",
+                OptionalInt.of(2),
+                IDS,
+                1,
+                5,
+                IDS.stream()
+                        .map(id -> new BrokerDescription(
+                                id,
+                                new BrokerAddress("broker-" + id, 9094),
+                                "",
+                                "d",
+                                NOW,
+                                0,
+                                1,
+                                BrokerAvailability.IN_SERVICE))
+                        .toList());
+        var topic = new TopicDescription(
+                "orders",
+                "id",
+                3,
+                Map.of(),
+                List.of(new PartitionDescription(
+                        ORDERS, IDS, OptionalInt.of(1), 1, OptionalLong.empty(), OptionalLong.empty())));
+        var sample = new ClusterSample(
+                NOW,
+                Observation.of(cluster, NOW),
+                Observation.of(List.of(topic), NOW),
+                brokers,
+                Observation.of(groups, NOW),
+                Map.of(),
+                Observation.none());
+        return Diagnosis.of(sample, PartitionState.of(sample), Duration.ofMinutes(1));
+    }
+
+    @Test
+    void shouldNotConfirmAnElection() {
+        List<Finding> before = findings();
+        IDS.forEach(id -> report(id, ReplicaRole.CANDIDATE, OptionalInt.empty()));
+
+        assertThat(Diagnosis.confirmed(before, findings())).isEmpty();
+        assertThat(Diagnosis.confirmed(findings(), findings()))
+                .map(Finding::cause)
+                .containsExactly(Cause.PARTITION_WITHOUT_LEADER);
+    }
+
+    @Test
+    void shouldBelieveTheFollowersOfALeaderThatOnlyItCannotReach() {
+        fail(1, ErrorCode.TIMEOUT);
+
+        assertThat(findings()).map(Finding::cause).containsExactly(Cause.BROKER_DOWN);
+    }
+
+    @Test
+    void shouldNotTakeARefusalForAFailureOrForHealth() {
+        IDS.forEach(id -> fail(id, ErrorCode.NOT_AUTHORIZED));
+
+        assertThat(findings()).map(Finding::cause).containsExactly(Cause.NOT_CHECKED);
+    }
+
+    @Test
+    void shouldSayThatAnOlderBrokerIsNotChecked() {
+        brokers.put(
+                3,
+                Observation.of(
+                        new BrokerStatus(
+                                3,
+                                "c",
+                                "0.2.0",
+                                List.of(new ReplicaDescription(ORDERS, ReplicaRole.FOLLOWER, 1, 0, 10, 5))),
+                        NOW));
+
+        assertThat(findings())
+                .flatMap(Finding::evidence)
+                .singleElement()
+                .asString()
+                .contains("Broker 3 is older than 0.3.0");
+    }
+
+    @Test
+    void shouldFindAReplicaThatIsNotOpen() {
+        brokers.computeIfPresent(
+                3,
+                (id, known) -> Observation.of(
+                        new BrokerStatus(
+                                3,
+                                "c",
+                                "0.3.0",
+                                List.of(),
+                                known.last().orElseThrow().statistics()),
+                        NOW));
+
+        assertThat(findings()).map(Finding::cause).containsExactly(Cause.REPLICA_MISSING);
+    }
+
+    @Test
+    void shouldLeaveAloneAGroupThatPausesBrieflyOrFallsNoFurtherBehind() {
+        stall(1, Duration.ofSeconds(50), 100);
+        assertThat(findings()).isEmpty();
+
+        stall(0, Duration.ofDays(1), 0);
+        assertThat(findings()).isEmpty();
+    }
+
+    @Test
+    void shouldQuoteNamesInCommands() {
+        stall(0, Duration.ofDays(1), 1);
+
+        assertThat(findings())
+                .map(Finding::command)
+                .containsExactly("flotilla group delete 'it'\\''s $(here)' --dry-run");
+    }
+}
