@@ -98,6 +98,14 @@ groups:
         annotations:
           summary: "More than 1% of the batches that come to {{ $labels.instance }} are refused."
 
+      - alert: FlotillaConsumerLag
+        expr: max by (group, topic) (flotilla_group_lag_seconds) > 600
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Group {{ $labels.group }} is more than ten minutes behind in topic {{ $labels.topic }}."
+
       - alert: FlotillaTransactionOpenTooLong
         expr: flotilla_open_transaction_age_seconds > 300
         labels:

@@ -58,3 +58,20 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: broker-1}
             exp_annotations: {summary: A transaction holds back the consumers of a partition that broker-1 leads.}
+
+  - name: lag alerts if it lasts, also across a change of the coordinator
+    interval: 1m
+    input_series:
+      - series: flotilla_group_lag_seconds{instance="broker-1", group="billing", topic="orders"}
+        values: 700x5 stale
+      - series: flotilla_group_lag_seconds{instance="broker-2", group="billing", topic="orders"}
+        values: _x6 1000x9
+      - series: flotilla_group_lag_seconds{instance="broker-2", group="nightly", topic="orders"}
+        values: 80000x5 0x9
+    alert_rule_test:
+      - {alertname: FlotillaConsumerLag, eval_time: 9m, exp_alerts: []}
+      - alertname: FlotillaConsumerLag
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: {severity: warning, group: billing, topic: orders}
+            exp_annotations: {summary: Group billing is more than ten minutes behind in topic orders.}

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import io.flotilla.broker.embedded.EmbeddedCluster;
 import io.flotilla.broker.embedded.EmbeddedSettings;
+import io.flotilla.client.Consumer;
 import io.flotilla.client.FlotillaClient;
 import io.flotilla.client.NewTopic;
 import io.flotilla.client.Producer;
@@ -29,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Every query in the manual and every alert rule finds series on a healthy cluster. A query whose labels do not match returns
+ * Every query in the manual, the dashboard and the alert rules finds series on a healthy cluster. A query whose labels do not match returns
  * nothing, and so does one for a counter that appears only with its first error; {@code rate} would miss that error too.
  */
 @Tag("long")
@@ -45,6 +49,9 @@ final class DocumentedQueriesTest {
         assumeTrue(Prometheus.isInstalled() || System.getenv("CI") != null, "prometheus is not on the PATH");
         Set<String> queries = documentedQueries();
         assertThat(queries).hasSizeGreaterThan(25);
+        List<String> panels = dashboardQueries();
+        assertThat(panels).hasSizeGreaterThan(25);
+        queries.addAll(panels);
         Map<Integer, Map<String, String>> security = BrokerCertificates.issue(directory.resolve("tls"), 3);
 
         try (EmbeddedCluster cluster = EmbeddedCluster.start(
@@ -60,9 +67,10 @@ final class DocumentedQueriesTest {
             // With "bool", a comparison yields its series whether or not the alert fires.
             alerts.forEach(alert -> queries.add(COMPARISON.matcher(alert).replaceAll(" $1 bool ")));
 
-            await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> assertThat(
-                            withoutSeries(prometheus, queries))
-                    .isEmpty());
+            await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
+                load(client);
+                assertThat(withoutSeries(prometheus, queries)).isEmpty();
+            });
         }
     }
 
@@ -82,6 +90,27 @@ final class DocumentedQueriesTest {
         return queries;
     }
 
+    /** The queries of the panels with Grafana's variables filled in, and the metrics from which those variables get their values. */
+    private static List<String> dashboardQueries() throws IOException {
+        JsonObject dashboard = JsonParser.parseString(
+                        Files.readString(DEPLOY.resolve("monitoring/grafana-dashboard.json")))
+                .getAsJsonObject();
+        Stream<String> targets = dashboard.getAsJsonArray("panels").asList().stream()
+                .map(JsonElement::getAsJsonObject)
+                .filter(panel -> panel.has("targets"))
+                .flatMap(panel -> panel.getAsJsonArray("targets").asList().stream())
+                .map(target -> target.getAsJsonObject().get("expr").getAsString());
+        Stream<String> variables = dashboard.getAsJsonObject("templating").getAsJsonArray("list").asList().stream()
+                .map(variable -> variable.getAsJsonObject().get("query").getAsString())
+                .filter(query -> query.startsWith("label_values("))
+                .map(query -> query.replaceFirst("label_values\\((.*), (\\w+)\\)", "count by ($2) ($1)"));
+        return Stream.concat(targets, variables)
+                .map(query -> query.replace("$job", "flotilla")
+                        .replace("$instance", ".+")
+                        .replace("$__rate_interval", "1m"))
+                .toList();
+    }
+
     private static List<HostPort> metricsAddresses(EmbeddedCluster cluster) {
         return cluster.brokers().stream()
                 .flatMap(broker -> broker.http().stream())
@@ -97,6 +126,19 @@ final class DocumentedQueriesTest {
             }
         }
         client.admin().groups().reset("billing", Map.of(partition, 1L));
+    }
+
+    /** Writes and reads between scrapes, so that rates and quantiles have values. */
+    private static void load(FlotillaClient client) {
+        try (Producer producer = client.producer();
+                Consumer consumer = client.consumer()) {
+            for (int i = 0; i < 300; i++) {
+                var unused =
+                        producer.send(ProducerRecord.of(new TopicPartition("orders", i % 3), null, new byte[1_000]));
+            }
+            consumer.assign(List.of(new TopicPartition("orders", 0)));
+            assertThat(consumer.poll(PATIENCE)).isNotEmpty();
+        }
     }
 
     private static List<String> withoutSeries(Prometheus prometheus, Set<String> queries) throws Exception {

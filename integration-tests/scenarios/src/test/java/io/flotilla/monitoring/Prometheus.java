@@ -71,11 +71,15 @@ final class Prometheus implements AutoCloseable {
                 .toList();
     }
 
-    /** Returns how many series a query yields. */
+    /** Returns how many series with a numeric value a query yields. */
     int count(String query) throws IOException, InterruptedException {
-        return get("query?query=" + URLEncoder.encode(query, UTF_8))
-                .getAsJsonArray("result")
-                .size();
+        return (int) get("query?query=" + URLEncoder.encode(query, UTF_8)).getAsJsonArray("result").asList().stream()
+                .filter(series -> !series.getAsJsonObject()
+                        .getAsJsonArray("value")
+                        .get(1)
+                        .getAsString()
+                        .equals("NaN"))
+                .count();
     }
 
     private JsonObject get(String call) throws IOException, InterruptedException {
