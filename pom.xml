@@ -26,6 +26,7 @@
     <module>metadata-sm</module>
     <module>partition-manager</module>
     <module>cli</module>
+    <module>cli/console</module>
     <module>integration-tests</module>
     <module>deploy</module>
   </modules>
@@ -74,7 +75,7 @@
 
     <!-- Set on the command line to run a subset, or by a module that has no tests. -->
     <surefire.forkCount>1</surefire.forkCount>
-    <tests.excluded>long,faults</tests.excluded>
+    <tests.excluded>long,faults,console</tests.excluded>
     <!-- JVMs of tests live for a minute or two: the second compiler would only take the processors from them. -->
     <surefire.argLine>-XX:TieredStopAtLevel=1</surefire.argLine>
   </properties>
@@ -168,6 +169,11 @@
       </dependency>
       <dependency>
         <groupId>io.flotilla</groupId>
+        <artifactId>flotilla-console</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.flotilla</groupId>
         <artifactId>flotilla-cluster-tests</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -216,6 +222,11 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson.core</groupId>
+        <artifactId>jackson-core</artifactId>
+        <version>${jackson.version}</version>
       </dependency>
       <dependency>
         <groupId>com.fasterxml.jackson.core</groupId>
@@ -415,7 +426,7 @@
           <!-- On two cores the JDK would start a thread for each async stage; brokers run with the same setting. -->
           <argLine>-Djava.util.concurrent.ForkJoinPool.common.parallelism=4 -XX:+EnableDynamicAgentLoading ${surefire.argLine}</argLine>
           <trimStackTrace>false</trimStackTrace>
-          <!-- integration-tests/run long-tests runs the tests tagged "long", and fault-tests those tagged "faults". -->
+          <!-- integration-tests/run long-tests runs the tests tagged "long", fault-tests those tagged "faults", and console those tagged "console". -->
           <excludedGroups>${tests.excluded}</excludedGroups>
         </configuration>
       </plugin>

@@ -20,6 +20,10 @@
     </dependency>
     <dependency>
       <groupId>io.flotilla</groupId>
+      <artifactId>flotilla-console</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.flotilla</groupId>
       <artifactId>flotilla-broker</artifactId>
     </dependency>
     <dependency>
@@ -117,7 +121,7 @@
             <artifactId>maven-antrun-plugin</artifactId>
             <executions>
               <execution>
-                <id>linux-only</id>
+                <id>archived</id>
                 <phase>package</phase>
                 <goals>
                   <goal>run</goal>
@@ -133,7 +137,7 @@
                         <dirset dir="${project.basedir}" includes="archive/** docs/** monitoring/**"/>
                       </srcresources>
                     </uptodate>
-                    <ant antfile="src/build/layout.xml" target="linux-only" unless:set="assembly.skipAssembly"/>
+                    <ant antfile="src/build/layout.xml" target="archived" unless:set="assembly.skipAssembly"/>
                   </target>
                 </configuration>
               </execution>

@@ -25,6 +25,7 @@
       <directory>${project.build.directory}/lib</directory>
       <outputDirectory>lib</outputDirectory>
       <excludes>
+        <exclude>flotilla-kafka-protocol-*</exclude>
         <exclude>ratis-thirdparty-misc-*</exclude>
         <exclude>rocksdbjni-*</exclude>
         <exclude>snappy-java-*</exclude>
@@ -34,14 +35,17 @@
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
-      <directory>${project.build.directory}/linux-only</directory>
-      <outputDirectory>lib</outputDirectory>
+      <directory>${project.build.directory}/archived</directory>
+      <outputDirectory></outputDirectory>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
       <directory>${project.build.directory}/tools</directory>
       <outputDirectory>tools</outputDirectory>
+      <excludes>
+        <exclude>kafka-clients-*</exclude>
+      </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>

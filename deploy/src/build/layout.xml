@@ -3,9 +3,9 @@
   Sorts the jars of ${dependencies} and of this module into these directories of target:
 
     lib/         what a broker and the command line need
-    tools/       chaos, bench and dev, and every class that can inject a fault
+    tools/       chaos, bench, console and dev, and every class that can inject a fault
     share/       help, man page, completion
-    linux-only/  the jars with native code, without that of other systems, for the archive
+    archived/    the largest jars as the archive has them: not compressed, and without native code for other systems
 -->
 <project name="layout">
   <property name="out" value="${project.build.directory}"/>
@@ -75,7 +75,7 @@
 
   <target name="layout" depends="check" unless="current">
     <delete includeemptydirs="true" quiet="true">
-      <fileset dir="${out}" includes="*.stamp flotilla-*.tar.gz lib/** tools/** share/** whole/** linux-only/**"/>
+      <fileset dir="${out}" includes="*.stamp flotilla-*.tar.gz lib/** tools/** share/** whole/** archived/**"/>
     </delete>
     <copy todir="${out}/lib" flatten="true">
       <resources refid="jars"/>
@@ -83,6 +83,7 @@
     <move todir="${out}/tools">
       <fileset dir="${out}/lib"
                includes="flotilla-benchmarks-* flotilla-chaos-* flotilla-cluster-tests-* byteman-* kafka-clients-* uplot-*"/>
+      <fileset dir="${out}/lib" includes="flotilla-console-* avro-* jackson-* preact-* protobuf-java-util-*"/>
     </move>
     <copy file="${out}/flotilla-distribution-${version}.jar" todir="${out}/whole"/>
     <move todir="${out}/whole">
@@ -113,29 +114,32 @@
     <echo file="${out}/layout.stamp" message="${dependencies}"/>
   </target>
 
-  <!-- These jars are not compressed: the archive is, and a start need not inflate their libraries. -->
-  <macrodef name="without-foreign">
+  <!-- These jars are not compressed: the archive compresses them better, and a start need not inflate them. -->
+  <macrodef name="uncompressed">
     <attribute name="jar"/>
-    <attribute name="foreign"/>
+    <attribute name="in" default="lib"/>
+    <attribute name="foreign" default=""/>
     <sequential>
       <local name="name"/>
       <pathconvert property="name">
-        <fileset dir="${out}/lib" includes="@{jar}-*.jar"/>
+        <fileset dir="${out}/@{in}" includes="@{jar}-*.jar"/>
         <flattenmapper/>
       </pathconvert>
-      <mkdir dir="${out}/linux-only"/>
-      <repack destfile="${out}/linux-only/${name}" compress="false">
-        <zipfileset src="${out}/lib/${name}" filemode="644" excludes="@{foreign}"/>
+      <mkdir dir="${out}/archived/@{in}"/>
+      <repack destfile="${out}/archived/@{in}/${name}" compress="false">
+        <zipfileset src="${out}/@{in}/${name}" filemode="644" excludes="@{foreign}"/>
       </repack>
     </sequential>
   </macrodef>
 
-  <target name="linux-only">
-    <without-foreign jar="rocksdbjni" foreign="*.dll *.jnilib *-musl.so *linux32* *ppc64* *riscv* *s390*"/>
-    <without-foreign jar="ratis-thirdparty-misc" foreign="**/*.dll **/*.jnilib"/>
-    <without-foreign jar="snappy-java"
-                     foreign="**/AIX/** **/FreeBSD/** **/Mac/** **/SunOS/** **/Windows/** **/android*/** **/arm*/** **/loong*/** **/ppc*/** **/riscv*/** **/s390*/** **/x86/**"/>
-    <without-foreign jar="zstd-jni"
-                     foreign="aix/** darwin/** freebsd/** win/** linux/arm/** linux/i386/** linux/loong*/** linux/mips*/** linux/ppc*/** linux/riscv*/** linux/s390*/**"/>
+  <target name="archived">
+    <uncompressed jar="kafka-clients" in="tools"/>
+    <uncompressed jar="flotilla-kafka-protocol"/>
+    <uncompressed jar="rocksdbjni" foreign="*.dll *.jnilib *-musl.so *linux32* *ppc64* *riscv* *s390*"/>
+    <uncompressed jar="ratis-thirdparty-misc" foreign="**/*.dll **/*.jnilib"/>
+    <uncompressed jar="snappy-java"
+                  foreign="**/AIX/** **/FreeBSD/** **/Mac/** **/SunOS/** **/Windows/** **/android*/** **/arm*/** **/loong*/** **/ppc*/** **/riscv*/** **/s390*/** **/x86/**"/>
+    <uncompressed jar="zstd-jni"
+                  foreign="aix/** darwin/** freebsd/** win/** linux/arm/** linux/i386/** linux/loong*/** linux/mips*/** linux/ppc*/** linux/riscv*/** linux/s390*/**"/>
   </target>
 </project>

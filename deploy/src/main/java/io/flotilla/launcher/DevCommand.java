@@ -10,10 +10,16 @@ import io.flotilla.broker.config.PathValue;
 import io.flotilla.broker.embedded.EmbeddedCluster;
 import io.flotilla.broker.embedded.EmbeddedSettings;
 import io.flotilla.cli.Terminal;
+import io.flotilla.cli.connection.ClusterClient;
+import io.flotilla.cli.doctor.StuckAfterOption;
 import io.flotilla.cli.failure.CommandFailed;
 import io.flotilla.cli.failure.ExitCode;
 import io.flotilla.cli.failure.Failure;
 import io.flotilla.cli.failure.Task;
+import io.flotilla.client.ClientSettings;
+import io.flotilla.console.Console;
+import io.flotilla.console.ConsoleSettings;
+import io.flotilla.console.api.BrokerFaults;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -53,6 +59,7 @@ final class DevCommand implements Callable<Integer>, Task {
     private static final int BROKERS_MAX = 9;
     private static final int PORT_MAX = 65_000;
     private static final int DEFAULT_BROKERS = 1;
+    private static final int CONSOLE_PORT_OFFSET = 4;
 
     /** Users who experiment with Kafka's tools expect a topic to be created on first use. */
     private static final Map<String, String> SETTINGS = Map.of("auto.create.topics.enable", "true");
@@ -86,7 +93,8 @@ final class DevCommand implements Callable<Integer>, Task {
             paramLabel = "PORT",
             defaultValue = "9094",
             description = "The gRPC port of the first broker (default: ${DEFAULT-VALUE}); each further broker adds 10."
-                    + " A broker also uses its port + 1 for Raft, + 2 for HTTP, and - 2 for Kafka clients.")
+                    + " A broker also uses its port + 1 for Raft, + 2 for HTTP, and - 2 for Kafka clients."
+                    + " The web console has this port + 4, or a free one.")
     private int port;
 
     @Option(
@@ -124,6 +132,7 @@ final class DevCommand implements Callable<Integer>, Task {
             terminal.out().println("kafka: " + cluster.bootstrapServers());
         }
         terminal.out().println("metrics: " + metrics(cluster));
+        terminal.out().println("console: " + startConsole(cluster).url());
         terminal.out()
                 .println("ready after " + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos)
                         + " ms; Ctrl-C stops it, the next start finds everything");
@@ -179,6 +188,21 @@ final class DevCommand implements Callable<Integer>, Task {
         } catch (IllegalArgumentException unclear) {
             return DataPath.earlier(text, DevDirectory::hasData)
                     .orElseThrow(() -> usageError("--data " + text + ": " + unclear.getMessage()));
+        }
+    }
+
+    /** The console runs until the process ends. */
+    private Console startConsole(EmbeddedCluster cluster) throws IOException {
+        ClientSettings brokers = ClientSettings.of(cluster.bootstrap());
+        Optional<BrokerFaults> faults = Optional.of(new DevFaults(cluster));
+        try {
+            return Console.start(
+                    ConsoleSettings.local(port + CONSOLE_PORT_OFFSET, StuckAfterOption.DEFAULT, faults),
+                    brokers,
+                    ClusterClient::withoutProbe);
+        } catch (IOException taken) {
+            return Console.start(
+                    ConsoleSettings.local(0, StuckAfterOption.DEFAULT, faults), brokers, ClusterClient::withoutProbe);
         }
     }
 

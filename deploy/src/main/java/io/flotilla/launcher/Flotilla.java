@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
             "  flotilla consume orders --until end",
             "",
             "Exit codes: 0 success, 1 failure, 2 usage error, 3 not found, 4 cannot connect, 5 not authorized,",
-            "6 conflict, 7 timeout, 130 interrupted by Ctrl-C."
+            "6 conflict, 7 timeout, 8 and 9 doctor has found problems, 130 interrupted by Ctrl-C."
         })
 public final class Flotilla implements Runnable {
 
@@ -43,7 +43,8 @@ public final class Flotilla implements Runnable {
 
     public static void main(String[] arguments) {
         List<String> words = List.of(arguments);
-        System.setProperty(LogSetup.DEFAULT_LEVEL_PROPERTY, words.contains("start") ? "info" : "warn");
+        System.setProperty(
+                LogSetup.DEFAULT_LEVEL_PROPERTY, words.contains("start") ? "info" : "warn,flotilla.audit=info");
         if (words.contains("start") || words.contains("dev")) {
             // Not for short commands: it would double the time they take to start.
             BrokerMain.bridgeLogging();

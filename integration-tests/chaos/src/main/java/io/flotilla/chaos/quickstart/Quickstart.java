@@ -41,7 +41,9 @@ public final class Quickstart implements Callable<Integer> {
                     + " sent, keyed by file name.")
     private Optional<Path> input = Optional.empty();
 
-    @Option(names = "--keep", description = "Leave the brokers running, and print how to stop them.")
+    @Option(
+            names = "--keep",
+            description = "Leave the brokers and the web console running, and print how to stop them.")
     private boolean keep;
 
     @Option(names = "--project", hidden = true, description = "Root of the checkout whose sources are sent.")
@@ -81,14 +83,17 @@ public final class Quickstart implements Callable<Integer> {
         printProgress("starting " + BROKERS + " brokers; data and logs are in " + directory);
         boolean passed = false;
         try (LineHistory history = LineHistory.open(directory.resolve("history"), lineCount);
-                ProcessCluster cluster = ProcessCluster.start(settings(directory))) {
+                ProcessCluster cluster = ProcessCluster.start(settings(directory));
+                ConsoleProcess console =
+                        ConsoleProcess.start(project, cluster.bootstrap(), directory.resolve("console.log"))) {
             printProgress("brokers are ready at " + cluster.bootstrap());
+            printProgress("console: " + console.url());
             Outcome outcome = new Demonstration(cluster, history, this::printProgress).run(lines, lineCount);
             out.println();
             Report.lines(outcome).forEach(out::println);
             passed = outcome.passed();
             if (keep) {
-                leaveRunning(cluster, directory);
+                leaveRunning(cluster, console, directory);
             }
         } finally {
             if (!passed && !keep) {
@@ -106,16 +111,18 @@ public final class Quickstart implements Callable<Integer> {
         return ClusterSettings.of(BROKERS, directory).withKafka().with("auto.create.topics.enable", "true");
     }
 
-    private void leaveRunning(ProcessCluster cluster, Path directory) {
-        String pids = cluster.runningIds().stream()
-                .map(id -> Long.toString(cluster.pid(id)))
-                .collect(Collectors.joining(" "));
+    private void leaveRunning(ProcessCluster cluster, ConsoleProcess console, Path directory) {
+        String pids =
+                cluster.runningIds().stream()
+                                .map(id -> Long.toString(cluster.pid(id)))
+                                .collect(Collectors.joining(" ")) + " " + console.leaveRunning();
         cluster.leaveRunning();
         List.of(
                         "",
                         "The brokers go on running.",
                         "  bootstrap  " + cluster.bootstrap(),
                         "  kafka      " + cluster.bootstrapServers(),
+                        "  console    " + console.url(),
                         "  topic      " + Demonstration.TOPIC,
                         "  pids       " + pids,
                         "  data       " + directory,

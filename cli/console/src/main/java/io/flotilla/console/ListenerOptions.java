@@ -1,0 +1,112 @@
+package io.flotilla.console;
+
+import io.flotilla.client.ClientSecurity;
+import io.flotilla.console.http.Listener;
+import io.flotilla.console.http.ServerTls;
+import io.flotilla.console.login.LoginMethod;
+import io.flotilla.protocol.address.HostPort;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that say where the console is reached, and from which its login method follows. */
+final class ListenerOptions {
+    private static final int DEFAULT_PORT = 9098;
+
+    @Option(
+            names = "--listen",
+            paramLabel = "HOST[:PORT]",
+            defaultValue = "127.0.0.1:" + DEFAULT_PORT,
+            description = "The address to listen on (default: ${DEFAULT-VALUE}).")
+    private String listen;
+
+    @Option(
+            names = "--url",
+            paramLabel = "URL",
+            description =
+                    "The URL that browsers use, if it differs from --listen, for example behind a proxy. Requests for"
+                            + " other host names are refused.")
+    private @Nullable URI url;
+
+    @Option(
+            names = "--https-certificate",
+            paramLabel = "FILE",
+            description = "Serve HTTPS with this certificate chain, in PEM format.")
+    private @Nullable Path certificate;
+
+    @Option(names = "--https-key", paramLabel = "FILE", description = "The private key of --https-certificate.")
+    private @Nullable Path key;
+
+    @Option(
+            names = "--security",
+            paramLabel = "MODE",
+            description =
+                    "With off, serve a cluster that has no security beyond loopback, to anyone and without a login.")
+    private @Nullable SecurityMode security;
+
+    /** The values of {@code --security}. */
+    enum SecurityMode {
+        OFF
+    }
+
+    /** @throws IllegalArgumentException naming the invalid option */
+    Listener listener() {
+        InetSocketAddress address = address();
+        if ((certificate == null) != (key == null)) {
+            throw new IllegalArgumentException("--https-certificate and --https-key go together");
+        }
+        if (url != null
+                && (url.getHost() == null
+                        || !List.of("http", "https").contains(String.valueOf(url.getScheme()))
+                        || url.getRawFragment() != null)) {
+            throw new IllegalArgumentException("--url " + url + " is not a URL such as https://console.example.com");
+        }
+        if (url == null && address.getAddress().isAnyLocalAddress()) {
+            throw new IllegalArgumentException(
+                    "--listen " + listen + " does not tell which name browsers use; add --url");
+        }
+        return new Listener(
+                address,
+                Optional.ofNullable(url),
+                certificate == null || key == null ? Optional.empty() : Optional.of(ServerTls.load(certificate, key)));
+    }
+
+    private InetSocketAddress address() {
+        HostPort given = HostPort.parse(listen, DEFAULT_PORT);
+        InetSocketAddress address = new InetSocketAddress(given.host(), given.port());
+        if (address.isUnresolved()) {
+            throw new IllegalArgumentException(
+                    "--listen " + listen + ": there is no such host; give an address of this machine");
+        }
+        return address;
+    }
+
+    /** @throws IllegalArgumentException if strangers could act as a user, or read passwords on the network */
+    LoginMethod loginMethod(ClientSecurity cluster) {
+        boolean hasLogin = cluster.login().isPresent() || cluster.certificate().isPresent();
+        if (security == SecurityMode.OFF) {
+            if (hasLogin) {
+                throw new IllegalArgumentException(
+                        "--security off would let anyone act with this command's login; remove one of them");
+            }
+            return LoginMethod.NONE;
+        }
+        if (address().getAddress().isLoopbackAddress() && (url == null || Listener.isLoopbackName(url.getHost()))) {
+            return hasLogin ? LoginMethod.KEY : LoginMethod.NONE;
+        }
+        if (!cluster.encrypted()) {
+            throw new IllegalArgumentException(
+                    "beyond loopback, users log in to the cluster, which needs TLS; give the --profile of a secured"
+                            + " cluster, or --security off to let anyone who reaches the console read and change everything");
+        }
+        if (url == null ? certificate == null : !url.getScheme().equals("https")) {
+            throw new IllegalArgumentException(
+                    "browsers would send passwords in plain text; give --https-certificate and --https-key, or the --url https://… of a proxy");
+        }
+        return LoginMethod.PASSWORD;
+    }
+}

@@ -1,0 +1,221 @@
+package io.flotilla.console.http;
+
+import com.google.common.net.InetAddresses;
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import com.google.gson.JsonObject;
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import io.flotilla.cli.output.Escaping;
+import io.flotilla.protocol.error.LogException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.URI;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Serves the pages and the API.
+ *
+ * <p>Threading: handlers run on the server's own threads, several at a time.
+ */
+public final class ConsoleServer implements AutoCloseable {
+    static final int BODY_BYTES_MAX = 4 << 20;
+
+    private static final Logger LOG = LoggerFactory.getLogger(ConsoleServer.class);
+    private static final int THREADS = 16;
+    private static final int WRITE_BYTES_MAX = 16 << 10;
+
+    /** Requests that may wait for a thread. The connections of further ones are closed. */
+    private static final int WAITING_MAX = 256;
+
+    private static final Map<String, String> HEADERS = Map.of(
+            "Content-Security-Policy",
+                    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self';"
+                            + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'",
+            "X-Content-Type-Options", "nosniff",
+            "Cache-Control", "no-store",
+            "Cross-Origin-Resource-Policy", "same-origin");
+
+    static {
+        // The JDK's server reads these once for the whole process. The times are in seconds.
+        Map.of(
+                        "sun.net.httpserver.maxReqTime",
+                        "10",
+                        "sun.net.httpserver.maxRspTime",
+                        "60",
+                        "jdk.httpserver.maxConnections",
+                        "256",
+                        "sun.net.httpserver.nodelay",
+                        "true")
+                .forEach(System.getProperties()::putIfAbsent);
+    }
+
+    private final Listener listener;
+    private final HttpServer server;
+    private final Map<String, Route> routes;
+    private final RequestFilter filter;
+    private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
+            THREADS,
+            THREADS,
+            1,
+            TimeUnit.MINUTES,
+            new ArrayBlockingQueue<>(WAITING_MAX),
+            new ThreadFactoryBuilder()
+                    .setNameFormat("console-%d")
+                    .setDaemon(true)
+                    .build());
+
+    private ConsoleServer(Listener listener, HttpServer server, Map<String, Route> routes) {
+        this.listener = listener;
+        this.server = server;
+        this.routes = Map.copyOf(routes);
+        this.filter = new RequestFilter(listener.urlAt(server.getAddress().getPort()));
+    }
+
+    /**
+     * Opens the port. The caller owns the server.
+     *
+     * @param routes by path
+     */
+    public static ConsoleServer start(Listener listener, Map<String, Route> routes) throws IOException {
+        HttpServer server = create(listener);
+        try {
+            server.bind(listener.address(), WAITING_MAX);
+        } catch (IOException notBound) {
+            server.stop(0);
+            throw new IOException(
+                    "cannot listen on " + listener.address().getHostString() + ":"
+                            + listener.address().getPort() + ": " + notBound.getMessage()
+                            + "; stop the process that uses the port, or choose another one with --listen",
+                    notBound);
+        }
+        ConsoleServer console = new ConsoleServer(listener, server, routes);
+        console.threads.allowCoreThreadTimeOut(true);
+        server.createContext("/", console::handle);
+        server.setExecutor(console.threads);
+        server.start();
+        return console;
+    }
+
+    private static HttpServer create(Listener listener) throws IOException {
+        if (listener.tls().isEmpty()) {
+            return HttpServer.create();
+        }
+        HttpsServer server = HttpsServer.create();
+        server.setHttpsConfigurator(new HttpsConfigurator(listener.tls().get()));
+        return server;
+    }
+
+    public URI url() {
+        return listener.urlAt(port());
+    }
+
+    public int port() {
+        return server.getAddress().getPort();
+    }
+
+    private void handle(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            Response response = respond(exchange);
+            Headers headers = exchange.getResponseHeaders();
+            HEADERS.forEach(headers::set);
+            headers.set("Content-Type", response.contentType());
+            if (response.contentType().equals(Response.BYTES)) {
+                headers.set("Content-Disposition", "attachment");
+            }
+            boolean hasBody =
+                    response.body().length > 0 && !exchange.getRequestMethod().equals("HEAD");
+            exchange.sendResponseHeaders(response.status(), hasBody ? response.body().length : -1);
+            if (hasBody) {
+                // In small writes, because the server keeps a buffer of twice the largest one for each connection.
+                byte[] body = response.body();
+                for (int from = 0; from < body.length; from += WRITE_BYTES_MAX) {
+                    exchange.getResponseBody().write(body, from, Math.min(WRITE_BYTES_MAX, body.length - from));
+                }
+            }
+        }
+    }
+
+    private Response respond(HttpExchange exchange) throws IOException {
+        String path = String.valueOf(exchange.getRequestURI().getPath());
+        String method = exchange.getRequestMethod();
+        try {
+            filter.check(exchange.getRequestHeaders());
+            Route route = routes.get(path);
+            if (!method.equals(route == null ? "GET" : route.method())) {
+                throw new HttpError(route == null && path.startsWith("/api/") ? 404 : 405, "there is no such route");
+            }
+            if (route == null) {
+                return Assets.find(path);
+            }
+            RequestFilter.checkCall(method, exchange.getRequestHeaders());
+            return Response.of(route.handler().apply(requestOf(exchange)));
+        } catch (HttpError refused) {
+            return Response.of(refused);
+        } catch (LogException refused) {
+            return Response.of(HttpError.of(refused));
+        } catch (RuntimeException bug) { // the page must learn that something is wrong
+            LOG.error("a request has failed path={}", Escaping.printable(path), bug);
+            return Response.of(new HttpError(500, "internal error; the console's log has the cause"));
+        }
+    }
+
+    private Request requestOf(HttpExchange exchange) throws IOException {
+        String authorization =
+                Objects.requireNonNullElse(exchange.getRequestHeaders().getFirst("Authorization"), "");
+        return new Request(
+                exchange.getRequestMethod().equals("GET") ? query(exchange.getRequestURI()) : body(exchange),
+                addressOf(exchange),
+                authorization.replaceFirst("^Bearer ", ""));
+    }
+
+    private static JsonObject query(URI uri) {
+        JsonObject parameters = new JsonObject();
+        for (String pair : Objects.requireNonNullElse(uri.getRawQuery(), "").split("&")) {
+            String[] parts = pair.split("=", 2);
+            if (parts.length == 2) {
+                parameters.addProperty(parts[0], URLDecoder.decode(parts[1], StandardCharsets.UTF_8));
+            }
+        }
+        return parameters;
+    }
+
+    private static JsonObject body(HttpExchange exchange) throws IOException {
+        byte[] body = exchange.getRequestBody().readNBytes(BODY_BYTES_MAX + 1);
+        if (body.length > BODY_BYTES_MAX) {
+            exchange.getRequestBody()
+                    .transferTo(OutputStream.nullOutputStream()); // a browser reads no response before it has sent all
+            throw new HttpError(
+                    413,
+                    "the request is larger than " + (BODY_BYTES_MAX >> 20)
+                            + " MiB; use `flotilla produce` for larger records");
+        }
+        return JsonCodec.decode(body);
+    }
+
+    /** A proxy appends the address that it sees. Earlier ones are the browser's own claims. */
+    private String addressOf(HttpExchange exchange) {
+        String forwarded = String.join(",", exchange.getRequestHeaders().getOrDefault("X-Forwarded-For", List.of()));
+        String last = forwarded.substring(forwarded.lastIndexOf(',') + 1).strip();
+        return listener.isBehindProxy() && InetAddresses.isInetAddress(last)
+                ? last
+                : exchange.getRemoteAddress().getAddress().getHostAddress();
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+        threads.shutdownNow();
+    }
+}

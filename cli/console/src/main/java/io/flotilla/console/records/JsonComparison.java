@@ -1,0 +1,94 @@
+package io.flotilla.console.records;
+
+import com.google.gson.Strictness;
+import com.google.gson.stream.JsonReader;
+import com.google.gson.stream.JsonToken;
+import io.flotilla.console.http.HttpError;
+import java.io.IOException;
+import java.io.StringReader;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Compares the part of a JSON document at a JSON Pointer (RFC 6901) with a constant, as in {@code /order/total >= 100}. Two
+ * numbers are compared exactly, and everything else as text. A document without that part does not match.
+ */
+record JsonComparison(List<String> path, String operator, String constant) {
+    private static final Pattern SYNTAX = Pattern.compile("\\s*(/[^<>=!]*+)(<=|>=|!=|==?|<|>)(.*)", Pattern.DOTALL);
+    private static final Pattern NUMBER = Pattern.compile("-?\\d{1,100}(\\.\\d{1,100})?([eE][+-]?\\d{1,4})?");
+
+    /** @throws HttpError if the text is malformed */
+    static JsonComparison parse(String text) {
+        Matcher parts = SYNTAX.matcher(text);
+        if (!parts.matches()) {
+            throw HttpError.badRequest(
+                    "write a JSON Pointer, one of = != < <= > >=, and a value, as in /order/total >= 100");
+        }
+        List<String> path = Stream.of(parts.group(1).strip().substring(1).split("/", -1))
+                .map(name -> name.replace("~1", "/").replace("~0", "~"))
+                .toList();
+        return new JsonComparison(path, parts.group(2), parts.group(3).strip().replaceFirst("(?s)^\"(.*)\"$", "$1"));
+    }
+
+    boolean test(String document) {
+        JsonReader reader = new JsonReader(new StringReader(document));
+        reader.setStrictness(Strictness.STRICT);
+        try {
+            for (String name : path) {
+                if (!enter(reader, name)) {
+                    return false;
+                }
+            }
+            return scalarOf(reader).filter(this::holdsFor).isPresent();
+        } catch (IOException notJson) {
+            return false;
+        }
+    }
+
+    private static boolean enter(JsonReader reader, String name) throws IOException {
+        boolean isObject = reader.peek() == JsonToken.BEGIN_OBJECT;
+        if (isObject) {
+            reader.beginObject();
+        } else if (reader.peek() == JsonToken.BEGIN_ARRAY) {
+            reader.beginArray();
+        } else {
+            return false;
+        }
+        for (int index = 0; reader.hasNext(); index++) {
+            if (name.equals(isObject ? reader.nextName() : Integer.toString(index))) {
+                return true;
+            }
+            reader.skipValue();
+        }
+        return false;
+    }
+
+    private static Optional<String> scalarOf(JsonReader reader) throws IOException {
+        return switch (reader.peek()) {
+            case STRING, NUMBER -> Optional.of(reader.nextString());
+            case BOOLEAN -> Optional.of(Boolean.toString(reader.nextBoolean()));
+            case NULL -> Optional.of("null");
+            default -> Optional.empty();
+        };
+    }
+
+    private boolean holdsFor(String value) {
+        boolean isNumber = NUMBER.matcher(constant).matches();
+        if (isNumber && !NUMBER.matcher(value).matches()) {
+            return operator.equals("!=");
+        }
+        int order = isNumber ? new BigDecimal(value).compareTo(new BigDecimal(constant)) : value.compareTo(constant);
+        return switch (operator) {
+            case "<" -> order < 0;
+            case "<=" -> order <= 0;
+            case ">" -> order > 0;
+            case ">=" -> order >= 0;
+            case "!=" -> order != 0;
+            default -> order == 0;
+        };
+    }
+}

@@ -1,0 +1,186 @@
+package io.flotilla.console;
+
+import io.flotilla.cli.connection.ClusterClient;
+import io.flotilla.client.Admin;
+import io.flotilla.client.BrokerAddress;
+import io.flotilla.client.BrokerAvailability;
+import io.flotilla.client.BrokerDescription;
+import io.flotilla.client.BrokerStatistics;
+import io.flotilla.client.BrokerStatus;
+import io.flotilla.client.ClusterDescription;
+import io.flotilla.client.GroupAdmin;
+import io.flotilla.client.GroupAssignor;
+import io.flotilla.client.GroupDescription;
+import io.flotilla.client.GroupState;
+import io.flotilla.client.GroupSummary;
+import io.flotilla.client.PartitionDescription;
+import io.flotilla.client.RecentGroupLag;
+import io.flotilla.client.ReplicaDescription;
+import io.flotilla.client.ReplicaRole;
+import io.flotilla.client.ReplicaStatistics;
+import io.flotilla.client.TopicDescription;
+import io.flotilla.client.TopicPartition;
+import io.flotilla.client.TransactionAdmin;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
+
+/** A cluster in memory with three brokers, whose groups are all stuck. It has only the calls that a sample needs, and counts them. */
+public final class LargeCluster {
+    private static final List<Integer> IDS = List.of(1, 2, 3);
+
+    private final List<TopicDescription> topics;
+    private final int groupCount;
+    private final CountDownLatch released = new CountDownLatch(1);
+    private final Map<String, Integer> calls = new ConcurrentHashMap<>();
+
+    LargeCluster(int topicCount, int partitionsEach, int groupCount) {
+        this.groupCount = groupCount;
+        this.topics = IntStream.range(0, topicCount)
+                .mapToObj(number -> "topic-" + number)
+                .map(name -> new TopicDescription(
+                        name,
+                        name,
+                        3,
+                        Map.of(),
+                        IntStream.range(0, partitionsEach)
+                                .mapToObj(partition -> new PartitionDescription(
+                                        new TopicPartition(name, partition),
+                                        IDS,
+                                        OptionalInt.of(1),
+                                        1,
+                                        OptionalLong.empty(),
+                                        OptionalLong.empty()))
+                                .toList()))
+                .toList();
+    }
+
+    ClusterClient client() {
+        return as(ClusterClient.class);
+    }
+
+    /** Returns the number of calls by method name. */
+    Map<String, Integer> calls() {
+        return Map.copyOf(calls);
+    }
+
+    /** Implements an interface by the public methods of the same names. */
+    private <T> T as(Class<T> type) {
+        return type.cast(
+                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, called, arguments) -> {
+                    Method own = LargeCluster.class.getMethod(called.getName(), called.getParameterTypes());
+                    calls.merge(called.getName(), 1, Integer::sum);
+                    return own.invoke(this, arguments);
+                }));
+    }
+
+    public Admin admin() {
+        return as(Admin.class);
+    }
+
+    public GroupAdmin groups() {
+        return as(GroupAdmin.class);
+    }
+
+    public TransactionAdmin transactions() {
+        return as(TransactionAdmin.class);
+    }
+
+    public void close() {}
+
+    public ClusterDescription describeCluster() {
+        return new ClusterDescription(
+                "c",
+                OptionalInt.of(1),
+                IDS,
+                1,
+                5,
+                IDS.stream()
+                        .map(id -> new BrokerDescription(
+                                id,
+                                new BrokerAddress("broker", id),
+                                "",
+                                "d",
+                                Instant.EPOCH,
+                                0,
+                                0,
+                                BrokerAvailability.IN_SERVICE))
+                        .toList());
+    }
+
+    /** Hangs until {@link #release}. */
+    public TopicDescription describeTopic(String name) throws InterruptedException {
+        released.await();
+        return topics.get(0);
+    }
+
+    void release() {
+        released.countDown();
+    }
+
+    public List<TopicDescription> describeTopics(Collection<String> names) {
+        return topics;
+    }
+
+    public BrokerStatus brokerStatistics(BrokerAddress address, Optional<TopicPartition> only) {
+        var storage = new ReplicaStatistics(
+                1, Optional.empty(), OptionalLong.of(5), OptionalLong.of(5), OptionalInt.of(1), List.of());
+        return new BrokerStatus(
+                address.port(),
+                "c",
+                "0.3.0",
+                topics.stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .map(partition -> new ReplicaDescription(
+                                partition.partition(),
+                                address.port() == 1 ? ReplicaRole.LEADER : ReplicaRole.FOLLOWER,
+                                1,
+                                Long.MAX_VALUE - 1,
+                                Long.MAX_VALUE,
+                                5,
+                                Optional.of(storage)))
+                        .toList(),
+                Optional.of(new BrokerStatistics(
+                        0, 0, 0, List.of(), 100, 200, 10, List.of(), OptionalInt.of(1), Optional.empty(), false)));
+    }
+
+    public List<RecentGroupLag> listWithRecentLag() {
+        var stall = new RecentGroupLag.Stall(
+                new TopicPartition("topic-0", 0), OptionalLong.of(5), 0, 5, Duration.ofHours(1), 1, false);
+        return IntStream.range(0, groupCount)
+                .mapToObj(number -> new RecentGroupLag(
+                        new GroupSummary("group-" + number, GroupState.STABLE, 1, 1),
+                        List.of(new RecentGroupLag.TopicLag(
+                                "topic-0", OptionalLong.of(number), Optional.empty(), 0, Optional.of(stall))),
+                        Optional.empty()))
+                .toList();
+    }
+
+    public GroupDescription describe(String group) {
+        return new GroupDescription(
+                group,
+                GroupState.STABLE,
+                1,
+                GroupAssignor.UNIFORM,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    public TransactionAdmin.Listing list(boolean includeIdle) {
+        return new TransactionAdmin.Listing(List.of(), 0, List.of());
+    }
+}

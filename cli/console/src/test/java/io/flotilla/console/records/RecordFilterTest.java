@@ -1,0 +1,87 @@
+package io.flotilla.console.records;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.flotilla.client.ConsumerRecord;
+import io.flotilla.client.TopicPartition;
+import io.flotilla.console.decode.Decoders;
+import io.flotilla.console.http.HttpError;
+import io.flotilla.protocol.record.RecordHeader;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RecordFilterTest {
+    private static final ConsumerRecord RECORD =
+            record("{\"id\":9223372036854775807,\"a/b\":[{\"total\":10.50},null],\"paid\":true,\"city\":\"Zürich\"}");
+
+    private final AtomicLong nanos = new AtomicLong();
+    private final SearchBudget budget = new SearchBudget(nanos::get);
+
+    private static ConsumerRecord record(String value) {
+        return new ConsumerRecord(
+                new TopicPartition("t", 0),
+                0,
+                0,
+                "customer-7".getBytes(UTF_8),
+                value.getBytes(UTF_8),
+                List.of(new RecordHeader("source", "a=b".getBytes(UTF_8)), new RecordHeader("flag", null)));
+    }
+
+    private Predicate<ConsumerRecord> filter(RecordFilter.Kind kind, String text) {
+        return RecordFilter.of(kind, text, Decoders.WITHOUT_SCHEMAS, budget);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            TEXT   | ZÜRICH                     | true
+            TEXT   | a=b                        | true
+            TEXT   | bern                       | false
+            KEY    | customer-7                 | true
+            KEY    | customer                   | false
+            HEADER | source=a=b                 | true
+            HEADER | flag                       | true
+            HEADER | flag=                      | false
+            JSON   | /id = 9223372036854775807  | true
+            JSON   | /id > 9223372036854775806  | true
+            JSON   | /id = 9223372036854775806  | false
+            JSON   | /a~1b/0/total==10.5        | true
+            JSON   | /a~1b/0/total < 9          | false
+            JSON   | /a~1b/1 = null             | true
+            JSON   | /paid != false             | true
+            JSON   | /city = "Zürich"           | true
+            JSON   | /city > 5                  | false
+            JSON   | /missing != 1              | false
+            REGEX  | ^customer-\\d$             | true
+            REGEX  | ^Zürich                    | false
+            """)
+    void shouldMatch(RecordFilter.Kind kind, String text, boolean expected) {
+        assertThat(filter(kind, text).test(RECORD)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            JSON  | total > 1           | JSON Pointer
+            REGEX | (                   | not a regular expression
+            REGEX | (a{1000}){20}       | expands to more than
+            """)
+    void shouldExplainAMalformedFilter(RecordFilter.Kind kind, String text, String why) {
+        assertThatThrownBy(() -> filter(kind, text))
+                .isInstanceOf(HttpError.class)
+                .hasMessageContaining(why);
+    }
+
+    @Test
+    void shouldGiveUpOnALargeValueWhenItsTimeIsOver() {
+        Predicate<ConsumerRecord> filter = filter(RecordFilter.Kind.REGEX, "[a-z]{50}!");
+        nanos.set(Duration.ofSeconds(5).toNanos());
+
+        assertThatThrownBy(() -> filter.test(record("a".repeat(100_000)))).isInstanceOf(RecordFilter.TooSlow.class);
+    }
+}
