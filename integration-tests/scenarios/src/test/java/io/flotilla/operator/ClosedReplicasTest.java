@@ -5,16 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.flotilla.broker.embedded.EmbeddedCluster;
 import io.flotilla.broker.embedded.EmbeddedSettings;
-import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.raft.GroupId;
-import io.flotilla.raftlog.raft.ratis.wal.WriteAheadLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,14 +29,14 @@ final class ClosedReplicasTest {
             operator.awaitHealthy();
             await().atMost(Operator.PATIENCE)
                     .until(() -> operator.output("broker show 2").matches("(?s).*\\nkept +0 +\\w+ +\\d+ +0 +1 .*"));
-            GroupId kept = raftGroup(operator, "kept");
-            GroupId emptied = raftGroup(operator, "emptied");
+            GroupId kept = RaftStateLoss.groupOf(operator, "kept");
+            GroupId emptied = RaftStateLoss.groupOf(operator, "emptied");
 
             cluster.stop(2);
             cluster.stop(1);
-            loseRaftState(directory.resolve("broker-1"), kept);
-            loseRaftState(directory.resolve("broker-2"), kept);
-            loseRaftState(directory.resolve("broker-2"), emptied);
+            RaftStateLoss.inject(directory.resolve("broker-1"), kept);
+            RaftStateLoss.inject(directory.resolve("broker-2"), kept);
+            RaftStateLoss.inject(directory.resolve("broker-2"), emptied);
             cluster.restart(1);
             cluster.restart(2);
 
@@ -71,21 +67,6 @@ final class ClosedReplicasTest {
                             .endsWith(".log"));
                 }
             }
-        }
-    }
-
-    private static GroupId raftGroup(Operator operator, String topic) {
-        String id = operator.output("topic show " + topic + " -o jsonl")
-                .replaceFirst("(?s).*\"id\": ?\"(\\w{32})\".*", "$1");
-        UUID uuid = new UUID(HexFormat.fromHexDigitsToLong(id, 0, 16), HexFormat.fromHexDigitsToLong(id, 16, 32));
-        return new PartitionId(uuid, 0).groupId();
-    }
-
-    private static void loseRaftState(Path dataDirectory, GroupId group) throws IOException {
-        var settings = new WriteAheadLog.Settings(
-                512 << 20, 2 << 20, Integer.MAX_VALUE, 0, Runnable::run, Runnable::run, System::nanoTime, nanos -> {});
-        try (WriteAheadLog wal = WriteAheadLog.open(dataDirectory.resolve("raft/wal"), settings)) {
-            wal.remove(group);
         }
     }
 }

@@ -18,23 +18,23 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartitionInfo;
 
 /** Runs commands against an embedded cluster and reads its HTTP pages. */
-record Operator(EmbeddedCluster cluster) {
-    static final Duration PATIENCE = Duration.ofSeconds(90);
+public record Operator(EmbeddedCluster cluster) {
+    public static final Duration PATIENCE = Duration.ofSeconds(90);
 
-    Shell run(String line) {
+    public Shell run(String line) {
         return Shell.run(line + " -b %s", cluster.bootstrap());
     }
 
-    String output(String line) {
+    public String output(String line) {
         return Shell.output(line + " -b %s", cluster.bootstrap());
     }
 
-    void awaitHealthy() {
+    public void awaitHealthy() {
         output("cluster show --wait healthy=" + PATIENCE.toSeconds() + "s");
     }
 
     /** Creates a topic of one partition on these brokers and writes one record. */
-    void createOn(String topic, String brokers) {
+    public void createOn(String topic, String brokers) {
         output("topic create " + topic + " -p 1 -r " + brokers.split(",", -1).length);
         output("partition move " + topic + " 0 --to " + brokers + " --wait " + PATIENCE.toSeconds() + "s");
         output("produce " + topic);

@@ -19,11 +19,17 @@ public final class BrokerCertificates {
 
     /** Issues a certificate to each broker and returns its settings, with {@code security=optional}, by node id. */
     public static Map<Integer, Map<String, String>> issue(Path directory, int brokerCount) throws IOException {
+        return issue(directory, brokerCount, CERTIFICATE_DAYS);
+    }
+
+    /** Like {@link #issue(Path, int)}, with certificates that are valid for so many days. */
+    public static Map<Integer, Map<String, String>> issue(Path directory, int brokerCount, int days)
+            throws IOException {
         CertificateDirectory authority = CertificateDirectory.open(directory, CERTIFICATE_DAYS);
         Map<Integer, Map<String, String>> brokers = new HashMap<>();
         for (int broker = 1; broker <= brokerCount; broker++) {
             CertificateDirectory.Issued issued =
-                    authority.issue(CertificateSubject.broker(broker + "=127.0.0.1"), CERTIFICATE_DAYS);
+                    authority.issue(CertificateSubject.broker(broker + "=127.0.0.1"), days);
             authority.writeConfig(issued, Optional.empty());
             Properties written = new Properties();
             try (Reader file = Files.newBufferedReader(issued.directory().resolve(CertificateDirectory.SETTINGS))) {

@@ -8,28 +8,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
-import com.google.protobuf.ByteString;
 import io.flotilla.broker.Broker;
 import io.flotilla.broker.embedded.EmbeddedCluster;
-import io.flotilla.broker.internal.v1.InternalServiceGrpc;
-import io.flotilla.broker.internal.v1.ProposeMetadataRequest;
 import io.flotilla.client.FlotillaClient;
 import io.flotilla.client.NewTopic;
 import io.flotilla.client.ProducerSettings;
-import io.flotilla.client.TransactionDescription;
 import io.flotilla.client.TransactionSettings;
 import io.flotilla.client.TransactionState;
 import io.flotilla.client.TransactionalProducer;
-import io.flotilla.metadata.MetadataCommand;
-import io.flotilla.metadata.store.CommandFormat;
-import io.flotilla.metadata.transaction.ProducerEpoch;
-import io.flotilla.metadata.transaction.TransactionCommand;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.record.Compression;
 import io.flotilla.secured.Shell;
-import io.grpc.Grpc;
-import io.grpc.InsecureChannelCredentials;
-import io.grpc.ManagedChannel;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -191,7 +180,8 @@ class TransactionRecoveryTest {
         client.transactionalProducer("pay").inTransaction(transaction -> {
             transaction.send(Records.of("orders", 0, "hanging")).join();
             assertThat(client.transactions().list(false).hanging()).isEmpty();
-            commitWithoutMarkers(client.transactions().describe("pay"));
+            LostMarkers.commitWithout(
+                    cluster, coordinator(), client.transactions().describe("pay"));
         });
         client.transactionalProducer("other")
                 .inTransaction(transaction -> transaction.send(Records.of("orders", 0, "behind")));
@@ -202,34 +192,5 @@ class TransactionRecoveryTest {
 
         awaitCommitted(client, "orders", 0, "behind");
         assertThat(client.transactions().list(false).hanging()).isEmpty();
-    }
-
-    /** Has the effect of a partition that loses a marker. */
-    private void commitWithoutMarkers(TransactionDescription open) {
-        ProducerEpoch producer = new ProducerEpoch(open.producerId(), (short) open.producerEpoch());
-        MetadataCommand command = new MetadataCommand.ChangeTransactions(
-                List.of(
-                        new TransactionCommand.EndTransaction(open.id(), producer, true, true, -1),
-                        new TransactionCommand.CompleteTransaction(open.id(), 1)),
-                0);
-        int leader = coordinator();
-        ManagedChannel channel = Grpc.newChannelBuilder(
-                        cluster.brokers().stream()
-                                .filter(broker -> broker.nodeId() == leader)
-                                .findFirst()
-                                .orElseThrow()
-                                .grpc()
-                                .toString(),
-                        InsecureChannelCredentials.create())
-                .build();
-        try {
-            var unused = InternalServiceGrpc.newBlockingStub(channel)
-                    .proposeMetadata(ProposeMetadataRequest.newBuilder()
-                            .setClusterId(client.admin().describeCluster().clusterId())
-                            .setCommand(ByteString.copyFrom(CommandFormat.encode(command)))
-                            .build());
-        } finally {
-            channel.shutdownNow();
-        }
     }
 }

@@ -38,6 +38,7 @@ final class ArchitectureTest {
     private static final String BROKER = "io.flotilla.broker..";
     private static final String JUNIT = "io.flotilla.junit..";
     private static final String CLI = "io.flotilla.cli..";
+    private static final String CONSOLE = "io.flotilla.console..";
     private static final String CLUSTER = "io.flotilla.cluster..";
     private static final String SIMULATION = "io.flotilla.simulation..";
     private static final String CHAOS = "io.flotilla.chaos..";
@@ -68,6 +69,7 @@ final class ArchitectureTest {
                 onlyUses(BROKER, MANAGER, METADATA, RAFT_LOG, PROTOCOL, KAFKA_MESSAGES),
                 onlyUses(JUNIT, BROKER, CLIENT, PROTOCOL),
                 onlyUses(CLI, CLIENT, PROTOCOL),
+                onlyUses(CONSOLE, CLI, CLIENT, PROTOCOL),
                 onlyUses(CLUSTER, FREE_PORTS, CLIENT, CLI, PROTOCOL),
                 onlyUses(SIMULATION, BROKER, MANAGER, METADATA, RAFT_LOG, PROTOCOL),
                 onlyUses(CHAOS, CLUSTER, CLI, CLIENT, METADATA, RAFT_LOG, PROTOCOL),
@@ -149,8 +151,10 @@ final class ArchitectureTest {
                 Fence.around("io.prometheus..", "io.flotilla.broker.metrics.."),
                 Fence.around("com.fasterxml..", "io.flotilla.client.typed.."),
                 Fence.around("io.opentelemetry..", "io.flotilla.client.tracing.."),
-                Fence.around("com.google.re2j..", "io.flotilla.broker.group.."),
-                Fence.around("com.sun.net.httpserver..", "io.flotilla.broker.http.."),
+                Fence.around("com.google.re2j..", "io.flotilla.broker.group..", "io.flotilla.console.records.."),
+                Fence.around("com.sun.net.httpserver..", "io.flotilla.broker.http..", "io.flotilla.console.http.."),
+                Fence.around("org.apache.avro..", "io.flotilla.console.decode.."),
+                Fence.around("com.google.protobuf.util..", "io.flotilla.console.decode.."),
                 Fence.around(
                         "io.netty..",
                         "io.flotilla.raftlog.raft.ratis.net..",
@@ -238,6 +242,7 @@ final class ArchitectureTest {
                 "io.flotilla.raftlog.catchup.plan..",
                 "io.flotilla.raftlog.compaction..",
                 "io.flotilla.metadata.transaction..",
+                "io.flotilla.cli.diagnosis..",
                 "io.flotilla.metadata.core..");
     }
 

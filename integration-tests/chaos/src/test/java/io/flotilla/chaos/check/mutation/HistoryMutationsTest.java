@@ -31,7 +31,7 @@ final class HistoryMutationsTest {
      */
     @ParameterizedTest
     @ValueSource(longs = {1, 9, 25, 43, 135, 222})
-    @Tag("long")
+    @Tag("faults")
     void shouldReportEachMutationByExactlyTheNamedChecks(long seed) {
         var rows = HistoryMutations.run(seed, STEPS, directory);
 

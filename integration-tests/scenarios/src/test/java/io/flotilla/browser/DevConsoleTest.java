@@ -1,0 +1,323 @@
+package io.flotilla.browser;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.flotilla.client.ConsumerLoop;
+import io.flotilla.client.FlotillaClient;
+import io.flotilla.client.GroupSettings;
+import io.flotilla.client.NewTopic;
+import io.flotilla.client.Producer;
+import io.flotilla.client.ProducerRecord;
+import io.flotilla.client.TopicPartition;
+import io.flotilla.client.TransactionalProducer;
+import io.flotilla.cluster.DirectoryTree;
+import io.flotilla.protocol.record.KeyHash;
+import io.flotilla.protocol.record.RecordHeader;
+import io.flotilla.secured.Shell;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.openqa.selenium.Keys;
+
+/** The console of {@code flotilla dev}, as the start script runs it. */
+@Tag("console")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+final class DevConsoleTest {
+    private final Path directory = Files.createTempDirectory("flotilla-dev-");
+    private final Launched dev = Launched.start(
+            directory,
+            "flotilla",
+            "dev",
+            "--brokers",
+            "3",
+            "--data",
+            directory.resolve("data").toString(),
+            "--port",
+            Integer.toString(freePorts()));
+    private final String bootstrap = dev.printed("bootstrap");
+    private final FlotillaClient client = FlotillaClient.connect(bootstrap);
+    private final Browser browser = new Browser();
+
+    DevConsoleTest() throws IOException {
+        browser.open(dev.printed("console"));
+    }
+
+    /** Returns the first of enough free ports in a row, below those that the system gives to outgoing connections. */
+    private static int freePorts() {
+        return IntStream.iterate(21_002, first -> first + 30)
+                .limit(300)
+                .filter(first -> IntStream.range(first - 2, first + 23).allMatch(DevConsoleTest::isFree))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static boolean isFree(int port) {
+        try (ServerSocket probe = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+            return probe.isBound();
+        } catch (IOException taken) {
+            return false;
+        }
+    }
+
+    @AfterAll
+    void stop() throws IOException {
+        try (dev;
+                client;
+                browser) {
+            assertThat(Files.readString(dev.log())).doesNotContain("a request has failed", "could not be sampled");
+        } finally {
+            DirectoryTree.delete(directory);
+        }
+    }
+
+    private String flotilla(String line) {
+        return Shell.output(line + " -b %s", bootstrap);
+    }
+
+    /** Completes the open dialog. */
+    private void confirm(String action) {
+        browser.awaitText("Command");
+        browser.click(action);
+        browser.awaitText("Done.");
+        browser.click("Close");
+        Browser.patiently().until(() -> browser.texts("dialog").isEmpty());
+    }
+
+    @Test
+    @Order(1)
+    void shouldFindNothingInAHealthyClusterUnderLoad() {
+        flotilla("topic create busy --partitions 12 -r 3");
+        flotilla("cluster show --wait healthy");
+        browser.show("overview");
+        browser.awaitText("All is well", "busy");
+        TransactionalProducer producer = client.transactionalProducer("writer");
+        ScheduledExecutorService writer = Executors.newSingleThreadScheduledExecutor();
+        try (producer;
+                ConsumerLoop reader = client.consume(GroupSettings.of("reader", "busy"), record -> {})) {
+            Future<?> writing = writer.scheduleWithFixedDelay(
+                    () -> producer.inTransaction(
+                            transaction -> IntStream.range(0, 200).forEach(key -> {
+                                var unused = transaction.send(
+                                        ProducerRecord.of("busy", new byte[] {(byte) key}, new byte[500]));
+                            })),
+                    0,
+                    50,
+                    TimeUnit.MILLISECONDS);
+
+            // Three measurements of lag, each of which could find a stall.
+            Instant end = Instant.now().plusSeconds(25);
+            while (Instant.now().isBefore(end)) {
+                assertThat(flotilla("doctor --stuck-after 9s")).startsWith("findings: 0;");
+                assertThat(browser.texts(".all-well")).hasSize(1);
+                LockSupport.parkNanos(Duration.ofMillis(500).toNanos());
+            }
+            assertThat(writing.isDone()).isFalse();
+            assertThat(browser.texts(".chart canvas")).hasSize(2);
+            assertThat(browser.texts(".legend strong")).hasSize(4).allMatch(value -> value.matches("[1-9].*"));
+            writer.shutdown();
+            Browser.patiently().until(writer::isTerminated);
+        }
+    }
+
+    @Test
+    void shouldShowTheNumbersOfTheCommandLine() {
+        flotilla("topic create counted --partitions 1 -r 3");
+        IntStream.range(0, 5).forEach(record -> flotilla("produce counted"));
+        flotilla("topic trim counted -p 0 --to 1");
+        flotilla("group seek accountant --topic counted --to 2 --yes");
+        assertThat(flotilla("topic show counted -o jsonl")).contains("\"logStartOffset\":1,\"highWatermark\":5");
+        assertThat(flotilla("group show accountant -o jsonl")).contains("\"committed\":2,\"end\":5,\"lag\":3");
+
+        browser.show("topic", "name", "counted", "tab", "partitions");
+        Browser.patiently()
+                .untilAsserted(() -> assertThat(browser.texts("td.number")).startsWith("1", "5"));
+        browser.show("group", "name", "accountant");
+        assertThat(browser.texts("section.card:not(.chart) td.number")).startsWith("2", "5", "3");
+    }
+
+    @Test
+    void shouldFindOneKeyInAMillionAndSayWhatIsUnread() {
+        client.admin().createTopic(NewTopic.of("haystack", 4, 1));
+        int foreign = (KeyHash.partitionOf("needle".getBytes(UTF_8), 4) + 1) % 4;
+        try (Producer producer = client.producer()) {
+            producer.send(ProducerRecord.of(
+                            new TopicPartition("haystack", foreign),
+                            "needle".getBytes(UTF_8),
+                            "{\"id\":9223372036854775807}".getBytes(UTF_8)))
+                    .join();
+            for (int key = 1; key < 1_000_000; key++) {
+                var unused = producer.send(
+                        ProducerRecord.of("haystack", Integer.toString(key).getBytes(UTF_8), new byte[100]));
+            }
+        }
+
+        browser.show("topic", "name", "haystack");
+        browser.awaitText("100 records shown", "999,900 offsets not read yet");
+        browser.show("topic", "name", "haystack", "kind", "key", "match", "needle");
+        browser.awaitText("1 record shown", "nothing is left to read");
+        browser.clickFirst(".expander");
+        browser.awaitText("Partition " + foreign + ", offset 0", "\"id\": 9223372036854775807");
+    }
+
+    @Test
+    void shouldCreateFillDeleteAndUndeleteATopic() {
+        browser.show("topics");
+        browser.click("Create topic");
+        browser.type("name", "notes");
+        browser.type("--set", "cleanup.policy=compact");
+        browser.click("Review");
+        browser.awaitText("flotilla topic create notes --set cleanup.policy=compact", "Plan");
+        assertThat(flotilla("topic list")).doesNotContain("notes");
+        confirm("Create topic");
+
+        browser.click("notes");
+        browser.click("Follow");
+        browser.click("Produce a record");
+        browser.type("key", "todo");
+        browser.type("value", "water the plants");
+        browser.type("headers", "by=ann");
+        browser.click("Review");
+        confirm("Produce a record");
+        browser.awaitText("water the plants");
+        flotilla("produce notes -k later");
+        browser.awaitText("later");
+        browser.show("record", "topic", "notes", "key", "todo");
+        browser.click("Send again");
+        browser.click("Review");
+        confirm("Send again");
+
+        browser.show("topic", "name", "notes");
+        browser.click("Delete");
+        browser.type("confirmation", "notes");
+        confirm("Delete topic");
+        browser.click("Undelete");
+        confirm("Undelete topic");
+
+        assertThat(flotilla("consume notes --until end -f %k=%v(%h);"))
+                .isEqualTo("todo=water the plants(by=ann);later=line();todo=water the plants(by=ann);");
+    }
+
+    @Test
+    void shouldBeUsableWithTheKeyboardAlone() throws IOException {
+        flotilla("topic create typed --partitions 2 -r 2");
+        browser.show("overview");
+        tabTo("Topics");
+        browser.press(Keys.ENTER);
+        tabTo("Filter Topics");
+        browser.press("type");
+        Browser.patiently()
+                .untilAsserted(() -> assertThat(browser.texts("tbody a")).containsExactly("typed"));
+        assertThat(browser.focused()).isEqualTo("Filter Topics");
+        tabTo("typed");
+        browser.press(Keys.ENTER);
+        tabTo("Delete");
+        browser.press(Keys.SPACE);
+        Browser.patiently().until(() -> browser.focused().equals("Type typed to confirm"));
+        assertThat(browser.accessibilityViolations()).isEmpty();
+        browser.press(Keys.ESCAPE);
+
+        Browser.patiently().until(() -> browser.focused().equals("Delete"));
+        assertThat(flotilla("topic list")).contains("typed");
+    }
+
+    private void tabTo(String name) {
+        Browser.patiently().pollInterval(Duration.ofMillis(1)).until(() -> {
+            browser.press(Keys.TAB);
+            return browser.focused().equals(name);
+        });
+    }
+
+    /** The directory in the system property {@code console.data} adds its files. */
+    @Test
+    void shouldImportWhatItHasExported() throws IOException {
+        flotilla("topic create original --partitions 3 -r 3");
+        flotilla("topic create imported --partitions 3 -r 3");
+        Path data = Path.of(System.getProperty("console.data", "../../deploy/monitoring"));
+        try (Stream<Path> files = Files.list(data)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Shell.output(
+                        "produce original --file %s --key-separator , --header %s -b %s",
+                        file, "file=" + file.getFileName(), bootstrap);
+            }
+        }
+        try (Producer producer = client.producer()) {
+            producer.send(ProducerRecord.of("original", new byte[] {-1}, null).withTimestamp(1))
+                    .join();
+            producer.send(ProducerRecord.of("original", new byte[0], new byte[] {0, -1, '\n'})
+                            .withHeaders(List.of(new RecordHeader("raw", new byte[] {-2}))))
+                    .join();
+        }
+
+        Path export =
+                Files.writeString(directory.resolve("export.jsonl"), flotilla("consume original --until end -o jsonl"));
+        Shell.output("produce imported --input-format jsonl --keep-partitions --file %s -b %s", export, bootstrap);
+
+        String format = " --until end -f %p/%o/%d{millis}/%k{hex}/%k{json}/%v{hex}/%v{json}/%h\\n";
+        assertThat(flotilla("consume imported" + format).lines().sorted().toList())
+                .hasSizeGreaterThan(100)
+                .isEqualTo(
+                        flotilla("consume original" + format).lines().sorted().toList());
+        assertThat(flotilla("consume imported --until end -o jsonl"))
+                .contains("{\"key\":\"raw\",\"valueBase64\":\"/g==\"}");
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void shouldKillBrokersWithAClickAndNameThem() {
+        flotilla("topic create watched --partitions 1 -r 3");
+        browser.show("brokers");
+        Browser.patiently().until(() -> leaderOfWatched().isPresent());
+        String first = leaderOfWatched().orElseThrow();
+
+        browser.click("Kill: broker " + first);
+        Browser.patiently().until(() -> leaderOfWatched()
+                .filter(leader -> !leader.equals(first))
+                .isPresent());
+        String second = leaderOfWatched().orElseThrow();
+        browser.click("Kill: broker " + second);
+
+        browser.show("overview");
+        browser.awaitText(
+                "Broker " + first + " does not respond",
+                "Broker " + second + " does not respond",
+                "The metadata has no leader",
+                "1 of 3");
+        browser.show("partition", "topic", "watched", "partition", "0");
+        browser.awaitText("Offline", "No response");
+        browser.show("brokers");
+        browser.click("Bring back: broker " + first);
+        browser.click("Bring back: broker " + second);
+        browser.show("overview");
+        browser.awaitText("All is well");
+    }
+
+    private Optional<String> leaderOfWatched() {
+        return browser
+                .strings(
+                        "return [...document.querySelectorAll('[data-broker]:has([href*=watched])')].map((card) => card.dataset.broker)")
+                .stream()
+                .findFirst();
+    }
+}
