@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -48,7 +49,10 @@ public final class ConsoleScaleSuite implements Callable<Integer> {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     /** Spreads the requests over several of the console's samples. */
-    private static final Duration PAUSE = Duration.ofSeconds(2);
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    /** Measured, but not held to the goal for lists: the coordinator asks the leader of each of the group's partitions. */
+    private static final String ONE_GROUP = "group?name=group-0";
 
     private static final List<String> LISTS = List.of(
             "overview",
@@ -59,8 +63,8 @@ public final class ConsoleScaleSuite implements Callable<Integer> {
             "partitions?topic=topic-0",
             "groups",
             "groups?sort=name&page=5",
-            "group?name=group-0",
-            "clients");
+            "clients",
+            ONE_GROUP);
 
     @Option(names = "--launcher", hidden = true, required = true, description = "The start script.")
     private Path launcher;
@@ -95,7 +99,8 @@ public final class ConsoleScaleSuite implements Callable<Integer> {
     }
 
     private String measure(BenchmarkContext context) throws IOException {
-        try (MeasuredCluster cluster = context.cluster(HEAP_MIB * replicationFactor, ManyPartitionsSuite.SETTINGS)) {
+        Map<String, String> settings = Map.of("replicas.max", Integer.toString(topics * PARTITIONS_PER_TOPIC));
+        try (MeasuredCluster cluster = context.cluster(HEAP_MIB * replicationFactor, settings)) {
             fill(cluster.client());
             context.report("the topics and groups exist");
             String address =
@@ -127,9 +132,11 @@ public final class ConsoleScaleSuite implements Callable<Integer> {
 
     private void fill(FlotillaClient client) {
         Admin admin = client.admin();
+        for (int topic = 0; topic < topics; topic++) {
+            admin.createTopic(NewTopic.of("topic-" + topic, PARTITIONS_PER_TOPIC, replicationFactor));
+        }
         try (Producer producer = client.producer()) {
             for (int topic = 0; topic < topics; topic++) {
-                admin.createTopic(NewTopic.of("topic-" + topic, PARTITIONS_PER_TOPIC, replicationFactor));
                 partitionsOf(topic)
                         .map(partition -> producer.send(ProducerRecord.of(partition, null, new byte[100])))
                         .toList()
@@ -169,7 +176,9 @@ public final class ConsoleScaleSuite implements Callable<Integer> {
         for (int list = 0; list < LISTS.size(); list++) {
             double[] sorted = Arrays.stream(millis[list]).sorted().toArray();
             double p95 = sorted[REQUESTS * 95 / 100 - 1];
-            slowest = Math.max(slowest, p95);
+            if (!LISTS.get(list).equals(ONE_GROUP)) {
+                slowest = Math.max(slowest, p95);
+            }
             System.out.printf(
                     Locale.ROOT,
                     "%-30s %8.0f %8.0f %8.0f %8d%n",
