@@ -79,6 +79,11 @@ public final class ProcessCluster implements Brokers, AutoCloseable {
         return prepare(settings, Placement.LOOPBACK);
     }
 
+    /** Returns a port for another process, which no broker of this process's clusters will get. */
+    public static int freePort() throws IOException {
+        return FreePorts.ofProcess().find(1, Set.of()).get(0);
+    }
+
     /** Like {@link #prepare(ClusterSettings)}, with a custom placement. */
     public static ProcessCluster prepare(ClusterSettings settings, Placement placement) throws IOException {
         int each = PORTS_PER_BROKER + (settings.kafka() ? 1 : 0);

@@ -1,9 +1,8 @@
 package io.flotilla.chaos.quickstart;
 
-import io.flotilla.broker.ports.FreePorts;
+import io.flotilla.cluster.ProcessCluster;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Set;
 
 /** The web console of the quickstart's cluster, as a process of its own. */
 final class ConsoleProcess implements AutoCloseable {
@@ -20,7 +19,7 @@ final class ConsoleProcess implements AutoCloseable {
 
     /** Returns before the console listens, which takes a few seconds. */
     static ConsoleProcess start(Path project, String bootstrap, Path log) throws IOException {
-        int port = FreePorts.ofProcess().find(1, Set.of()).get(0);
+        int port = ProcessCluster.freePort();
         ProcessBuilder command = new ProcessBuilder(
                         project.resolve("deploy/flotilla").toString(),
                         "console",

@@ -4,7 +4,6 @@ import io.flotilla.benchmarks.BenchmarkContext;
 import io.flotilla.benchmarks.BenchmarkRunner;
 import io.flotilla.benchmarks.MeasuredCluster;
 import io.flotilla.benchmarks.Pauses;
-import io.flotilla.broker.ports.FreePorts;
 import io.flotilla.client.Admin;
 import io.flotilla.client.FlotillaClient;
 import io.flotilla.client.NewTopic;
@@ -12,6 +11,7 @@ import io.flotilla.client.Producer;
 import io.flotilla.client.ProducerRecord;
 import io.flotilla.client.TopicPartition;
 import io.flotilla.cluster.Awaiting;
+import io.flotilla.cluster.ProcessCluster;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -23,7 +23,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -103,8 +102,7 @@ public final class ConsoleScaleSuite implements Callable<Integer> {
         try (MeasuredCluster cluster = context.cluster(HEAP_MIB * replicationFactor, settings)) {
             fill(cluster.client());
             context.report("the topics and groups exist");
-            String address =
-                    "127.0.0.1:" + FreePorts.ofProcess().find(1, Set.of()).get(0);
+            String address = "127.0.0.1:" + ProcessCluster.freePort();
             ProcessBuilder command = new ProcessBuilder(
                             launcher.toString(),
                             "console",

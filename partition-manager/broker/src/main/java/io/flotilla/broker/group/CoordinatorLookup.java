@@ -1,5 +1,6 @@
 package io.flotilla.broker.group;
 
+import io.flotilla.broker.group.lag.PartitionLag;
 import io.flotilla.broker.metadata.BrokerMetadata;
 import io.flotilla.metadata.group.GroupEntry;
 import io.flotilla.protocol.error.LogException;

@@ -1,5 +1,7 @@
 package io.flotilla.broker.group;
 
+import io.flotilla.broker.group.lag.GroupStalls;
+import io.flotilla.broker.group.lag.PartitionLag;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.group.GroupEntry;
 import io.flotilla.raftlog.background.BackgroundTask;

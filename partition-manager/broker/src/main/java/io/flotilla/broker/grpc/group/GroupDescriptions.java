@@ -4,7 +4,7 @@ import io.flotilla.broker.group.GroupCoordinator;
 import io.flotilla.broker.group.GroupStatus;
 import io.flotilla.broker.group.GroupView;
 import io.flotilla.broker.group.MemberKey;
-import io.flotilla.broker.group.PartitionLag;
+import io.flotilla.broker.group.lag.PartitionLag;
 import io.flotilla.broker.grpc.wire.WireTimes;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Topic;

@@ -1,8 +1,8 @@
 package io.flotilla.broker.grpc.group;
 
 import io.flotilla.broker.group.GroupLag;
-import io.flotilla.broker.group.GroupStalls;
-import io.flotilla.broker.group.PartitionLag;
+import io.flotilla.broker.group.lag.GroupStalls;
+import io.flotilla.broker.group.lag.PartitionLag;
 import io.flotilla.broker.grpc.auth.CallAuthorizer;
 import io.flotilla.broker.grpc.wire.WireTimes;
 import io.flotilla.metadata.MetadataImage;

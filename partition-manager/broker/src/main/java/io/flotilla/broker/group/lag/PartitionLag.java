@@ -1,4 +1,4 @@
-package io.flotilla.broker.group;
+package io.flotilla.broker.group.lag;
 
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.rules.OpenTransaction;
@@ -9,7 +9,7 @@ import java.util.OptionalLong;
  * A group's lag on one partition.
  *
  * @param committed the next offset to process; empty if nothing is committed, in which case the lag counts from where the members
- *     start (see {@link StartPolicy})
+ *     start (see {@code StartPolicy})
  * @param logStart the log start offset; empty if the leader has not responded
  * @param highWatermark empty if the leader has not responded
  * @param records unprocessed records that still exist; 0 or more, empty if unknown

@@ -1,4 +1,4 @@
-package io.flotilla.broker.group;
+package io.flotilla.broker.group.lag;
 
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.rules.OpenTransaction;
@@ -18,10 +18,10 @@ import java.util.stream.Stream;
  * found, so it has at most one entry for each partition that a group reads.
  */
 public final class GroupStalls {
-    static final GroupStalls NONE = new GroupStalls(Map.of(), Map.of(), 0);
+    public static final GroupStalls NONE = new GroupStalls(Map.of(), Map.of(), 0);
 
     /** One group in one measurement. */
-    record Measurement(String group, boolean hasMembers, boolean rebalancing, List<PartitionLag> partitions) {}
+    public record Measurement(String group, boolean hasMembers, boolean rebalancing, List<PartitionLag> partitions) {}
 
     /**
      * A partition in which a group does not advance.
@@ -58,7 +58,7 @@ public final class GroupStalls {
     }
 
     /** @param nowMillis by a monotonic clock */
-    GroupStalls after(Stream<Measurement> groups, long nowMillis) {
+    public GroupStalls after(Stream<Measurement> groups, long nowMillis) {
         Map<String, Map<PartitionId, Tracked>> nextStalls = new HashMap<>();
         Map<String, Long> nextRebalances = new HashMap<>();
         groups.forEach(group -> {

@@ -1,4 +1,4 @@
-package io.flotilla.broker.group;
+package io.flotilla.broker.group.lag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
