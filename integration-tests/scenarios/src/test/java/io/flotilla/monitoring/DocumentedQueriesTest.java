@@ -78,7 +78,7 @@ final class DocumentedQueriesTest {
     private static Set<String> documentedQueries() throws IOException {
         Set<String> queries = new TreeSet<>();
         try (Stream<Path> files = Files.list(DEPLOY.resolve("docs"))) {
-            for (Path page : files.filter(file -> Files.isRegularFile(file) && !file.endsWith("metrics.md"))
+            for (Path page : files.filter(file -> file.toString().endsWith(".md") && !file.endsWith("metrics.md"))
                     .toList()) {
                 CODE.matcher(Files.readString(page))
                         .results()
