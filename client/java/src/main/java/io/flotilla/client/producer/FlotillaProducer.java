@@ -332,8 +332,9 @@ public final class FlotillaProducer implements Producer {
     /** Sends all buffered records without lingering. */
     public void flushAccumulators() {
         for (PartitionSender sender : senders.all()) {
-            sender.accumulator().flush();
-            sender.wake();
+            if (sender.accumulator().flush()) {
+                sender.wake();
+            }
         }
     }
 

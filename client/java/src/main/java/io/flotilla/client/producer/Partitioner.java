@@ -72,10 +72,14 @@ final class Partitioner {
     /** Chooses a random partition with a leader, or any partition if none has one. */
     @GuardedBy("this")
     private int choose(TopicMetadata topic) {
+        int drawn = random.nextInt(topic.partitionCount());
+        if (topic.leaderOf(drawn).isPresent()) { // nearly always, which saves looking at all partitions
+            return drawn;
+        }
         int[] led = IntStream.range(0, topic.partitionCount())
                 .filter(partition -> topic.leaderOf(partition).isPresent())
                 .toArray();
-        return led.length == 0 ? random.nextInt(topic.partitionCount()) : led[random.nextInt(led.length)];
+        return led.length == 0 ? drawn : led[random.nextInt(led.length)];
     }
 
     private static final class Sticky {

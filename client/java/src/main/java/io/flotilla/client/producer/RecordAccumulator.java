@@ -160,10 +160,11 @@ final class RecordAccumulator {
                 : first.createdNanos() + settings.linger().toNanos();
     }
 
-    /** Makes all current batches ready without lingering, and returns them. */
-    synchronized List<ProducerBatch> flush() {
+    /** Makes all current batches ready without lingering, and returns whether the first one may not have been ready. */
+    synchronized boolean flush() {
+        boolean lingered = batches.size() == 1 && flushed == 0;
         flushed = batches.size();
-        return new ArrayList<>(batches);
+        return lingered;
     }
 
     /** Removes the first batch if it was created at or before {@code latestNanos}. */

@@ -53,7 +53,7 @@ class RecordAccumulatorTest {
     @Test
     void shouldSendAtOnceWhatIsFlushedButNotWhatComesLater() {
         add(100, 0);
-        assertThat(recordAccumulator.flush()).hasSize(1);
+        assertThat(recordAccumulator.flush()).isTrue();
         add(100, 0);
 
         assertThat(recordAccumulator.pollReady(0).map(ProducerBatch::recordCount))
