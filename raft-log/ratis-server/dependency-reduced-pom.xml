@@ -74,6 +74,7 @@
                     <exclude>org/apache/ratis/server/impl/StateMachineUpdater*</exclude>
                     <exclude>org/apache/ratis/server/impl/FollowerState*</exclude>
                     <exclude>org/apache/ratis/server/impl/LeaderStateImpl$EventProcessor*</exclude>
+                    <exclude>org/apache/ratis/server/impl/LeaderElection$Executor*</exclude>
                     <exclude>org/apache/ratis/server/raftlog/memory/*</exclude>
                     <exclude>org/apache/ratis/server/storage/StorageImplUtils*</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
@@ -96,6 +97,11 @@
                 <relocation>
                   <pattern>org/apache/ratis/server/impl/LeaderStateImpl\$EventProcessor</pattern>
                   <shadedPattern>org/apache/ratis/server/impl/LeaderEvents</shadedPattern>
+                  <rawString>true</rawString>
+                </relocation>
+                <relocation>
+                  <pattern>org/apache/ratis/server/impl/LeaderElection\$Executor</pattern>
+                  <shadedPattern>org/apache/ratis/server/impl/VoteRequests</shadedPattern>
                   <rawString>true</rawString>
                 </relocation>
                 <relocation>

@@ -201,7 +201,7 @@ public final class MetadataImage {
 
     /** The registration of this peer; empty if the broker was removed or now has another directory. */
     public Optional<BrokerRegistration> brokerOf(PeerId peer) {
-        return broker(peer.nodeId()).filter(broker -> broker.peerId().equals(peer));
+        return broker(peer.nodeId()).filter(broker -> peer.hasDirectoryId(broker.directoryId()));
     }
 
     /** The topics that can still be undeleted, by id. */

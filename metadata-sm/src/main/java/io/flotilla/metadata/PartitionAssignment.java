@@ -129,6 +129,11 @@ public record PartitionAssignment(
         return holders;
     }
 
+    /** Returns whether a peer is one of the {@link #holders}. */
+    public boolean isHeldBy(PeerId peer) {
+        return replicas.contains(peer) || voters.contains(peer) || target.contains(peer);
+    }
+
     public PeerId preferredLeader() {
         return replicas.get(0);
     }

@@ -49,11 +49,18 @@ public final class VoterRules {
         this.image = image;
         this.voters = voters;
         this.leaves = leaves;
-        for (Topic topic : image.topics().values()) {
-            for (PartitionAssignment partition : topic.partitions()) {
-                partition.replicas().forEach(peer -> replicas.merge(peer.nodeId(), 1, Integer::sum));
+    }
+
+    /** Counts the replicas on first use, which is rare: the controller asks for the target in each step. */
+    private int replicasOn(int broker) {
+        if (replicas.isEmpty()) {
+            for (Topic topic : image.topics().values()) {
+                for (PartitionAssignment partition : topic.partitions()) {
+                    partition.replicas().forEach(peer -> replicas.merge(peer.nodeId(), 1, Integer::sum));
+                }
             }
         }
+        return replicas.getOrDefault(broker, 0);
     }
 
     /**
@@ -158,7 +165,7 @@ public final class VoterRules {
                                 !image.metadataVoters().wants(broker.peerId()))
                         .thenComparing(broker -> voters.stream().noneMatch(voter -> voter.nodeId() == broker.id()))
                         .thenComparing(broker -> racks.contains(broker.rack()))
-                        .thenComparing(broker -> replicas.getOrDefault(broker.id(), 0))
+                        .thenComparing(broker -> replicasOn(broker.id()))
                         .thenComparing(BrokerRegistration::id))
                 .map(BrokerRegistration::peerId);
     }

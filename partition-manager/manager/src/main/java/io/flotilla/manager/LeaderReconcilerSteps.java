@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +32,9 @@ final class LeaderReconcilerSteps {
     private final LocalReplicas replicas;
     private final PeerId self;
     private final LeaderReconcilerSettings settings;
+    private final ChangeTracker tracker = new ChangeTracker();
+    private long examineAllAtMillis = Long.MIN_VALUE;
+
     private final Map<PartitionId, CompletableFuture<?>> inFlight = new HashMap<>();
 
     /** The leadership transfers among {@link #inFlight}. */
@@ -56,12 +60,26 @@ final class LeaderReconcilerSteps {
     long step(MetadataImage image, long nowMillis, Runnable done) {
         inFlight.values().removeIf(CompletableFuture::isDone);
         transfers.retainAll(inFlight.keySet());
+        if (!tracker.needsPass(image, replicas.changes())) {
+            return settings.interval().toMillis();
+        }
         Set<PartitionId> led = replicas.led().keySet();
         triedAtMillis.keySet().removeIf(id -> !led.contains(id) && !isPaused(id, nowMillis));
-        preferredAbleSince.keySet().retainAll(led);
-        Map<PartitionId, Integer> incarnations = replicas.incarnations();
-        for (PartitionId id : sorted(led)) {
-            if (inFlight.size() >= settings.changesMax()) {
+
+        List<PartitionId> unsettled = sorted(led.stream().filter(id -> image.partition(id)
+                .filter(assignment -> assignment.isMoving() || !leadsRightly(image, assignment))
+                .isPresent()));
+        tracker.passed(unsettled.isEmpty());
+        preferredAbleSince.keySet().retainAll(Set.copyOf(unsettled));
+        Map<PartitionId, Integer> incarnations = unsettled.isEmpty() ? Map.of() : replicas.incarnations();
+        // Each finished transfer starts a step, so with thousands to transfer only some steps look at all of them.
+        boolean examinesAll = nowMillis >= examineAllAtMillis;
+        if (examinesAll) {
+            examineAllAtMillis = nowMillis + StepLoop.debounceMillis(image.partitionCount());
+        }
+        for (PartitionId id : unsettled) {
+            if (inFlight.size() >= settings.changesMax()
+                    || (!examinesAll && transfers.size() >= settings.transfersMax())) {
                 break;
             }
             if (!inFlight.containsKey(id) && !isPaused(id, nowMillis)) {
@@ -74,14 +92,20 @@ final class LeaderReconcilerSteps {
         return settings.interval().toMillis();
     }
 
+    private boolean leadsRightly(MetadataImage image, PartitionAssignment assignment) {
+        return assignment.wanted().get(0).equals(self)
+                && image.brokerOf(self)
+                        .filter(broker -> broker.status().isInService())
+                        .isPresent();
+    }
+
     private boolean isPaused(PartitionId id, long nowMillis) {
         Long tried = triedAtMillis.get(id);
         return tried != null && nowMillis - tried < settings.retryDelay().toMillis();
     }
 
-    private List<PartitionId> sorted(Set<PartitionId> ids) {
-        return ids.stream()
-                .sorted(Comparator.<PartitionId>comparingLong(id -> triedAtMillis.getOrDefault(id, Long.MIN_VALUE))
+    private List<PartitionId> sorted(Stream<PartitionId> ids) {
+        return ids.sorted(Comparator.<PartitionId>comparingLong(id -> triedAtMillis.getOrDefault(id, Long.MIN_VALUE))
                         .thenComparing(PartitionId::topicId)
                         .thenComparing(PartitionId::partition))
                 .toList();
@@ -92,11 +116,7 @@ final class LeaderReconcilerSteps {
         if (assignment.isMoving() && move(id, assignment, nowMillis, done)) {
             return;
         }
-        boolean leadsRightly = assignment.wanted().get(0).equals(self)
-                && image.brokerOf(self)
-                        .filter(broker -> broker.status().isInService())
-                        .isPresent();
-        if (leadsRightly) {
+        if (leadsRightly(image, assignment)) {
             preferredAbleSince.remove(id);
             return;
         }

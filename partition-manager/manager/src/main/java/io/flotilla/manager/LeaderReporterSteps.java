@@ -26,9 +26,12 @@ final class LeaderReporterSteps {
     private final LocalReplicas replicas;
     private final int brokerId;
     private final LeaderReporterSettings settings;
+    private final ChangeTracker tracker = new ChangeTracker();
+
     private @Nullable CompletableFuture<Outcome> inFlight;
     private int failures;
     private long versionAwaited;
+    private long nextPassMillis = Long.MIN_VALUE;
     private long backoffUntilMillis = Long.MIN_VALUE;
 
     LeaderReporterSteps(
@@ -58,7 +61,14 @@ final class LeaderReporterSteps {
         if (nowMillis < backoffUntilMillis && (failures > 0 || awaitsImage)) {
             return Math.min(backoffUntilMillis - nowMillis, settings.interval().toMillis());
         }
+        if (nowMillis < nextPassMillis || !tracker.needsPass(image, replicas.changes())) {
+            return settings.interval().toMillis();
+        }
         List<LeaderReport> reports = PendingLeaderReports.of(image, brokerId, replicas, settings.reportsMax());
+        tracker.passed(reports.isEmpty());
+        if (reports.size() < settings.reportsMax()) {
+            nextPassMillis = nowMillis + StepLoop.debounceMillis(image.partitionCount());
+        }
         if (!reports.isEmpty()) {
             send(new ReportLeaders(reports), onComplete);
         }

@@ -26,6 +26,9 @@ public interface LocalReplicas {
      */
     Map<PartitionId, Integer> incarnations();
 
+    /** As {@link PartitionHost#changes}. */
+    long changes();
+
     /** Returns every replica on disk, including failed ones. */
     default Set<PartitionId> present() {
         return incarnations().keySet();
@@ -80,6 +83,11 @@ public interface LocalReplicas {
     /** Adapts a partition host, which must have been attached. */
     static LocalReplicas of(PartitionHost host) {
         return new LocalReplicas() {
+            @Override
+            public long changes() {
+                return host.changes();
+            }
+
             @Override
             public Map<PartitionId, Integer> incarnations() {
                 return host.incarnations();

@@ -2,11 +2,14 @@ package io.flotilla.manager;
 
 import io.flotilla.raftlog.partition.PartitionId;
 import java.io.IOException;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,10 +24,15 @@ final class ReplicaChanges {
 
     private final int perStepMax;
     private final ReplicaReconcilerSettings settings;
-    private final Map<PartitionId, Failure> failures = new HashMap<>();
+    private final Map<PartitionId, Failure> failures = new ConcurrentHashMap<>();
+    private final Executor threads;
 
-    /** @param perStepMax changes of one step, 1 or more */
-    ReplicaChanges(int perStepMax, ReplicaReconcilerSettings settings) {
+    /**
+     * @param perStepMax changes of one step, 1 or more
+     * @param threads runs them; a step waits for all
+     */
+    ReplicaChanges(int perStepMax, ReplicaReconcilerSettings settings, Executor threads) {
+        this.threads = threads;
         this.perStepMax = perStepMax;
         this.settings = settings;
     }
@@ -51,7 +59,15 @@ final class ReplicaChanges {
         List<Change> due = changes.stream()
                 .filter(change -> !isPaused(change.id, nowMillis))
                 .toList();
-        due.stream().limit(perStepMax).forEach(change -> execute(change, nowMillis));
+        List<CompletableFuture<Void>> running = new ArrayList<>();
+        try {
+            due.stream()
+                    .limit(perStepMax)
+                    .forEach(change ->
+                            running.add(CompletableFuture.runAsync(() -> execute(change, nowMillis), threads)));
+        } finally { // the next step must not overlap these, even if a thread could not start
+            CompletableFuture.allOf(running.toArray(CompletableFuture[]::new)).join();
+        }
         if (due.size() > perStepMax) {
             return 0;
         }

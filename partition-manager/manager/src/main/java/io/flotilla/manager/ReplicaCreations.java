@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
@@ -21,12 +22,16 @@ final class ReplicaCreations {
     private final PeerId self;
     private final TopicChangeNotifier notifier;
     private final ReplicaChanges changes;
+    private final ChangeTracker tracker = new ChangeTracker();
+    private final long intervalMillis;
 
-    ReplicaCreations(LocalReplicas replicas, PeerId self, ReplicaReconcilerSettings settings) {
+    /** @param threads runs the changes of a step, which may overlap */
+    ReplicaCreations(LocalReplicas replicas, PeerId self, ReplicaReconcilerSettings settings, Executor threads) {
         this.replicas = replicas;
         this.self = self;
         this.notifier = new TopicChangeNotifier(replicas);
-        this.changes = new ReplicaChanges(settings.changesPerStepMax(), settings);
+        this.changes = new ReplicaChanges(settings.changesPerStepMax(), settings, threads);
+        this.intervalMillis = settings.interval().toMillis();
     }
 
     /**
@@ -37,11 +42,16 @@ final class ReplicaCreations {
      * @return milliseconds until the next step has work, 0 if there is more now
      */
     long step(Supplier<MetadataImage> newest, long nowMillis) {
+        if (!tracker.needsPass(newest.get(), replicas.changes())) {
+            return intervalMillis;
+        }
         Map<PartitionId, Integer> present = replicas.incarnations();
         MetadataImage image = newest.get();
         notifier.notifyReplicas(image, present.keySet());
         ReplicaPlan plan = ReplicaPlan.between(image, self, present);
-        long pauseMillis = changes.execute(changesOf(plan), nowMillis);
+        List<Change> wanted = changesOf(plan);
+        tracker.passed(wanted.isEmpty());
+        long pauseMillis = changes.execute(wanted, nowMillis);
         return hasQuarantined(plan) ? 0 : pauseMillis;
     }
 

@@ -22,6 +22,8 @@ final class ReplicaDeletions {
     private final PeerId self;
     private final Runnable onDeleted;
     private final ReplicaChanges changes;
+    private final ChangeTracker tracker = new ChangeTracker();
+    private final long intervalMillis;
 
     /**
      * @param onDeleted called after each deletion, since a partition that was assigned again meanwhile can now be
@@ -31,7 +33,8 @@ final class ReplicaDeletions {
         this.replicas = replicas;
         this.self = self;
         this.onDeleted = onDeleted;
-        this.changes = new ReplicaChanges(PER_STEP, settings);
+        this.changes = new ReplicaChanges(PER_STEP, settings, Runnable::run);
+        this.intervalMillis = settings.interval().toMillis();
     }
 
     /**
@@ -42,10 +45,14 @@ final class ReplicaDeletions {
      * @return milliseconds until the next step has work, 0 if there is more now
      */
     long step(Supplier<MetadataImage> newest, long nowMillis) {
+        if (!tracker.needsPass(newest.get(), replicas.changes())) {
+            return intervalMillis;
+        }
         Map<PartitionId, Integer> present = replicas.incarnations();
-        List<Change> unwanted = ReplicaPlan.between(newest.get(), self, present).deletes().stream()
+        List<Change> unwanted = ReplicaPlan.deletes(newest.get(), self, present).stream()
                 .map(id -> new Change("delete", id, () -> delete(id)))
                 .toList();
+        tracker.passed(unwanted.isEmpty());
         return changes.execute(unwanted, nowMillis);
     }
 

@@ -65,7 +65,6 @@ record ReplicaPlan(
      * @param present the incarnations of the replicas on this broker's disk
      */
     static ReplicaPlan between(MetadataImage image, PeerId self, Map<PartitionId, Integer> present) {
-        List<PartitionId> deletes = new ArrayList<>();
         List<Recovery> recoveries = new ArrayList<>();
         List<PartitionId> quarantines = new ArrayList<>();
         present.forEach((id, incarnation) -> {
@@ -77,11 +76,8 @@ record ReplicaPlan(
                 } else {
                     quarantines.add(id);
                 }
-            } else if (kept.isEmpty() || !kept.get().holders().contains(self)) {
-                deletes.add(id);
             }
         });
-        deletes.sort(ORDER);
 
         quarantines.sort(ORDER);
         List<Creation> creates = new ArrayList<>();
@@ -89,7 +85,7 @@ record ReplicaPlan(
         for (Topic topic : image.topics().values()) {
             for (PartitionAssignment assignment : topic.partitions()) {
                 PartitionId id = topic.partitionId(assignment.partition());
-                if (present.containsKey(id) || !assignment.holders().contains(self)) {
+                if (present.containsKey(id) || !assignment.isHeldBy(self)) {
                     continue;
                 }
                 if (assignment.survivor().equals(Optional.of(self))) { // there is no group to join
@@ -109,11 +105,22 @@ record ReplicaPlan(
         }
         recoveries.sort(Comparator.comparing(Recovery::id, ORDER));
         return new ReplicaPlan(
-                List.copyOf(deletes),
+                deletes(image, self, present),
                 List.copyOf(creates),
                 List.copyOf(joins),
                 List.copyOf(recoveries),
                 List.copyOf(quarantines));
+    }
+
+    /** Returns the {@link #deletes} of the plan that {@link #between} computes. */
+    static List<PartitionId> deletes(MetadataImage image, PeerId self, Map<PartitionId, Integer> present) {
+        return present.entrySet().stream()
+                .filter(replica -> image.keptPartition(replica.getKey())
+                        .filter(kept -> kept.incarnation() > replica.getValue() || kept.isHeldBy(self))
+                        .isEmpty())
+                .map(Map.Entry::getKey)
+                .sorted(ORDER)
+                .toList();
     }
 
     private static Recovery recovery(MetadataImage image, PartitionId id, PartitionAssignment assignment) {

@@ -1,8 +1,13 @@
 package io.flotilla.manager;
 
 import io.flotilla.metadata.MetadataImage;
+import io.flotilla.raftlog.background.DaemonThreads;
 import io.flotilla.raftlog.partition.Partition.Listening;
 import io.flotilla.raftlog.raft.PeerId;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Creates and deletes this broker's replicas to match the metadata. New images and a timer trigger it, and all its
@@ -18,14 +23,21 @@ import io.flotilla.raftlog.raft.PeerId;
  * <p>Existing replicas do not wait for any of this: their host opens them from their own files. New replicas do not
  * wait for the deletion of others.
  *
- * <p>Threading: two threads of its own, one that creates replicas and one that deletes them.
+ * <p>Threading: two threads of its own, one that creates replicas, through a pool, and one that deletes them.
  */
 public final class ReplicaReconciler implements AutoCloseable {
+    /** Creating a replica mostly waits for syncs, which the file system combines. */
+    private static final int CREATORS_MAX = 16;
+
+    private static final long IDLE_SECONDS = 10;
+
     private final StepLoop loop;
     private final StepLoop cleanup;
     private final Listening listening;
+    private final ExecutorService creators;
 
-    private ReplicaReconciler(StepLoop loop, StepLoop cleanup, Listening listening) {
+    private ReplicaReconciler(StepLoop loop, StepLoop cleanup, Listening listening, ExecutorService creators) {
+        this.creators = creators;
         this.loop = loop;
         this.cleanup = cleanup;
         this.listening = listening;
@@ -46,7 +58,16 @@ public final class ReplicaReconciler implements AutoCloseable {
             String clusterId,
             long registrationVersion,
             ReplicaReconcilerSettings settings) {
-        ReplicaCreations replicaCreations = new ReplicaCreations(replicas, self, settings);
+        // Its queue holds the changes of one step.
+        ThreadPoolExecutor creators = new ThreadPoolExecutor(
+                CREATORS_MAX,
+                CREATORS_MAX,
+                IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                DaemonThreads.named("replica-creations"));
+        creators.allowCoreThreadTimeOut(true);
+        ReplicaCreations replicaCreations = new ReplicaCreations(replicas, self, settings, creators);
         long intervalMillis = settings.interval().toMillis();
         StepLoop loop = StepLoop.start(
                 "reconciler",
@@ -67,7 +88,7 @@ public final class ReplicaReconciler implements AutoCloseable {
         });
         loop.wake(); // for an image that arrived between the first step and the listener's registration
         cleanup.wake();
-        return new ReplicaReconciler(loop, cleanup, listening);
+        return new ReplicaReconciler(loop, cleanup, listening, creators);
     }
 
     static boolean mayDecide(MetadataImage image, String clusterId, long registrationVersion) {
@@ -82,5 +103,6 @@ public final class ReplicaReconciler implements AutoCloseable {
         listening.close();
         loop.close();
         cleanup.close();
+        creators.shutdown();
     }
 }

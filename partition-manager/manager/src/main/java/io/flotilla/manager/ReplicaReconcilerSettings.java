@@ -12,7 +12,7 @@ import java.time.Duration;
  */
 public record ReplicaReconcilerSettings(int changesPerStepMax, Duration interval, Backoff backoff) {
     public static final ReplicaReconcilerSettings DEFAULT = new ReplicaReconcilerSettings(
-            16, Duration.ofSeconds(5), new Backoff(Duration.ofMillis(200), Duration.ofSeconds(30)));
+            512, Duration.ofSeconds(5), new Backoff(Duration.ofMillis(200), Duration.ofSeconds(30)));
 
     public ReplicaReconcilerSettings {
         if (changesPerStepMax < 1) {

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
 /** Replicas without files or Raft groups. */
@@ -32,6 +33,14 @@ final class FakeReplicas implements LocalReplicas {
 
     /** Runs in the middle of each deletion. */
     Runnable whileDeleting = () -> {};
+
+    private final AtomicLong changes = new AtomicLong();
+
+    /** Grows with each call, because tests change the maps directly. */
+    @Override
+    public long changes() {
+        return changes.incrementAndGet();
+    }
 
     @Override
     public Map<PartitionId, Integer> incarnations() {

@@ -151,7 +151,7 @@ class RecoveryPlanTest {
                 .orElseThrow());
         replicas.peers.put(partition, List.of());
         ReplicaCreations replicaCreations =
-                new ReplicaCreations(replicas, RETURNING, ReplicaReconcilerSettings.DEFAULT);
+                new ReplicaCreations(replicas, RETURNING, ReplicaReconcilerSettings.DEFAULT, Runnable::run);
 
         assertThat(replicaCreations.step(metadata::image, 0)).isZero();
         replicaCreations.step(metadata::image, 0);

@@ -78,7 +78,7 @@ public final class WorkerPool implements Executor, AutoCloseable {
             monitored |= needsWatcher;
         }
         if (needsWorker) {
-            startWorker();
+            DeferredTask.afterBatch(this::startWorker); // a new object, so that each start counts
         }
         if (needsWatcher && !tryStart(this::monitor)) {
             synchronized (this) {
@@ -108,6 +108,7 @@ public final class WorkerPool implements Executor, AutoCloseable {
     }
 
     private void work() {
+        DeferredTask.deferTo(this);
         for (Runnable task = next(); task != null; task = next()) {
             try {
                 task.run();

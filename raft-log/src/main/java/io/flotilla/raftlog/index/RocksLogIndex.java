@@ -173,7 +173,8 @@ final class RocksLogIndex implements LogIndex {
     public void mark(long endOffset) throws IOException {
         byte[] row = ByteBuffer.allocate(Long.BYTES).putLong(endOffset).array();
         store.run(rocks -> {
-            rocks.db.put(rocks.marks, rocks.synced, prefix, row); // syncs all that was written before it, too
+            // It syncs all that was written before it, too. The index of an empty log costs nothing to rebuild.
+            rocks.db.put(rocks.marks, endOffset == 0 ? rocks.unsynced : rocks.synced, prefix, row);
         });
     }
 

@@ -34,6 +34,12 @@ public final class DurableFiles {
         syncDirectory(parentOf(file));
     }
 
+    /** Creates an empty file, unless it exists. */
+    public static void createEmpty(Path file) throws IOException {
+        DiskFile.open(file, CREATE, WRITE).close();
+        syncDirectory(parentOf(file));
+    }
+
     /** Makes creations, renames and deletions in a directory durable. */
     public static void syncDirectory(Path directory) throws IOException {
         try (DiskFile names = DiskFile.open(directory, READ)) {

@@ -4,6 +4,7 @@ import io.flotilla.raftlog.partition.entry.EntryFormat;
 import io.flotilla.raftlog.raft.GroupId;
 import java.nio.ByteBuffer;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Identifies a partition for the lifetime of its topic. A topic that is recreated under the same name has another id.
@@ -41,6 +42,18 @@ public record PartitionId(UUID topicId, int partition) {
     /** Returns the codec for the entries of this partition's Raft log. */
     public EntryFormat entries() {
         return new EntryFormat(topicId, partition);
+    }
+
+    // Hot: the generated methods are several times slower before the optimizing compiler has run.
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof PartitionId id && partition == id.partition && topicId.equals(id.topicId);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * topicId.hashCode() + partition;
     }
 
     /** {@code <topic id>-<partition>}, the name of the replica's directory. */

@@ -1,5 +1,7 @@
 package io.flotilla.raftlog.raft;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Identifies a voter as {@code <node id>-<directory id>}. A broker whose disk was wiped gets a new directory id and is
  * thus a new peer, so it cannot vote under an identity whose hard state it has lost.
@@ -32,8 +34,25 @@ public record PeerId(String value) {
         return Integer.parseInt(value, 0, value.indexOf('-'), 10);
     }
 
+    /** Returns whether this is the peer of a directory, without creating a string. */
+    public boolean hasDirectoryId(String directoryId) {
+        return value.length() - directoryId.length() == value.indexOf('-') + 1 && value.endsWith(directoryId);
+    }
+
     public String directoryId() {
         return value.substring(value.indexOf('-') + 1);
+    }
+
+    // Hot: the generated methods are several times slower before the optimizing compiler has run.
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof PeerId id && value.equals(id.value);
+    }
+
+    @Override
+    public int hashCode() {
+        return value.hashCode();
     }
 
     @Override

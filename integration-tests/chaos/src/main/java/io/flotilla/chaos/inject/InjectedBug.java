@@ -57,7 +57,8 @@ public enum InjectedBug {
     P25("a batch is accepted after the marker of its transaction", List.of("P25-delay", "P25-guard"), Set.of(C13)),
     P26("the offsets of an aborted transaction count", List.of("P26-stage"), Set.of(C13)),
     P27("a new producer does not fence the former one", List.of("P27-init"), Set.of(C13)),
-    P28("a delayed EndTxn ends the next transaction", List.of("P28-order"), Set.of(C13));
+    P28("a delayed EndTxn ends the next transaction", List.of("P28-order"), Set.of(C13)),
+    P29("a hibernating group never wakes", List.of("P29-wake"), Set.of(C18));
 
     private final String description;
 

@@ -139,6 +139,10 @@ final class SelftestScenarios {
                         .through(ClientKind.KAFKA)
                         .with("transaction.version", "1")
                         .times(4);
+            // The timers stop within two election timeouts.
+            case P29 ->
+                SelftestScenario.of(FaultTemplate.of(FaultId.KILL, LEADER, 4_000, 1_000))
+                        .orDeadAfter(DEAD);
         };
     }
 }

@@ -4,20 +4,26 @@ import io.flotilla.raftlog.raft.PeerId;
 import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.raft.ReplicatedStateFactory;
 import io.flotilla.raftlog.raft.ratis.RatisHost;
+import io.flotilla.raftlog.raft.ratis.liveness.HostHeartbeat;
 import io.flotilla.raftlog.raft.ratis.net.Message;
+import io.flotilla.raftlog.raft.ratis.net.MessageType;
 import io.flotilla.raftlog.raft.ratis.net.Wire;
 import io.flotilla.simulation.network.Faults.Delivery;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.thirdparty.com.google.protobuf.BytesValue;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 
 /**
@@ -42,6 +48,7 @@ public final class Router implements AutoCloseable {
     private final Map<Route, RouteState> paths = new ConcurrentHashMap<>();
     private final AtomicLong delivered = new AtomicLong();
     private final AtomicLong lost = new AtomicLong();
+    private final AtomicLong sentByGroups = new AtomicLong();
 
     public Router(long seed) {
         this.seed = seed;
@@ -102,6 +109,11 @@ public final class Router implements AutoCloseable {
         return lost.get();
     }
 
+    /** Counts the messages that were sent, except for the heartbeats between hosts. */
+    public long sentByGroups() {
+        return sentByGroups.get();
+    }
+
     boolean isUp(RaftPeerId server) {
         return wires.containsKey(server);
     }
@@ -126,6 +138,9 @@ public final class Router implements AutoCloseable {
         if (!isUp(to) || delivery.getQueue().size() >= ON_THEIR_WAY_MAX) {
             return false;
         }
+        if (message.kind() != MessageType.HOST_HEARTBEAT && message.kind() != MessageType.HOST_HEARTBEAT_REPLY) {
+            sentByGroups.incrementAndGet();
+        }
         if (faults.isEmpty()) {
             // It still queues after any messages that an earlier fault has delayed on this route.
             pathOf(new Route(from, to, message.group())).deliver(from, to, message, Delivery.ARRIVES);
@@ -133,7 +148,12 @@ public final class Router implements AutoCloseable {
         }
         if (!message.kind().isMultiGroup()) {
             Route path = new Route(from, to, message.group());
-            pathOf(path).deliver(from, to, message, pathOf(path).next(faultsOf(path)));
+            pathOf(path)
+                    .deliver(
+                            from,
+                            to,
+                            rejectingFaultyGroups(from, to, message),
+                            pathOf(path).next(faultsOf(path)));
             return true;
         }
         List<MessageLite> together = new ArrayList<>();
@@ -152,6 +172,19 @@ public final class Router implements AutoCloseable {
             pathOf(new Route(from, to, Message.MULTI_GROUP)).deliver(from, to, rest, Delivery.ARRIVES);
         }
         return true;
+    }
+
+    /** A heartbeat between hosts must not stand for a group with faults of its own, so its response rejects those. */
+    private Message rejectingFaultyGroups(RaftPeerId from, RaftPeerId to, Message message) {
+        if (message.kind() != MessageType.HOST_HEARTBEAT_REPLY) {
+            return message;
+        }
+        HostHeartbeat.Reply reply = HostHeartbeat.Reply.decode((BytesValue) message.part());
+        Set<UUID> rejected = new HashSet<>(reply.rejected());
+        faults.keySet().stream()
+                .filter(route -> Set.of(from, to).containsAll(List.of(route.from(), route.to())))
+                .forEach(route -> rejected.add(route.group()));
+        return Message.ofHost(message.kind(), new HostHeartbeat.Reply(reply.version(), rejected).encode());
     }
 
     private Faults faultsOf(Route path) {

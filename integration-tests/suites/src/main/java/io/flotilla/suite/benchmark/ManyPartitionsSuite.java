@@ -9,15 +9,20 @@ import io.flotilla.benchmarks.ResultTable;
 import io.flotilla.client.ReplicaDescription;
 import io.flotilla.client.ReplicaRole;
 import io.flotilla.cluster.Awaiting;
+import io.flotilla.cluster.LogTail;
 import io.flotilla.cluster.ProcessCluster;
 import io.flotilla.protocol.error.LogException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,13 +35,8 @@ import picocli.CommandLine.Option;
         description = "Measures the resources that three brokers on this machine use for many idle partitions"
                 + " with replication factor 3.")
 public final class ManyPartitionsSuite implements Callable<Integer> {
-    /** The recommended settings and heap size for brokers with hundreds of replicas. */
-    static final Map<String, String> SETTINGS =
-            Map.of("raft.election.timeout.min.ms", "3000", "raft.election.timeout.max.ms", "6000");
-
-    static final int HEAP_MIB_PER_PARTITION = 4;
-
-    private static final int HEAP_MIB_MIN = 1024;
+    private static final int HEAP_MIB = 1024;
+    private static final Pattern ELECTED = Pattern.compile("became leader partition=(\\S+)");
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
     /** Long enough for the first elections and for JIT compilation to finish. */
     private static final Duration SETTLING = Duration.ofSeconds(60);
@@ -47,8 +47,8 @@ public final class ManyPartitionsSuite implements Callable<Integer> {
             names = "--partitions",
             split = ",",
             paramLabel = "N",
-            description = "Partition counts, with one run for each; default 100,500.")
-    private List<Integer> partitionCounts = List.of(100, 500);
+            description = "Partition counts, with one run for each; default 10000.")
+    private List<Integer> partitionCounts = List.of(10_000);
 
     @Mixin
     private BenchmarkRunner benchmarkRunner;
@@ -70,8 +70,9 @@ public final class ManyPartitionsSuite implements Callable<Integer> {
     }
 
     private static String measure(BenchmarkContext context, int partitions) throws IOException {
-        int heapMib = Math.max(HEAP_MIB_MIN, HEAP_MIB_PER_PARTITION * partitions);
-        try (MeasuredCluster cluster = context.cluster(heapMib, SETTINGS)) {
+        // The derived limit also depends on this machine's limit of open files.
+        try (MeasuredCluster cluster =
+                context.cluster(HEAP_MIB, Map.of("replicas.max", Integer.toString(partitions)))) {
             double began = context.seconds();
             cluster.newTopic(partitions);
             double creation = context.seconds() - began;
@@ -83,14 +84,15 @@ public final class ManyPartitionsSuite implements Callable<Integer> {
             List<ResourceUsage> after = workOfEach(cluster.processes());
             List<String> cores = IntStream.range(0, after.size())
                     .mapToObj(i -> ResultTable.decimal(
-                            after.get(i).since(before.get(i)).cores(IDLE), 2))
+                            after.get(i).since(before.get(i)).cores(IDLE), 3))
                     .toList();
             context.report("idle cores " + cores);
 
             return String.format(
                     Locale.ROOT,
-                    "creation=%.1fs restart=%.1fs idle_cores=%s rss_mib=%s threads=%s files=%s",
+                    "creation=%.1fs failover=%.1fs restart=%.1fs idle_cores=%s rss_mib=%s threads=%s files=%s",
                     creation,
+                    failoverSeconds(cluster),
                     restartSeconds(cluster, partitions),
                     cores,
                     after.stream().map(work -> work.residentBytes() >> 20).toList(),
@@ -107,11 +109,42 @@ public final class ManyPartitionsSuite implements Callable<Integer> {
         return each;
     }
 
-    /** Kills a broker and measures the time from its restart until each of its replicas is a leader or follower. */
+    private static int victimOf(ProcessCluster processes) {
+        return processes.brokerIds().get(MeasuredCluster.REPLICAS - 1);
+    }
+
+    /** Kills a broker and measures the time until its partitions have new leaders. Asking for them would delay that, so the logs are read. */
+    private static double failoverSeconds(MeasuredCluster cluster) {
+        ProcessCluster processes = cluster.processes();
+        int victim = victimOf(processes);
+        long led = cluster.replicasOn(victim).stream()
+                .filter(replica -> replica.role() == ReplicaRole.LEADER)
+                .count();
+        List<LogTail> logs = processes.brokerIds().stream()
+                .map(id -> processes.log(id).tailFromNow())
+                .toList();
+        Set<String> elected = new HashSet<>();
+        long beganNanos = System.nanoTime();
+        processes.kill9(victim);
+        Awaiting.until(
+                TIMEOUT,
+                "new leaders for the partitions of broker " + victim,
+                () -> {
+                    logs.stream()
+                            .flatMap(log -> log.newLines().stream())
+                            .map(ELECTED::matcher)
+                            .filter(Matcher::find)
+                            .forEach(line -> elected.add(line.group(1)));
+                    return elected.size() >= led;
+                },
+                () -> elected.size() + " of " + led);
+        return (System.nanoTime() - beganNanos) / 1e9;
+    }
+
+    /** Measures the time from the restart of the killed broker until each of its replicas is a leader or follower. */
     private static double restartSeconds(MeasuredCluster cluster, int partitions) {
         ProcessCluster processes = cluster.processes();
-        int victim = processes.brokerIds().get(MeasuredCluster.REPLICAS - 1);
-        processes.kill9(victim);
+        int victim = victimOf(processes);
         long beganNanos = System.nanoTime();
         processes.launch(victim);
         Awaiting.until(

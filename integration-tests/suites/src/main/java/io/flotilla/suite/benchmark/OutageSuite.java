@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -65,7 +66,7 @@ public final class OutageSuite implements Callable<Integer> {
     }
 
     private String measure(BenchmarkContext context) throws IOException {
-        try (MeasuredCluster cluster = context.cluster(HEAP_MIB, ManyPartitionsSuite.SETTINGS);
+        try (MeasuredCluster cluster = context.cluster(HEAP_MIB, Map.of());
                 ProducerLoad load = new ProducerLoad(
                         cluster, partitions, ProducerSettings.DEFAULT, RECORD_BYTES, Integer.MAX_VALUE)) {
             ProcessCluster brokers = cluster.processes();

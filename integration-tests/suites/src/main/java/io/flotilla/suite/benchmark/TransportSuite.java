@@ -30,6 +30,12 @@ import picocli.CommandLine.Option;
         description = "Compares Flotilla's Raft transport with Ratis's gRPC transport, alternating between"
                 + " two clusters of three brokers.")
 public final class TransportSuite implements Callable<Integer> {
+    /** What Ratis's gRPC transport needs for hundreds of replicas. */
+    private static final Map<String, String> IDLE_SETTINGS =
+            Map.of("raft.election.timeout.min.ms", "3000", "raft.election.timeout.max.ms", "6000");
+
+    private static final int HEAP_MIB_PER_PARTITION = 4;
+
     private static final String KEY = "raft.transport";
     private static final String GRPC = "grpc";
     private static final String NETTY = "netty";
@@ -176,9 +182,9 @@ public final class TransportSuite implements Callable<Integer> {
     }
 
     private void measureIdle(BenchmarkContext context, String transport, ResultTable.Row row) throws IOException {
-        Map<String, String> settings = new TreeMap<>(ManyPartitionsSuite.SETTINGS);
+        Map<String, String> settings = new TreeMap<>(IDLE_SETTINGS);
         settings.put(KEY, transport);
-        int heap = Math.max(heapMib, ManyPartitionsSuite.HEAP_MIB_PER_PARTITION * idlePartitions);
+        int heap = Math.max(heapMib, HEAP_MIB_PER_PARTITION * idlePartitions);
         Duration time = Duration.ofSeconds(idleSeconds);
         try (MeasuredCluster cluster = context.cluster(heap, settings)) {
             cluster.newTopic(idlePartitions);

@@ -11,6 +11,7 @@ import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -18,16 +19,24 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** The topic of one system for one load, with a replica on every broker. Closing it deletes the topic. */
 record BenchmarkTopic(SystemUnderTest system, String name, int partitions) implements AutoCloseable {
-    private static final int TIMEOUT_MILLIS = 300_000;
+    private static final int TIMEOUT_MILLIS = 900_000;
+
+    /** Kafka's controller refuses to write 10,000 metadata records at once. */
+    private static final int PARTITIONS_PER_REQUEST_MAX = 9_000;
 
     /** Creates a topic and returns when every partition has acknowledged a record. */
     static BenchmarkTopic create(SystemUnderTest systemUnderTest, int partitions) throws IOException {
         BenchmarkTopic topic = new BenchmarkTopic(systemUnderTest, "compare-" + UUID.randomUUID(), partitions);
         short replicas = (short) systemUnderTest.brokers().brokerIds().size();
         try (Admin admin = topic.admin()) {
-            topic.await(admin.createTopics(List.of(
-                            new NewTopic(topic.name, partitions, replicas).configs(systemUnderTest.topicSettings())))
+            topic.await(admin.createTopics(
+                            List.of(new NewTopic(topic.name, Math.min(partitions, PARTITIONS_PER_REQUEST_MAX), replicas)
+                                    .configs(systemUnderTest.topicSettings())))
                     .all());
+            if (partitions > PARTITIONS_PER_REQUEST_MAX) {
+                topic.await(admin.createPartitions(Map.of(topic.name, NewPartitions.increaseTo(partitions)))
+                        .all());
+            }
         }
         topic.writeEach();
         return topic;

@@ -38,6 +38,9 @@ public final class CompareSuite implements Callable<Integer> {
     private static final int KAFKAS_BATCH_BYTES = 16 << 10;
     private static final int SMALL_RECORD_BYTES = 100;
 
+    /** With so many partitions, one request of a default producer carries dozens of batches. */
+    private static final int WIDE_PARTITIONS = 200;
+
     /** The parts of the comparison, in the order in which they run. */
     enum Part {
         WRITE,
@@ -126,7 +129,7 @@ public final class CompareSuite implements Callable<Integer> {
         Path directory = context.newDirectory("clusters");
         Map<String, String> ours = new TreeMap<>(Map.of("topic.delete.grace.ms", "0"));
         if (parts.contains(Part.MANY)) {
-            ours.put("replicas.max", Integer.toString(2 * manyPartitions));
+            ours.put("replicas.max", Integer.toString(2 * manyPartitions + 10 * WIDE_PARTITIONS));
         }
         ours.putAll(settings);
         Files.createDirectories(directory);
@@ -172,6 +175,8 @@ public final class CompareSuite implements Callable<Integer> {
                             kib == batchKibs.get(0));
                 }
             }
+            loadBenchmarks.write(
+                    "write", WIDE_PARTITIONS, new WriteLoad(records, recordBytes, KAFKAS_BATCH_BYTES, false), false);
             loadBenchmarks.write(
                     "write 100 B with lz4",
                     most,

@@ -102,6 +102,10 @@ public final class SimulatedCluster implements AutoCloseable {
         groups.remove(id);
     }
 
+    Router router() {
+        return router;
+    }
+
     RatisHost host(int node) {
         return hosts.get(node - 1);
     }

@@ -26,12 +26,15 @@ public record Capacity(int replicasMax, int unsharedReplicasMax, int raftSegment
     private static final long WRITE_BUFFER_BYTES = MIB + 72 * (1 << 10);
 
     /** A replica in the write-ahead log has no entries on the heap and no write buffer. */
-    private static final long SHARING_HEAP_BYTES = 256 << 10;
+    private static final long SHARING_HEAP_BYTES = 48 << 10;
 
     /** Open files without any replica, and for each replica: log, segments and locks. */
     private static final long FILES_BASE = 512;
 
     private static final long FILES_PER_REPLICA = 8;
+
+    /** Such a replica has its active segment open twice. As many files again are for connections and older segments. */
+    private static final long SHARING_FILES_PER_REPLICA = 4;
 
     /**
      * The resource limits of a process.
@@ -70,7 +73,7 @@ public record Capacity(int replicasMax, int unsharedReplicasMax, int raftSegment
         long byHeap = machine.heapBytes() / HEAP_DIVISOR / (sharing ? SHARING_HEAP_BYTES : RAFT_SEGMENT_BYTES_MIN);
         long byDirectMemory =
                 sharing ? Long.MAX_VALUE : (machine.directBytes() - CONNECTION_BYTES) / WRITE_BUFFER_BYTES;
-        long byFiles = (machine.files() - FILES_BASE) / FILES_PER_REPLICA;
+        long byFiles = (machine.files() - FILES_BASE) / (sharing ? SHARING_FILES_PER_REPLICA : FILES_PER_REPLICA);
         return (int) Math.max(1, Math.min(Integer.MAX_VALUE, Math.min(byHeap, Math.min(byDirectMemory, byFiles))));
     }
 }

@@ -165,7 +165,7 @@ public final class DiskMonitor implements AutoCloseable {
     }
 
     private void repairReplicas() {
-        for (Partition partition : partitions.all()) {
+        for (Partition partition : partitions.unhealthy()) {
             partitions.repair(partition.id());
         }
     }
@@ -186,7 +186,7 @@ public final class DiskMonitor implements AutoCloseable {
     }
 
     private void reopenReplicas() {
-        for (Partition partition : partitions.all()) {
+        for (Partition partition : partitions.unhealthy()) {
             if (partition.failure().filter(NoSpaceException::isCauseOf).isPresent()) {
                 reopen(partition.id());
             }
@@ -208,7 +208,7 @@ public final class DiskMonitor implements AutoCloseable {
                     new IOException("this broker's replica of the cluster's metadata has failed", ofMetadata.get()));
         }
         boolean hasNewFailure = false;
-        for (Partition partition : partitions.all()) {
+        for (Partition partition : partitions.unhealthy()) {
             Optional<Throwable> failure = partition.failure().filter(cause -> !NoSpaceException.isCauseOf(cause));
             hasNewFailure |= failure.isPresent() && investigated.add(failure.get());
         }

@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the batches of one connection with which an idempotent producer may begin in a partition that does not know it. Only a
@@ -25,7 +26,24 @@ public final class SequenceOrder {
     static final int TRACKED_MAX = 1_024;
 
     /** The topic is as the request has it, because this broker may learn of it between two batches. */
-    private record Key(String topic, Uuid topicId, int partition, long producerId, short epoch) {}
+    private record Key(String topic, Uuid topicId, int partition, long producerId, short epoch) {
+        // Hot: the generated methods are several times slower before the optimizing compiler has run.
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Key key
+                    && partition == key.partition
+                    && producerId == key.producerId
+                    && epoch == key.epoch
+                    && topic.equals(key.topic)
+                    && topicId.equals(key.topicId);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * (31 * (topic.hashCode() + topicId.hashCode()) + Long.hashCode(producerId)) + partition;
+        }
+    }
 
     private enum Position {
         /** The connection has no earlier batch that is in flight or has failed. */

@@ -2,6 +2,7 @@ package io.flotilla.broker.produce;
 
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
+import io.flotilla.raftlog.background.DeferredTask;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
@@ -37,6 +38,7 @@ final class GrowthBudget {
         if (bytes <= 0) {
             return append.get();
         }
+        DeferredTask.runRequested(); // the caller's earlier batches may hold the bytes
         if (!acquire(bytes)) {
             throw new Refused(
                     ErrorCode.OVERLOADED,

@@ -32,6 +32,8 @@ class CapacityTest {
     @Test
     void shouldHaveRoomForMoreReplicasThatShareALog() {
         assertThat(Capacity.of(new Machine(1024 * MIB, 512 * MIB, 65536), 0).replicasMax())
-                .isEqualTo(2048);
+                .isEqualTo(10_922);
+        assertThat(Capacity.of(new Machine(1024 * MIB, 512 * MIB, 4096), 0).replicasMax())
+                .isEqualTo(896);
     }
 }

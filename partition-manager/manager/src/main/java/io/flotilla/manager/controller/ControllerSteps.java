@@ -1,5 +1,6 @@
 package io.flotilla.manager.controller;
 
+import io.flotilla.manager.ChangeTracker;
 import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.metadata.MetadataCommand;
 import io.flotilla.metadata.MetadataCommand.ChangeMetadataVoters;
@@ -35,6 +36,8 @@ final class ControllerSteps {
     private final BrokerHeartbeatTracker brokerHeartbeatTracker;
     private final SteadyClock clock;
     private final ControllerSettings settings;
+    private final ChangeTracker tracker = new ChangeTracker();
+
     private @Nullable CompletableFuture<Outcome> inFlight;
     private MetadataCommand proposed = new MetadataCommand.AssignTargets(List.of());
     private long versionAwaited;
@@ -115,7 +118,15 @@ final class ControllerSteps {
             return fence;
         }
         Optional<ChangeMetadataVoters> change = voters.get().flatMap(present -> changeOf(image, present));
-        return change.isPresent() ? change : ControllerPlan.next(image, settings, now);
+        if (change.isPresent() || !tracker.needsPass(image, 0)) {
+            return change;
+        }
+        Optional<MetadataCommand> planned = ControllerPlan.next(image, settings, now);
+        // The plan depends on the time only while a broker is fenced.
+        tracker.passed(planned.isEmpty()
+                && image.brokers().values().stream()
+                        .noneMatch(broker -> broker.status().isFenced()));
+        return planned;
     }
 
     /** Returns the command that updates the metadata's record of its own voters, if that is out of date. */

@@ -41,6 +41,7 @@ public record AppendEntry(
     static AppendEntry decode(EntryHeader header, ByteBuffer body, boolean checksCrcs) throws IOException {
         boolean hasBits = header.version() >= EntryHeader.ANY_SEQUENCE;
         BitSet anySequence = new BitSet(0);
+        boolean transactional = false;
         List<RecordBatch> batches = new ArrayList<>();
         try {
             while (body.hasRemaining()) {
@@ -61,6 +62,7 @@ public record AppendEntry(
                     batch.checkCrc();
                 }
                 batches.add(batch);
+                transactional |= batch.isTransactional();
                 body.position(body.position() + size);
             }
         } catch (Refused corrupt) {
@@ -76,9 +78,7 @@ public record AppendEntry(
                 header.proposedAtMillis(),
                 batches,
                 anySequence,
-                batches.stream().anyMatch(RecordBatch::isTransactional)
-                        ? batches.stream().map(AppendEntry::transactionIn).toList()
-                        : List.of());
+                transactional ? batches.stream().map(AppendEntry::transactionIn).toList() : List.of());
     }
 
     /** Returns the transaction of a batch as an entry carries it, or 0. */

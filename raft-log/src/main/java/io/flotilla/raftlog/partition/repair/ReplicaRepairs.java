@@ -109,6 +109,10 @@ public final class ReplicaRepairs<K> implements AutoCloseable {
         check(replica);
     }
 
+    public boolean isRejoining(K id) {
+        return rejoining.containsKey(id);
+    }
+
     /** Discards the state of a replica that was removed. */
     public void forget(K id) {
         rejoining.remove(id);

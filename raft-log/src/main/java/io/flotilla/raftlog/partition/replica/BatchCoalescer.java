@@ -3,6 +3,7 @@ package io.flotilla.raftlog.partition.replica;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.Refused;
+import io.flotilla.raftlog.background.DeferredTask;
 import io.flotilla.raftlog.partition.AppendChain;
 import io.flotilla.raftlog.partition.AppendResult;
 import io.flotilla.raftlog.partition.ProposalErrors;
@@ -13,13 +14,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Combines a stream of batches into Raft entries (group commit) and completes each batch with its own result. An entry
- * costs consensus much more than a batch, so throughput depends on this; {@link BatchQueue} decides which batches share
- * an entry.
+ * costs consensus much more than a batch, so throughput depends on this; {@link BatchQueue} decides which batches share an entry, and {@link CommitDelay} when it waits for more.
  *
  * <p>No batch is rejected because the queue is long, since a later batch of the same sender could then overtake it. The
  * listeners bound the queue by backpressure: they stop reading from senders. When an entry fails with a retriable
@@ -35,6 +38,8 @@ final class BatchCoalescer {
     private final StorageSettings settings;
     private final int entryBytesMax;
     private final Function<List<ProposedBatch>, CompletableFuture<AppendOutcomes>> proposer;
+    private final LongSupplier nanoTime;
+    private final DeferredTask proposeAfterBatch = new DeferredTask(this::proposeWhilePossible);
     private final Object lock = new Object();
 
     @GuardedBy("lock")
@@ -42,6 +47,13 @@ final class BatchCoalescer {
 
     @GuardedBy("lock")
     private boolean proposing;
+
+    @GuardedBy("lock")
+    private final CommitDelay delay = new CommitDelay();
+
+    /** Completes with true when the delay expires, and with false if it ends earlier. */
+    @GuardedBy("lock")
+    private CompletableFuture<Boolean> delayTimer = CompletableFuture.completedFuture(false);
 
     /** Whether a split batch is in flight; no other entry may come between its parts. */
     @GuardedBy("lock")
@@ -51,7 +63,10 @@ final class BatchCoalescer {
      * @param proposer as {@link EntryProposer#append}
      */
     BatchCoalescer(
-            StorageSettings settings, Function<List<ProposedBatch>, CompletableFuture<AppendOutcomes>> proposer) {
+            StorageSettings settings,
+            Function<List<ProposedBatch>, CompletableFuture<AppendOutcomes>> proposer,
+            LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.settings = settings;
         this.entryBytesMax = settings.entryBytesMax() - EntryFormat.HEADER_BYTES;
         this.proposer = proposer;
@@ -71,8 +86,9 @@ final class BatchCoalescer {
                 return CompletableFuture.failedFuture(refusal.get());
             }
             queue.add(pending, bytes);
+            delay.onBatch(bytes);
         }
-        proposeWhilePossible();
+        proposeAfterBatch.request();
         return pending.result();
     }
 
@@ -90,18 +106,38 @@ final class BatchCoalescer {
         for (Optional<BatchQueue.Entry<Pending>> next = next(); next.isPresent(); next = next()) {
             BatchQueue.Entry<Pending> entry = next.get();
             List<ProposedBatch> stamped = new ArrayList<>(entry.batches().size());
+            long beganNanos = nanoTime.getAsLong();
             CompletableFuture<Void> unused = propose(entry, stamped)
-                    .handle((outcome, failure) -> onCompletion(entry, stamped, outcome, failure));
+                    .handle((outcome, failure) -> onCompletion(entry, stamped, beganNanos, outcome, failure));
         }
     }
 
     private Optional<BatchQueue.Entry<Pending>> next() {
         synchronized (lock) {
-            Optional<BatchQueue.Entry<Pending>> next = splitBatchInFlight ? Optional.empty() : queue.next();
+            Optional<BatchQueue.Entry<Pending>> next =
+                    splitBatchInFlight || isDelayed() ? Optional.empty() : queue.next();
             proposing = next.isPresent();
             splitBatchInFlight |= proposing && isSplit(next.get());
             return next;
         }
+    }
+
+    @GuardedBy("lock")
+    private boolean isDelayed() {
+        long nanos = queue.waitingCount() == 0
+                ? 0
+                : delay.remainingNanos(queue.waitingCount(), queue.waitingBytes(), nanoTime.getAsLong());
+        if (nanos == 0) {
+            delayTimer.complete(false);
+        } else if (delayTimer.isDone()) {
+            delayTimer = new CompletableFuture<Boolean>().completeOnTimeout(true, nanos, TimeUnit.NANOSECONDS);
+            var unused = delayTimer.thenAccept(expired -> {
+                if (expired) {
+                    ForkJoinPool.commonPool().execute(this::proposeWhilePossible);
+                }
+            });
+        }
+        return nanos > 0;
     }
 
     /** @param stamped receives the batches as they are proposed */
@@ -117,10 +153,16 @@ final class BatchCoalescer {
     private @Nullable Void onCompletion(
             BatchQueue.Entry<Pending> entry,
             List<ProposedBatch> stamped,
+            long beganNanos,
             @Nullable AppendOutcomes outcome,
             @Nullable Throwable failure) {
         if (outcome != null) {
-            release(entry);
+            long nowNanos = nanoTime.getAsLong();
+            synchronized (lock) {
+                release(entry);
+                delay.onCommit(
+                        entry.batches().size(), entry.bytes(), queue.waitingCount(), nowNanos - beganNanos, nowNanos);
+            }
             complete(entry.batches(), stamped, outcome);
         } else {
             LogException cause = ProposalErrors.asLogException(failure);

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides which batches share a partition's next entry. A batch is sent immediately if no entry is in flight. Batches
+ * Decides which batches share a partition's next entry. A batch can be sent at once if no entry is in flight. Batches
  * that arrive meanwhile accumulate, since an entry costs much more than a byte; they are sent before the pending entry
  * completes only if they fill half an entry. Order is preserved.
  *
@@ -90,6 +90,14 @@ final class BatchQueue<T> {
         }
         waitingBytes = 0;
         return drained;
+    }
+
+    int waitingCount() {
+        return waiting.size();
+    }
+
+    long waitingBytes() {
+        return waitingBytes;
     }
 
     long pendingBytes() {

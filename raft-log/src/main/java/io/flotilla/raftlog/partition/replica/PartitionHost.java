@@ -74,7 +74,8 @@ public final class PartitionHost implements AutoCloseable {
         this.settings = settings;
         this.clock = clock;
         this.index = index;
-        this.flusher = new BackgroundFlusher(settings.flushThreads(), settings.flushInterval());
+        this.flusher =
+                new BackgroundFlusher(settings.flushThreads(), settings.flushInterval(), settings.checkpointInterval());
         this.fetcher = fetcher;
         this.exports = new ReplicaExports(replicas::ofGroup, directories::of);
         this.lifecycle = new ReplicaLifecycle(
@@ -247,7 +248,7 @@ public final class PartitionHost implements AutoCloseable {
     }
 
     /**
-     * Creates this broker's replica and its Raft member, or returns the existing replica. A replica that was in the
+     * Creates this broker's replica and its Raft member, or returns the existing replica. Several may be created concurrently. A replica that was in the
      * group before and has lost its files is failed until {@link #repair}.
      *
      * @param peers the group's initial members, the same on each of them; empty to join an existing group
@@ -333,6 +334,19 @@ public final class PartitionHost implements AutoCloseable {
     /** Returns the segment bytes fetched from other brokers since this host was opened. */
     public long fetchedBytes() {
         return fetcher.fetchedBytes();
+    }
+
+    /**
+     * Returns a count that grows after a replica is added, removed, opened or failed, after its leadership or its voters
+     * change, and while it is being resized. A caller that examines all replicas reads it first, and may skip them while it stays the same.
+     */
+    public long changes() {
+        return replicas.changes();
+    }
+
+    /** Returns the replicas that have failed or are joining their groups, for which {@link #repair} may have work. */
+    public List<Partition> unhealthy() {
+        return lifecycle.unhealthy();
     }
 
     /** Returns every replica, including failed ones, in no particular order. */

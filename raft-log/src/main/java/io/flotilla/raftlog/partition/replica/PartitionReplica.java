@@ -63,6 +63,7 @@ final class PartitionReplica implements Partition, PartitionStateMachine.Owner, 
     private final BatchCoalescer batchCoalescer;
     private volatile PartitionSettings settings;
     private volatile Supplier<PartitionRules.State> rules = () -> PartitionRules.State.EMPTY;
+    private volatile Runnable changed = () -> {};
     private volatile boolean listed;
     private volatile boolean abandoned;
 
@@ -81,13 +82,19 @@ final class PartitionReplica implements Partition, PartitionStateMachine.Owner, 
         this.applied = new AppliedLog(this);
         this.group = new GroupHandle(id);
         this.proposer = new EntryProposer(id, storage, clock, featureLevel, group);
-        this.batchCoalescer = new BatchCoalescer(storage, proposer::append);
+        this.batchCoalescer = new BatchCoalescer(storage, proposer::append, System::nanoTime);
+    }
+
+    /** Sets the callback for the events that {@link PartitionHost#changes} counts. */
+    void onChange(Runnable callback) {
+        changed = callback;
     }
 
     /** Attaches the replica's Raft member. */
     void attach(ReplicatedGroup member) {
         group.attach(member);
         listed = true;
+        changed.run();
         notifyListeners();
     }
 
@@ -95,6 +102,7 @@ final class PartitionReplica implements Partition, PartitionStateMachine.Owner, 
     void pause(Throwable reason) {
         group.fail(reason);
         group.detach();
+        changed.run();
         batchCoalescer.failWaiting(storageFailure());
         notifyListeners();
     }
@@ -102,6 +110,7 @@ final class PartitionReplica implements Partition, PartitionStateMachine.Owner, 
     /** Resets the replica to the state of one that was just loaded from its directory. */
     void clearFailure() {
         group.clearFailure();
+        changed.run();
     }
 
     boolean isAttached() {
@@ -132,6 +141,7 @@ final class PartitionReplica implements Partition, PartitionStateMachine.Owner, 
         }
         if (applied.needsResizeTo(bytesMax) && group.refusal().isEmpty()) {
             var unused = proposer.resizeSegments(bytesMax); // the next call repeats a proposal that fails
+            changed.run();
         }
     }
 
@@ -403,8 +413,14 @@ final class PartitionReplica implements Partition, PartitionStateMachine.Owner, 
     }
 
     @Override
+    public void configurationApplied() {
+        changed.run();
+    }
+
+    @Override
     public void leadershipChanged(Leadership leadership) {
         Leadership before = group.leadershipChanged(leadership);
+        changed.run();
         if (leadership.isLeader() != before.isLeader()) {
             log.info(
                     "{} partition={} term={}",
@@ -424,6 +440,7 @@ final class PartitionReplica implements Partition, PartitionStateMachine.Owner, 
             return;
         }
         listed = true;
+        changed.run();
         log.error("replica failed partition={}", id, cause);
         group.member().ifPresent(member -> member.stop(cause)); // otherwise it would keep voting until the next entry
         batchCoalescer.failWaiting(storageFailure());

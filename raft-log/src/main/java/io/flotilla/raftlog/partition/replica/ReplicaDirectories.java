@@ -118,7 +118,7 @@ final class ReplicaDirectories {
     /** From now on the replica must have its Raft group's files. */
     void markJoined(PartitionId id) throws IOException {
         if (!hasJoined(id)) {
-            DurableFiles.replace(of(id).resolve(JOINED_MARK), ByteBuffer.allocate(0));
+            DurableFiles.createEmpty(of(id).resolve(JOINED_MARK));
         }
     }
 

@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Loads, creates, closes, opens and deletes this broker's replicas, one change at a time. A replica's directory, index
+ * Loads, creates, closes, opens and deletes this broker's replicas, one change at a time, except for creations and deletions. A replica's directory, index
  * entries and Raft member are created and removed in an order that lets the next start determine how far a change got
  * before a crash.
  *
@@ -54,6 +54,14 @@ final class ReplicaLifecycle implements AutoCloseable {
     /** Replicas that are being deleted. They are still visible, but must not be opened or closed. */
     @GuardedBy("lock")
     private final Set<PartitionId> deleting = new HashSet<>();
+
+    /** Replicas whose files and members are being created. Other changes to them wait. */
+    @GuardedBy("lock")
+    private final Set<PartitionId> creating = new HashSet<>();
+
+    /** The count of changes at which all replicas were last found healthy. */
+    @GuardedBy("lock")
+    private long healthyAt = -1;
 
     /** @param replicas modified only by this class */
     ReplicaLifecycle(
@@ -190,6 +198,22 @@ final class ReplicaLifecycle implements AutoCloseable {
         return host;
     }
 
+    /** As {@link PartitionHost#unhealthy}. */
+    List<Partition> unhealthy() {
+        synchronized (lock) {
+            long changes = replicas.changes();
+            if (changes == healthyAt) {
+                return List.of();
+            }
+            List<Partition> found = replicas.listed()
+                    .filter(replica -> replica.hasFailed() || repairs.isRejoining(replica.id()))
+                    .<Partition>map(replica -> replica)
+                    .toList();
+            healthyAt = found.isEmpty() ? changes : -1;
+            return found;
+        }
+    }
+
     /** As {@link PartitionHost#repair}. */
     void repair(PartitionId id) {
         PartitionReplica replica = findUnlessDeleting(id);
@@ -200,28 +224,50 @@ final class ReplicaLifecycle implements AutoCloseable {
 
     /** As {@link PartitionHost#create}. */
     Partition create(PartitionId id, PartitionSettings partitionSettings, List<Peer> peers) throws IOException {
+        RaftHost host;
+        PartitionReplica known;
         synchronized (lock) {
-            RaftHost host = attachedHost();
-            PartitionReplica replica = replicas.get(id);
-            if (replica == null) {
-                index.of(id.groupId()).clear();
-                directories.create(id, 0, partitionSettings);
-                replica = add(id, 0, partitionSettings);
-                log.info("created replica partition={}", id);
+            host = attachedHost();
+            awaitCreation(id);
+            known = replicas.get(id);
+            if (known != null && (known.hasFailed() || known.isAttached())) {
+                return known;
             }
-            if (!replica.hasFailed() && !replica.isAttached()) {
-                try {
-                    join(replica, host.create(replica.groupId(), peers));
-                } catch (DamagedMember forgotten) { // the replica's directory was lost, but it had joined its group
-                    replica.failed(forgotten);
-                } catch (IOException | RuntimeException failure) {
-                    if (host.group(replica.groupId()).isEmpty() && !hadGroup(id)) {
-                        replicas.remove(id); // it has no member to reopen, so the next call must start over
-                    }
-                    throw failure;
+            creating.add(id);
+        }
+        try { // outside the lock, so that the syncs of concurrent creations are combined
+            PartitionReplica replica = known != null ? known : createFiles(id, partitionSettings);
+            createMember(replica, peers, host);
+            return replica;
+        } finally {
+            synchronized (lock) {
+                creating.remove(id);
+                lock.notifyAll();
+            }
+        }
+    }
+
+    private PartitionReplica createFiles(PartitionId id, PartitionSettings partitionSettings) throws IOException {
+        index.of(id.groupId()).clear();
+        directories.create(id, 0, partitionSettings);
+        log.info("created replica partition={}", id);
+        synchronized (lock) {
+            return add(id, 0, partitionSettings);
+        }
+    }
+
+    private void createMember(PartitionReplica replica, List<Peer> peers, RaftHost host) throws IOException {
+        try {
+            join(replica, host.create(replica.groupId(), peers));
+        } catch (DamagedMember forgotten) { // the replica's directory was lost, but it had joined its group
+            replica.failed(forgotten);
+        } catch (IOException | RuntimeException failure) {
+            if (host.group(replica.groupId()).isEmpty() && !hadGroup(replica.id())) {
+                synchronized (lock) {
+                    replicas.remove(replica.id()); // it has no member to reopen, so the next call must start over
                 }
             }
-            return replica;
+            throw failure;
         }
     }
 
@@ -229,6 +275,7 @@ final class ReplicaLifecycle implements AutoCloseable {
     void join(PartitionId id, int incarnation, PartitionSettings partitionSettings) throws IOException {
         synchronized (lock) {
             RaftHost host = attachedHost();
+            awaitCreation(id);
             if (replicas.get(id) != null) {
                 return;
             }
@@ -306,11 +353,28 @@ final class ReplicaLifecycle implements AutoCloseable {
         }
     }
 
-    /** Returns the replica unless it is missing or being deleted. */
+    /** Returns the replica unless it is missing or being deleted. Waits for one that is being created. */
     @Nullable
     PartitionReplica findUnlessDeleting(PartitionId id) {
         synchronized (lock) {
+            awaitCreation(id);
             return deleting.contains(id) ? null : replicas.get(id);
+        }
+    }
+
+    /** Waits as for the lock itself: an interrupt does not end the wait. */
+    @GuardedBy("lock")
+    private void awaitCreation(PartitionId id) {
+        boolean interrupted = false;
+        while (creating.contains(id)) {
+            try {
+                lock.wait();
+            } catch (InterruptedException keptForTheCaller) {
+                interrupted = true;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
         }
     }
 

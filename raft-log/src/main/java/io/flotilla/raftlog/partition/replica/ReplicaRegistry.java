@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,13 @@ final class ReplicaRegistry {
     private final Map<PartitionId, PartitionReplica> byPartition = new ConcurrentHashMap<>();
     private final Map<GroupId, PartitionReplica> byGroup = new ConcurrentHashMap<>();
 
+    private final AtomicLong changes = new AtomicLong();
+
+    /** As {@link PartitionHost#changes}. */
+    long changes() {
+        return changes.get();
+    }
+
     @Nullable
     PartitionReplica get(PartitionId id) {
         return byPartition.get(id);
@@ -32,17 +40,20 @@ final class ReplicaRegistry {
 
     /** Adds a replica, replacing any other of the same partition. */
     void put(PartitionReplica replica) {
+        replica.onChange(changes::incrementAndGet);
         PartitionReplica former = byPartition.put(replica.id(), replica);
         if (former != null) {
             byGroup.remove(former.groupId());
         }
         byGroup.put(replica.groupId(), replica);
+        changes.incrementAndGet();
     }
 
     void remove(PartitionId id) {
         PartitionReplica removed = byPartition.remove(id);
         if (removed != null) {
             byGroup.remove(removed.groupId());
+            changes.incrementAndGet();
         }
     }
 

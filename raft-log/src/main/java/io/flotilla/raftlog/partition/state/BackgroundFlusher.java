@@ -1,6 +1,10 @@
 package io.flotilla.raftlog.partition.state;
 
 import io.flotilla.raftlog.background.BackgroundTask;
+import io.flotilla.raftlog.background.PollSet;
+import io.flotilla.raftlog.background.RateLimiter;
+import io.flotilla.raftlog.background.SerialTaskExecutor;
+import io.flotilla.raftlog.background.SerialTaskExecutor.SerialTask;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,7 +12,6 @@ import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -21,8 +24,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class BackgroundFlusher implements FlushScheduler, AutoCloseable {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
+    /** The idle replicas that are checked in each interval. */
+    private static final int IDLE_FLUSHES_MAX = 64;
+
+    /** The checkpoints in each checkpoint interval that are due only by time. Each takes four syncs. */
+    private static final int CHECKPOINTS_MAX = 64;
+
     private final ScheduledThreadPoolExecutor threads;
-    private final long intervalMillis;
+    private final SerialTaskExecutor flushes;
+    private final RateLimiter checkpoints;
+    private final PollSet replicas = new PollSet(IDLE_FLUSHES_MAX);
 
     /** The log cleaner's thread, started by the first compaction. Its queue holds each open replica at most once. */
     private final ExecutorService cleaner = Executors.newSingleThreadExecutor(task -> {
@@ -31,7 +42,8 @@ public final class BackgroundFlusher implements FlushScheduler, AutoCloseable {
         return thread;
     });
 
-    public BackgroundFlusher(int threadCount, Duration interval) {
+    public BackgroundFlusher(int threadCount, Duration interval, Duration checkpointInterval) {
+        this.checkpoints = new RateLimiter(CHECKPOINTS_MAX, checkpointInterval, System.nanoTime());
         AtomicInteger number = new AtomicInteger();
         this.threads = new ScheduledThreadPoolExecutor(threadCount, task -> {
             Thread thread = new Thread(task, "flotilla-flush-" + number.getAndIncrement());
@@ -40,15 +52,35 @@ public final class BackgroundFlusher implements FlushScheduler, AutoCloseable {
         });
         this.threads.setRemoveOnCancelPolicy(true);
         this.threads.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        this.intervalMillis = interval.toMillis();
+        this.flushes = new SerialTaskExecutor(threads);
+        var unused = threads.scheduleWithFixedDelay(
+                new BackgroundTask("finding the replicas to flush", replicas::poll),
+                interval.toMillis(),
+                interval.toMillis(),
+                TimeUnit.MILLISECONDS);
     }
 
     @Override
-    public PeriodicTask schedulePeriodic(Runnable task, int seed) {
-        long firstDelay = Math.floorMod(seed, intervalMillis);
-        ScheduledFuture<?> repetition = threads.scheduleWithFixedDelay(
-                new BackgroundTask("flushing a replica", task::run), firstDelay, intervalMillis, TimeUnit.MILLISECONDS);
-        return () -> repetition.cancel(false);
+    public PeriodicTask schedulePeriodic(Runnable task) {
+        SerialTask flush = flushes.register(new BackgroundTask("flushing a replica", task::run));
+        PollSet.Item item = replicas.newItem(flush::schedule);
+        item.add();
+        return new PeriodicTask() {
+            @Override
+            public void stop() {
+                item.remove();
+            }
+
+            @Override
+            public void activate() {
+                item.activate();
+            }
+        };
+    }
+
+    @Override
+    public boolean admitsCheckpoint() {
+        return checkpoints.tryAcquire(System.nanoTime());
     }
 
     @Override

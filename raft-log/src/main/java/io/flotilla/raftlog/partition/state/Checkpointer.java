@@ -7,6 +7,7 @@ import io.flotilla.raftlog.segment.SegmentedLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -27,6 +28,7 @@ final class Checkpointer {
     private final LongSupplier nanoTime;
     private long writtenAtNanos;
     private long writtenAtBytes;
+    private volatile long durableStartOffset;
     private boolean finished;
     private volatile boolean finishing;
     private volatile LogPosition durable;
@@ -46,6 +48,7 @@ final class Checkpointer {
         this.directory = directory;
         this.log = log;
         this.durable = durable.position();
+        this.durableStartOffset = durable.logStartOffset();
         this.capture = capture;
         this.sideloader = sideloader;
         this.dueBytes = settings.checkpointBytes();
@@ -54,12 +57,20 @@ final class Checkpointer {
         this.writtenAtNanos = nanoTime.getAsLong();
     }
 
+    /** Returns whether the log start offset has advanced since the last checkpoint. */
+    boolean hasSegmentsToDelete() {
+        return log.startOffset() > durableStartOffset;
+    }
+
     LogPosition durablePosition() {
         return durable;
     }
 
-    /** Syncs the segments and writes a checkpoint if one is due. A recreated index is refilled first. */
-    synchronized void flush(LogPosition applied) throws IOException {
+    /** Syncs the segments and writes a checkpoint if one is due. A recreated index is refilled first.
+     *
+     * @param admitted whether a checkpoint that is due only by time may be written now
+     */
+    synchronized void flush(LogPosition applied, BooleanSupplier admitted) throws IOException {
         if (finished) {
             return;
         }
@@ -71,7 +82,8 @@ final class Checkpointer {
             log.makeDurable(log.end());
         }
         boolean due = log.appendedBytes() - writtenAtBytes >= dueBytes
-                || nanoTime.getAsLong() - writtenAtNanos >= dueInterval.toNanos();
+                || (nanoTime.getAsLong() - writtenAtNanos >= dueInterval.toNanos()
+                        && (!sideloader.isAttached() || hasSegmentsToDelete() || admitted.getAsBoolean()));
         if (due) {
             checkpoint();
         }
@@ -113,6 +125,7 @@ final class Checkpointer {
         log.markIndexed(captured.end());
         CheckpointFile.write(directory, captured);
         durable = captured.position();
+        durableStartOffset = captured.logStartOffset();
         sideloader.checkpointed(captured.position().index());
     }
 

@@ -5,18 +5,26 @@ import java.nio.file.Path;
 
 /** Schedules the background work that makes partitions durable, off the apply threads. */
 public interface FlushScheduler {
+    /** Returns whether a replica may write a checkpoint that is due only by time, and counts it if so. */
+    default boolean admitsCheckpoint() {
+        return true;
+    }
+
     /** A scheduled periodic task. Stopping it does not interrupt a run in progress. */
     interface PeriodicTask {
         void stop();
+
+        /** Reports that the task has work. Without this call it may run much less often than the flush interval. */
+        default void activate() {}
     }
 
     /**
      * Runs a task periodically, with the flush interval between two runs.
      *
      * @param task must not throw
-     * @param seed spreads the first runs of many tasks over the interval
+     *
      */
-    PeriodicTask schedulePeriodic(Runnable task, int seed);
+    PeriodicTask schedulePeriodic(Runnable task);
 
     /**
      * Runs a task soon. After shutdown the task is dropped, since each state machine makes itself durable when it

@@ -77,6 +77,9 @@ public final class PartitionStateMachine implements ReplicatedState {
 
         void leadershipChanged(Leadership leadership);
 
+        /** A configuration has been applied, so the voters may have changed. */
+        default void configurationApplied() {}
+
         /** The replica can no longer be trusted. */
         void failed(Throwable cause);
 
@@ -221,16 +224,20 @@ public final class PartitionStateMachine implements ReplicatedState {
             applied = base.position();
             sideloader.applied(applied.index(), log);
             Work repeated = () -> {
-                checkpointer.flush(applied);
+                checkpointer.flush(applied, flushScheduler::admitsCheckpoint);
                 buildAbortIndex(log, transactions);
                 logCleaner.maybeCompact();
+                Open now = open;
+                if (now != null && checkpointer.hasSegmentsToDelete()) {
+                    now.flushing.activate(); // however many idle replicas there are
+                }
             };
             open = new Open(
                     log,
                     applier,
                     checkpointer,
                     logCleaner,
-                    flushScheduler.schedulePeriodic(() -> background(repeated), partition.hashCode()));
+                    flushScheduler.schedulePeriodic(() -> background(repeated)));
             applier.notifyOwner();
             owner.stateFrom(() -> stateOf(applier));
             owner.transactions(transactions);
@@ -293,6 +300,7 @@ public final class PartitionStateMachine implements ReplicatedState {
                 applied = position;
                 sideloader.applied(position.index(), now.log);
             }
+            now.flushing.activate();
             now.cleaner.maybeCompact();
             owner.advanced(position);
             return result;
@@ -320,6 +328,7 @@ public final class PartitionStateMachine implements ReplicatedState {
                 sideloader.applied(position.index(), now.log);
             }
         }
+        owner.configurationApplied();
         owner.advanced(position);
     }
 

@@ -83,7 +83,8 @@ final class Checkpointer {
 
     /** Queues a checkpoint if one is due. */
     void poll(long nowNanos) {
-        if (schedule.isDue(nowNanos)) {
+        // The write-ahead log asks for the checkpoints that it needs, so those of its members can wait.
+        if (schedule.isDue(nowNanos) && (storage.externalLog().isEmpty() || threads.admitsCheckpoint(nowNanos))) {
             queueCheckpoint();
         }
     }

@@ -60,6 +60,9 @@ final class GroupStateMachine extends BaseStateMachine implements HostedStateMac
 
         void leadershipMayHaveChanged();
 
+        /** The member may change in a way that only polling finds. */
+        void needsPolling();
+
         /** The member is no longer the leader. */
         void steppedDown();
 
@@ -224,6 +227,11 @@ final class GroupStateMachine extends BaseStateMachine implements HostedStateMac
     @Override
     public boolean yieldsFirstTerm() {
         return !initialPeers.isEmpty() && !initialPeers.get(0).id().value().equals(getId().toString());
+    }
+
+    @Override
+    public void followerEnded() {
+        observer.needsPolling();
     }
 
     @Override

@@ -1,7 +1,10 @@
 package io.flotilla.raftlog.raft.ratis;
 
+import io.flotilla.raftlog.background.PollSet;
+import io.flotilla.raftlog.background.RateLimiter;
 import io.flotilla.raftlog.background.WorkerPool;
 import io.flotilla.raftlog.raft.PeerId;
+import io.flotilla.raftlog.raft.RaftSettings;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -26,12 +29,23 @@ final class HostThreads implements AutoCloseable {
     /** This many members can block on the disk or a lock before the others are delayed. */
     private static final int MEMBER_THREADS_MAX = 64;
 
+    /** The idle members that each tick polls. They only wait for a checkpoint that is due by time. */
+    private static final int IDLE_POLLS_MAX = 32;
+
+    /** The checkpoints in each checkpoint interval that are due only by time. */
+    private static final int CHECKPOINTS_MAX = 64;
+
+    private final RateLimiter checkpoints;
+    private final PollSet polls = new PollSet(IDLE_POLLS_MAX);
     private final WorkerPool memberPool;
     private final ScheduledThreadPoolExecutor timer;
     private final ThreadPoolExecutor work;
     private final ThreadPoolExecutor notifications;
 
-    HostThreads(PeerId self, int workThreads) {
+    HostThreads(PeerId self, RaftSettings settings) {
+        int workThreads = settings.work().threads();
+        this.checkpoints =
+                new RateLimiter(CHECKPOINTS_MAX, settings.checkpoints().interval(), System.nanoTime());
         memberPool = new WorkerPool(
                 Math.min(MEMBER_THREADS_MAX, Runtime.getRuntime().availableProcessors()),
                 MEMBER_THREADS_MAX,
@@ -50,6 +64,15 @@ final class HostThreads implements AutoCloseable {
 
     ScheduledThreadPoolExecutor timer() {
         return timer;
+    }
+
+    /** Returns the members' periodic checks, which run on the timer. */
+    PollSet polls() {
+        return polls;
+    }
+
+    boolean admitsCheckpoint(long nowNanos) {
+        return checkpoints.tryAcquire(nowNanos);
     }
 
     ExecutorService work() {

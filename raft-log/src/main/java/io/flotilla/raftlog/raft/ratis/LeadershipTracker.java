@@ -8,13 +8,17 @@ import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.raft.PeerId;
 import io.flotilla.raftlog.raft.RaftObserver;
 import io.flotilla.raftlog.raft.ReplicatedState;
+import io.flotilla.raftlog.raft.ratis.election.FirstElectionTimeout;
 import io.flotilla.raftlog.raft.ratis.mapping.RatisErrors;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Reads a member's role, term and leader from Ratis, and notifies its state machine and the host's observer of changes.
@@ -31,13 +35,15 @@ final class LeadershipTracker {
     private final ReplicatedState state;
     private final MemberLifecycle lifecycle;
     private final HostThreads threads;
+    private final FirstElectionTimeout firstElections;
     private final RaftObserver observer;
     private final BackgroundTask announcements;
 
     /** Written only by the notification thread. */
     private volatile Leadership announced = Leadership.UNKNOWN;
 
-    private volatile boolean seenLeader;
+    private final AtomicBoolean awaitsFirstLeader = new AtomicBoolean();
+    private boolean settled;
     private volatile long readyTerm = -1;
 
     LeadershipTracker(
@@ -46,7 +52,9 @@ final class LeadershipTracker {
             ReplicatedState state,
             MemberLifecycle lifecycle,
             HostThreads threads,
+            FirstElectionTimeout firstElections,
             RaftObserver observer) {
+        this.firstElections = firstElections;
         this.id = id;
         this.self = self;
         this.state = state;
@@ -83,7 +91,11 @@ final class LeadershipTracker {
         if (role == RaftPeerRole.CANDIDATE) {
             return new Leadership(Leadership.Role.CANDIDATE, term, Optional.empty(), false);
         }
-        Optional<PeerId> leader = Optional.ofNullable(info.getLeaderId()).map(peer -> new PeerId(peer.toString()));
+        RaftPeerId known = info.getLeaderId();
+        Optional<PeerId> leader = announced.leader();
+        if (known == null || leader.isEmpty() || !leader.get().value().equals(known.toString())) {
+            leader = Optional.ofNullable(known).map(peer -> new PeerId(peer.toString()));
+        }
         return new Leadership(Leadership.Role.FOLLOWER, term, leader, false);
     }
 
@@ -93,17 +105,30 @@ final class LeadershipTracker {
         return RatisErrors.notLeaderOf(id, now.term(), now.leader().filter(leader -> !leader.equals(self)));
     }
 
-    /** Returns whether the member no longer waits for its first leader, as of the last {@link #poll}. */
-    boolean hasSeenLeader() {
-        return seenLeader || lifecycle.isStopped();
+    /** Counts the member among those that wait for their first leader, until it has seen one or has stopped. */
+    void beginFirstWait() {
+        firstElections.add(id);
+        awaitsFirstLeader.set(true);
+    }
+
+    void endFirstWait() {
+        if (awaitsFirstLeader.get() && awaitsFirstLeader.compareAndSet(true, false)) {
+            firstElections.remove(id);
+        }
+    }
+
+    /** Returns whether the last {@link #poll}, on this thread, found no leader or a change. */
+    boolean isUnsettled() {
+        return !settled;
     }
 
     /** Checks for the changes that Ratis does not report, such as a lost leader. */
     void poll() {
         Leadership now = current();
-        if (now.leader().isPresent()) {
-            seenLeader = true;
+        if (now.leader().isPresent() || lifecycle.isStopped()) {
+            endFirstWait();
         }
+        settled = now.leader().isPresent() && now.equals(announced);
         if (!now.equals(announced)) {
             mayHaveChanged();
         }
@@ -133,13 +158,18 @@ final class LeadershipTracker {
         }
         announced = now;
         observer.leadershipChanged(before, now);
-        LOG.info(
-                "leadership group={} role={} term={} leader={} ready={}",
-                id,
-                now.role(),
-                now.term(),
-                now.leader().map(PeerId::value).orElse("none"),
-                now.ready());
+        // The steps of an election are of no interest, and a broker can have thousands at once.
+        boolean isStep = before.leader().isEmpty()
+                && now.role() != Leadership.Role.STOPPED
+                && (now.leader().isEmpty() || (now.isLeader() && !now.ready()));
+        LOG.atLevel(isStep ? Level.DEBUG : Level.INFO)
+                .log(
+                        "leadership group={} role={} term={} leader={} ready={}",
+                        id,
+                        now.role(),
+                        now.term(),
+                        now.leader().map(PeerId::value).orElse("none"),
+                        now.ready());
         state.leadershipChanged(now);
     }
 }

@@ -58,7 +58,7 @@ final class MemberProgress {
             followers.add(new Follower(
                     new PeerId(follower.getId().getId().toStringUtf8()),
                     matched[i],
-                    Duration.ofMillis(follower.getLastRpcElapsedTimeMs()),
+                    Duration.ofMillis(Math.max(0, follower.getLastRpcElapsedTimeMs())),
                     FollowerProgress.needsSnapshot(log, matched[i])));
         }
         return followers;

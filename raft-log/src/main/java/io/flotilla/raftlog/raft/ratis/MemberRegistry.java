@@ -7,6 +7,7 @@ import io.flotilla.raftlog.raft.RaftObserver;
 import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.raft.ReplicatedState;
 import io.flotilla.raftlog.raft.ReplicatedStateFactory;
+import io.flotilla.raftlog.raft.ratis.election.FirstElectionTimeout;
 import io.flotilla.raftlog.raft.ratis.read.ReadIndexBarrier;
 import io.flotilla.raftlog.raft.ratis.store.GroupStore;
 import io.flotilla.raftlog.raft.ratis.store.MemberStorage;
@@ -43,6 +44,7 @@ final class MemberRegistry {
     private final HostThreads threads;
     private final RatisServer server;
     private final InProcessRequests requests;
+    private final FirstElectionTimeout firstElections;
     private final RaftObserver observer;
     private final List<ReentrantLock> locks =
             Stream.generate(ReentrantLock::new).limit(LOCKS).toList();
@@ -56,7 +58,9 @@ final class MemberRegistry {
             HostThreads threads,
             RatisServer server,
             InProcessRequests requests,
+            FirstElectionTimeout firstElections,
             RaftObserver observer) {
+        this.firstElections = firstElections;
         this.settings = settings;
         this.factory = factory;
         this.store = store;
@@ -107,14 +111,15 @@ final class MemberRegistry {
                     threads.timer(),
                     threads.work(),
                     settings.proposals().timeout());
-            member = new RatisMember(id, state, storage, initialPeers, settings, requests, barrier, threads, observer);
+            member = new RatisMember(
+                    id, state, storage, initialPeers, settings, requests, barrier, threads, firstElections, observer);
             server.add(id, initialPeers, member.stateMachine(), !initialPeers.isEmpty(), requests);
         } catch (IOException | RuntimeException failure) {
             state.close();
             throw failure;
         }
         members.put(id, member);
-        member.leadershipMayHaveChanged();
+        member.opened();
         return member;
     }
 

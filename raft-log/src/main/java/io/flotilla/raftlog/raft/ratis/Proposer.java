@@ -102,6 +102,10 @@ final class Proposer {
                 Map.of("bytes", Integer.toString(bytes), "bytes_max", Integer.toString(entryBytesMax)));
     }
 
+    boolean hasPending() {
+        return !proposals.isEmpty();
+    }
+
     /** Queues the failure of the proposals that have timed out, if there are any. */
     void poll(long nowNanos) {
         if (proposals.hasOverdue(nowNanos)) {

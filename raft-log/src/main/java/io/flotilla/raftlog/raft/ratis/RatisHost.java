@@ -72,7 +72,8 @@ public final class RatisHost implements RaftHost {
         this.firstElectionTimeout = new FirstElectionTimeout(settings.elections(), server::setFirstElectionTimeout);
         this.store = GroupStore.of(settings, self, directories, threads.memberPool(), observer);
         LogFlushTimers.watch(self, observer);
-        this.registry = new MemberRegistry(settings, factory, store, threads, server, requests, observer);
+        this.registry =
+                new MemberRegistry(settings, factory, store, threads, server, requests, firstElectionTimeout, observer);
         this.repair = new MemberRepair(registry, store);
     }
 
@@ -92,7 +93,7 @@ public final class RatisHost implements RaftHost {
             RaftSettings settings, PeerId self, ReplicatedStateFactory factory, RaftObserver observer)
             throws IOException {
         GroupDirectories directories = new GroupDirectories(settings.directory());
-        HostThreads threads = new HostThreads(self, settings.work().threads());
+        HostThreads threads = new HostThreads(self, settings);
         return new RatisHost(
                 settings,
                 self,
@@ -107,7 +108,7 @@ public final class RatisHost implements RaftHost {
     public static RatisHost open(RaftSettings settings, PeerId self, ReplicatedStateFactory factory, Wire.Factory wires)
             throws IOException {
         GroupDirectories directories = new GroupDirectories(settings.directory());
-        HostThreads threads = new HostThreads(self, settings.work().threads());
+        HostThreads threads = new HostThreads(self, settings);
         return new RatisHost(
                 settings,
                 self,
@@ -145,7 +146,9 @@ public final class RatisHost implements RaftHost {
     public void start() throws IOException {
         server.start();
         listening = true;
+        server.setElectionsPaused(true); // after a restart of all hosts, most would find no voter yet
         new StartupRecovery(registry, factory, store, firstElectionTimeout).run(threads.work());
+        server.setElectionsPaused(false);
         BackgroundTask poll = new BackgroundTask("looking at the members of the groups", this::tick);
         threads.timer().scheduleWithFixedDelay(poll, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
         LOG.info(
@@ -157,12 +160,7 @@ public final class RatisHost implements RaftHost {
     }
 
     private void tick() {
-        int leaderless = 0;
-        for (RatisMember member : registry.members()) {
-            member.poll();
-            leaderless += member.hasSeenLeader() ? 0 : 1;
-        }
-        firstElectionTimeout.waiting(leaderless);
+        threads.polls().poll();
         store.poll();
     }
 
@@ -185,15 +183,13 @@ public final class RatisHost implements RaftHost {
                                 + " or could not be removed; stop the broker, look at them and remove them");
             }
             ReplicatedState state = registry.newState(id);
-            firstElectionTimeout.opening(1);
+
             try {
                 return registry.open(id, state, peers, (group, opening) -> store.openNew(group, opening, peers));
             } catch (IOException | RuntimeException failure) {
                 // The member never ran, so no hard state is lost, and the next attempt starts clean.
                 store.delete(id);
                 throw failure;
-            } finally {
-                firstElectionTimeout.opened(registry.isOpen(id));
             }
         } finally {
             lock.unlock();

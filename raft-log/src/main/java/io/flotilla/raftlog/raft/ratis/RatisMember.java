@@ -1,6 +1,7 @@
 package io.flotilla.raftlog.raft.ratis;
 
 import io.flotilla.raftlog.background.BackgroundTask;
+import io.flotilla.raftlog.background.PollSet;
 import io.flotilla.raftlog.raft.DamagedMember;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.GroupProgress;
@@ -12,6 +13,7 @@ import io.flotilla.raftlog.raft.RaftObserver;
 import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.raft.ReplicatedGroup;
 import io.flotilla.raftlog.raft.ReplicatedState;
+import io.flotilla.raftlog.raft.ratis.election.FirstElectionTimeout;
 import io.flotilla.raftlog.raft.ratis.mapping.RatisPeers;
 import io.flotilla.raftlog.raft.ratis.read.ReadIndexBarrier;
 import io.flotilla.raftlog.raft.ratis.replication.FollowerProgress;
@@ -47,7 +49,10 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
     private final GroupStateMachine stateMachine;
     private final MemberStorage storage;
     private final Checkpointer checkpointer;
-    private final BackgroundTask polls;
+    private final PollSet.Item polls;
+    private volatile @Nullable Voters voters;
+
+    private record Voters(RaftConfiguration of, List<Peer> peers) {}
 
     /**
      * @param state already open; the member takes ownership of it
@@ -62,6 +67,7 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
             InProcessRequests requests,
             ReadIndexBarrier barrier,
             HostThreads threads,
+            FirstElectionTimeout firstElections,
             RaftObserver observer) {
         PeerId self = new PeerId(requests.self().toString());
         PendingProposals proposals = new PendingProposals(id, settings.proposals());
@@ -70,14 +76,15 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
         this.threads = threads;
         this.storage = storage;
         this.lifecycle = new MemberLifecycle(id, state, threads);
-        this.leadership = new LeadershipTracker(id, self, state, lifecycle, threads, observer);
+        this.leadership = new LeadershipTracker(id, self, state, lifecycle, threads, firstElections, observer);
         this.asLeader = new LeaderRequests(
                 id, requests, barrier, settings.elections().timeoutMax(), leadership::current, lifecycle::working);
         this.proposer = new Proposer(
                 id, settings.log().entryBytesMax(), requests, proposals, lifecycle, leadership, storage, threads);
         this.stateMachine = new GroupStateMachine(id, state, initialPeers, proposals, storage, this);
         this.checkpointer = new Checkpointer(id, settings, state, stateMachine, lifecycle, storage, threads);
-        this.polls = new BackgroundTask("looking at the member of group " + id, () -> tick(System.nanoTime()));
+        this.polls = threads.polls()
+                .newItem(new BackgroundTask("looking at the member of group " + id, () -> tick(System.nanoTime())));
     }
 
     // The caller's requests.
@@ -93,9 +100,7 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
         if (open == null) {
             return List.of();
         }
-        return open.getRaftConf().getCurrentPeers().stream()
-                .map(RatisPeers::fromRatis)
-                .toList();
+        return votersOf(open.getRaftConf());
     }
 
     @Override
@@ -107,11 +112,20 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
         RaftConfiguration configuration = open.getRaftConf();
         boolean settled = configuration.getPreviousPeers().isEmpty()
                 && configuration.getLogEntryIndex() <= open.getRaftLog().getLastCommittedIndex();
-        return settled
-                ? Optional.of(configuration.getCurrentPeers().stream()
-                        .map(RatisPeers::fromRatis)
-                        .toList())
-                : Optional.empty();
+        return settled ? Optional.of(votersOf(configuration)) : Optional.empty();
+    }
+
+    private List<Peer> votersOf(RaftConfiguration configuration) {
+        Voters known = voters;
+        if (known == null || known.of() != configuration) {
+            known = new Voters(
+                    configuration,
+                    configuration.getCurrentPeers().stream()
+                            .map(RatisPeers::fromRatis)
+                            .toList());
+            voters = known;
+        }
+        return known.peers();
     }
 
     @Override
@@ -137,7 +151,9 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
 
     @Override
     public CompletableFuture<Object> propose(ByteBuffer entry) {
-        return proposer.propose(entry);
+        CompletableFuture<Object> result = proposer.propose(entry);
+        polls.activate(); // afterward, so that the poll finds the proposal
+        return result;
     }
 
     @Override
@@ -193,6 +209,12 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
     @Override
     public void leadershipMayHaveChanged() {
         leadership.mayHaveChanged();
+        polls.activate();
+    }
+
+    @Override
+    public void needsPolling() {
+        polls.activate();
     }
 
     @Override
@@ -242,13 +264,11 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
         return lifecycle;
     }
 
-    boolean hasSeenLeader() {
-        return leadership.hasSeenLeader();
-    }
-
-    /** Runs the member's periodic checks on the host's timer. A failure does not affect the other members' checks. */
-    void poll() {
-        polls.run();
+    /** Starts the periodic checks of a member that has opened. A failure of one does not affect the other members. */
+    void opened() {
+        leadership.beginFirstWait();
+        polls.add();
+        leadership.mayHaveChanged();
     }
 
     private void tick(long nowNanos) {
@@ -258,6 +278,11 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
         RaftServer.Division open = lifecycle.division();
         if (open != null && !lifecycle.isStoppingOrStopped()) {
             storage.poll(open, threads.work());
+            if (leadership.isUnsettled()
+                    || proposer.hasPending()
+                    || storage.externalLog().isEmpty()) {
+                polls.activate();
+            }
         }
     }
 
@@ -281,6 +306,8 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
      * @param forGood whether its directory is about to be deleted, so that the watermark needs no update
      */
     void ended(boolean forGood) {
+        polls.remove();
+        leadership.endFirstWait();
         storage.stopped(lifecycle.division(), lifecycle.isGracefulStop() && !forGood);
     }
 }

@@ -148,6 +148,11 @@ final class RatisServer {
         }
     }
 
+    /** Sets whether the members must wait before they start elections. They still vote. */
+    void setElectionsPaused(boolean paused) {
+        properties.elections().setPaused(paused);
+    }
+
     /** Sets the election timeout of members that have not seen a leader. */
     void setFirstElectionTimeout(Duration min, Duration max) {
         properties.setFirstElectionTimeout(RatisProfile.time(min), RatisProfile.time(max));

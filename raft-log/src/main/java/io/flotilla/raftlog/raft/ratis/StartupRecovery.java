@@ -38,7 +38,7 @@ final class StartupRecovery {
     /** Returns when every group is open, refused, deleted or quarantined. */
     void run(Executor workers) throws IOException {
         List<GroupId> found = store.recover();
-        firstElectionTimeout.opening(found.size());
+        found.forEach(firstElectionTimeout::add);
         List<CompletableFuture<Void>> openings = new ArrayList<>();
         for (GroupId id : found) {
             openings.add(CompletableFuture.runAsync(() -> recover(id), workers));
@@ -60,7 +60,9 @@ final class StartupRecovery {
         } catch (IOException | RuntimeException failure) {
             registry.refuse(id, failure);
         } finally {
-            firstElectionTimeout.opened(registry.isOpen(id));
+            if (!registry.isOpen(id)) {
+                firstElectionTimeout.remove(id);
+            }
         }
     }
 }

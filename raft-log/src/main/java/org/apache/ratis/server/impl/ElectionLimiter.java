@@ -9,22 +9,29 @@ import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
 
 /**
- * Limits how many members of a host run an election at a time, and admits them in the order of their timeouts. An
+ * Limits how many members of a host run an election at a time, and admits the preferred ones and then the others, each in the order of their timeouts. An
  * election costs threads and syncs on every voter. Hundreds at once would make each other fail and make other groups
  * miss heartbeats.
  *
  * <p>Threading: thread-safe.
  */
-final class ElectionLimiter {
-    static final int CANDIDATES_MAX = 16;
+public final class ElectionLimiter {
+    static final int CANDIDATES_MAX = 64;
     private static final long POLL_MILLIS = 10;
 
-    /** A member that wants to start an election. Neither method may block. */
-    interface Candidate {
+    /** A member that wants to start an election. No method may block. */
+    public interface Candidate {
         /** Admits the member, which starts an election if it still needs one. */
         void admit();
 
+        /** Returns whether its election is in progress, which includes committing the winner's first entry. */
         boolean isCampaigning();
+
+        /** Makes it a follower again if it is still a candidate, which would otherwise repeat its rounds forever. */
+        void abandon();
+
+        /** Returns whether it goes before the others, because the group's other voters are expected to wait for it. */
+        boolean isPreferred();
     }
 
     private record Admitted(Candidate candidate, long atNanos) {}
@@ -34,7 +41,13 @@ final class ElectionLimiter {
     private final ObjLongConsumer<Runnable> later;
 
     @GuardedBy("this")
-    private final Queue<Candidate> waiting = new ArrayDeque<>();
+    private final Queue<Candidate> preferred = new ArrayDeque<>();
+
+    @GuardedBy("this")
+    private final Queue<Candidate> others = new ArrayDeque<>();
+
+    @GuardedBy("this")
+    private boolean paused;
 
     @GuardedBy("this")
     private final List<Admitted> running = new ArrayList<>();
@@ -43,7 +56,7 @@ final class ElectionLimiter {
     private boolean pollScheduled;
 
     /**
-     * @param slotTimeoutNanos the time after which an election frees its slot, because its voters may be down
+     * @param slotTimeoutNanos the time after which an election gives its slot to one that waits, because its voters may be down
      * @param later schedules a task after a delay in milliseconds
      */
     ElectionLimiter(long slotTimeoutNanos, LongSupplier nanoTime, ObjLongConsumer<Runnable> later) {
@@ -53,8 +66,16 @@ final class ElectionLimiter {
     }
 
     /** Admits the candidate once, now or later. */
-    synchronized void enter(Candidate candidate) {
-        waiting.add(candidate);
+    public synchronized void enter(Candidate candidate) {
+        (candidate.isPreferred() ? preferred : others).add(candidate);
+        if (!pollScheduled) {
+            admitSome();
+        }
+    }
+
+    /** Sets whether candidates must wait. */
+    public synchronized void setPaused(boolean wanted) {
+        paused = wanted;
         admitSome();
     }
 
@@ -66,16 +87,24 @@ final class ElectionLimiter {
     @GuardedBy("this")
     private void admitSome() {
         long now = nanoTime.getAsLong();
-        running.removeIf(one ->
-                now - one.atNanos() >= slotTimeoutNanos || !one.candidate().isCampaigning());
-        while (running.size() < CANDIDATES_MAX && !waiting.isEmpty()) {
-            Candidate next = waiting.remove();
+        running.removeIf(one -> !one.candidate().isCampaigning());
+        while (!paused && !(preferred.isEmpty() && others.isEmpty()) && freeSlot(now)) {
+            Candidate next = (preferred.isEmpty() ? others : preferred).remove();
             running.add(new Admitted(next, now));
             next.admit();
         }
-        if (!running.isEmpty() && !pollScheduled) {
+        if (!(preferred.isEmpty() && others.isEmpty()) && !paused && !pollScheduled) {
             pollScheduled = true;
             later.accept(this::poll, POLL_MILLIS);
         }
+    }
+
+    /** Returns whether there is a slot, after taking the oldest from an election that has timed out if necessary. */
+    @GuardedBy("this")
+    private boolean freeSlot(long now) {
+        if (running.size() == CANDIDATES_MAX && now - running.get(0).atNanos() >= slotTimeoutNanos) {
+            running.remove(0).candidate().abandon();
+        }
+        return running.size() < CANDIDATES_MAX;
     }
 }

@@ -1,9 +1,11 @@
 package org.apache.ratis.server.impl;
 
 import io.flotilla.raftlog.background.SerialTaskExecutor.SerialTask;
+import io.flotilla.raftlog.raft.ratis.liveness.LeaderHosts;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
@@ -15,9 +17,11 @@ import org.jspecify.annotations.Nullable;
  * <p>The check runs as a serial task on the shared pool, and thus after the heartbeats that are already queued there. A
  * check that runs late starts no election, because this process was not listening.
  *
- * <p>Threading: thread-safe; the timeout and its deadline are confined to the serial task.
+ * <p>The timer stops while the heartbeats of the leader's host list this member; see {@link LeaderHosts}.
+ *
+ * <p>Threading: thread-safe; the timeout and its deadline are confined to the serial task, or to the thread that ends the hibernation.
  */
-final class ElectionTimer implements ElectionLimiter.Candidate {
+final class ElectionTimer implements ElectionLimiter.Candidate, LeaderHosts.Follower {
     /** The events by which Ratis reports the requests that it receives. */
     enum UpdateType {
         APPEND_START(1),
@@ -37,10 +41,19 @@ final class ElectionTimer implements ElectionLimiter.Candidate {
     /** An overloaded host must still elect leaders, so only this many consecutive late checks are skipped. */
     private static final int LATE_CHECKS_MAX = 3;
 
+    /** How many timeouts a member waits for its preferred leader, whose host may be creating thousands before it. */
+    private static final int BUSY_YIELD_TIMEOUTS = 10;
+
+    /** How many it waits after a lost election, because the other voters may not exist yet. */
+    private static final int BUSY_RETRY_TIMEOUTS = 2;
+
     private final RaftServerImpl member;
     private final HostProperties host;
     private final boolean lostItsMajority;
+    private final boolean lostAnElection;
     private final SerialTask serialTask;
+    private final LeaderHosts.Registration registration;
+    private final Hibernation hibernation = new Hibernation();
     private final AtomicInteger requestsInProgress = new AtomicInteger();
     private volatile Timestamp lastRpcTime = Timestamp.currentTime();
     private final Timestamp began = lastRpcTime;
@@ -55,18 +68,32 @@ final class ElectionTimer implements ElectionLimiter.Candidate {
         this.member = member;
         this.host = HostProperties.of(member.getRaftServer());
         this.lostItsMajority = reason == LeaderState.StepDownReason.LOST_MAJORITY_HEARTBEATS;
+        this.lostAnElection = reason instanceof LeaderElection.ResultAndTerm;
         this.serialTask = host.seat(member, this::check);
+        this.registration =
+                host.leaders().register(member.getMemberId().getGroupId().getUuid(), this);
     }
 
     void start() {
-        timeoutMillis = member.getRandomElectionTimeout().toLong(TimeUnit.MILLISECONDS);
-        if (member.getStateMachine() instanceof HostedStateMachine machine
-                && machine.yieldsFirstTerm()
-                && member.getState().getLastEntry() == null) {
+        long extraMillis = 0;
+        if (yieldsFirstTerm()) {
             // Lets the preferred leader win. Otherwise most leaderships of a new topic would be transferred under load.
             // The term is no criterion: a member that has just voted for the preferred leader must still wait for it.
-            timeoutMillis += member.getMaxTimeoutMs();
+            extraMillis = member.getMaxTimeoutMs() * (host.isStartingManyMembers() ? BUSY_YIELD_TIMEOUTS : 1L);
+        } else if (lostAnElection && host.isStartingManyMembers()) {
+            extraMillis = (long) BUSY_RETRY_TIMEOUTS * member.getMaxTimeoutMs();
         }
+        restart(extraMillis);
+    }
+
+    private boolean yieldsFirstTerm() {
+        return member.getStateMachine() instanceof HostedStateMachine machine
+                && machine.yieldsFirstTerm()
+                && member.getState().getLastEntry() == null;
+    }
+
+    private void restart(long extraMillis) {
+        timeoutMillis = member.getRandomElectionTimeout().toLong(TimeUnit.MILLISECONDS) + extraMillis;
         due = Timestamp.currentTime().addTimeMs(timeoutMillis);
         host.schedule(this::onTimeout, timeoutMillis);
     }
@@ -75,7 +102,7 @@ final class ElectionTimer implements ElectionLimiter.Candidate {
      * Restarts the timer inline if the leader was heard from, because scheduling the task would wake two more threads.
      */
     private void onTimeout() {
-        if (lastRpcTime.elapsedTimeMs() >= timeoutMillis || !serialTask.tryRunInline(this::waitAgain)) {
+        if (getLastRpcTime().elapsedTimeMs() >= timeoutMillis || !serialTask.tryRunInline(this::waitAgain)) {
             serialTask.schedule();
         }
     }
@@ -87,16 +114,34 @@ final class ElectionTimer implements ElectionLimiter.Candidate {
 
     CompletableFuture<@Nullable Void> stopRunning() {
         stopped = true;
+        registration.close();
+        if (member.getStateMachine() instanceof HostedStateMachine machine) {
+            machine.followerEnded();
+        }
         return CompletableFuture.completedFuture(null);
     }
 
     void updateLastRpcTime(UpdateType type) {
         lastRpcTime = Timestamp.currentTime();
         requestsInProgress.addAndGet(type.begun);
+        registration.leaderMayHaveChanged();
+    }
+
+    @Override
+    public boolean follows(RaftPeerId leader, long term) {
+        return member.getState().getCurrentTerm() == term
+                && leader.equals(member.getState().getLeaderId());
+    }
+
+    @Override
+    public void wake() {
+        if (!stopped && hibernation.end()) {
+            restart(0);
+        }
     }
 
     Timestamp getLastRpcTime() {
-        return lastRpcTime;
+        return registration.latest(lastRpcTime);
     }
 
     int getOutstandingOp() {
@@ -104,7 +149,7 @@ final class ElectionTimer implements ElectionLimiter.Candidate {
     }
 
     boolean isCurrentLeaderValid() {
-        return lastRpcTime.elapsedTimeMs() < member.properties().minRpcTimeoutMs();
+        return getLastRpcTime().elapsedTimeMs() < member.properties().minRpcTimeoutMs();
     }
 
     private void check() {
@@ -118,7 +163,7 @@ final class ElectionTimer implements ElectionLimiter.Candidate {
     }
 
     private void startUnlessEnded() {
-        if (!stopped && member.getInfo().isAlive()) {
+        if (!stopped && member.getInfo().isAlive() && !hibernation.beginIf(registration::mayHibernate)) {
             start();
         }
     }
@@ -131,7 +176,7 @@ final class ElectionTimer implements ElectionLimiter.Candidate {
 
     private boolean mayStartElection() {
         return !stopped
-                && lastRpcTime.elapsedTimeMs() >= timeoutMillis
+                && getLastRpcTime().elapsedTimeMs() >= timeoutMillis
                 && requestsInProgress.get() == 0
                 && member.isRunning()
                 && member.getInfo().isFollower()
@@ -156,8 +201,22 @@ final class ElectionTimer implements ElectionLimiter.Candidate {
         serialTask.schedule();
     }
 
+    /** The preferred leader of a new group goes first, and the former leader of one that restarts. */
+    @Override
+    public boolean isPreferred() {
+        if (member.getState().getLastEntry() == null) {
+            return !yieldsFirstTerm();
+        }
+        return !lostAnElection && RatisInternals.hasVotedForItself(member);
+    }
+
     @Override
     public boolean isCampaigning() {
-        return admitted || member.getInfo().isCandidate();
+        return admitted || RatisInternals.isCampaigning(member);
+    }
+
+    @Override
+    public void abandon() {
+        host.seat(member, () -> RatisInternals.abandonElection(member)).schedule();
     }
 }

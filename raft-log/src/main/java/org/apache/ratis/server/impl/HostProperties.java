@@ -2,6 +2,7 @@ package org.apache.ratis.server.impl;
 
 import io.flotilla.raftlog.background.SerialTaskExecutor;
 import io.flotilla.raftlog.background.SerialTaskExecutor.SerialTask;
+import io.flotilla.raftlog.raft.ratis.liveness.LeaderHosts;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -24,10 +25,12 @@ public final class HostProperties extends RaftProperties {
     private final SerialTaskExecutor executor;
     private final ScheduledExecutorService timer;
     private final ElectionLimiter elections;
+    private final LeaderHosts leaders = new LeaderHosts();
     private final Map<RaftGroupId, StateMachine> starting = new ConcurrentHashMap<>();
 
     private record Range(TimeDuration min, TimeDuration max) {}
 
+    private final Range configuredFirstTimeout;
     private volatile Range firstElectionTimeout;
 
     /** The range whose minimum the thread read last. */
@@ -44,9 +47,10 @@ public final class HostProperties extends RaftProperties {
         this.executor = new SerialTaskExecutor(threads);
         this.timer = timer;
         this.elections = new ElectionLimiter(
-                Rpc.timeoutMin(settings).toLong(TimeUnit.NANOSECONDS), System::nanoTime, this::schedule);
-        this.firstElectionTimeout =
+                2 * Rpc.timeoutMax(settings).toLong(TimeUnit.NANOSECONDS), System::nanoTime, this::schedule);
+        this.configuredFirstTimeout =
                 new Range(Rpc.firstElectionTimeoutMin(settings), Rpc.firstElectionTimeoutMax(settings));
+        this.firstElectionTimeout = configuredFirstTimeout;
     }
 
     public static HostProperties of(RaftServer server) {
@@ -67,6 +71,11 @@ public final class HostProperties extends RaftProperties {
     /** Sets the election timeout of members that have not seen a leader. Ratis reads it for each new timeout. */
     public void setFirstElectionTimeout(TimeDuration min, TimeDuration max) {
         firstElectionTimeout = new Range(min, max);
+    }
+
+    /** Returns whether so many members wait for their first leader that they use the normal election timeout. */
+    boolean isStartingManyMembers() {
+        return !firstElectionTimeout.equals(configuredFirstTimeout);
     }
 
     private Range firstElectionTimeout() {
@@ -91,11 +100,16 @@ public final class HostProperties extends RaftProperties {
         };
     }
 
+    /** Returns the receiver of the heartbeats between hosts. */
+    public LeaderHosts leaders() {
+        return leaders;
+    }
+
     Executor threads() {
         return threads;
     }
 
-    ElectionLimiter elections() {
+    public ElectionLimiter elections() {
         return elections;
     }
 

@@ -15,6 +15,9 @@ public interface HostedStateMachine {
     /** Reports that a task of the member has failed on a shared thread, so the member must stop. */
     void taskFailed(Throwable failure);
 
+    /** Reports that the member is about to change its role or leader. Ratis does not report the start of an election. */
+    void followerEnded();
+
     /** Returns whether the group is new and another member is its preferred first leader. */
     boolean yieldsFirstTerm();
 

@@ -2,14 +2,19 @@ package org.apache.ratis.server.impl;
 
 import io.flotilla.raftlog.background.SerialTaskExecutor.SerialTask;
 import java.lang.reflect.Field;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.util.Timestamp;
 
 /**
  * Processes a leader's events as a serial task on the shared pool: advancing the commit index, promoting learners that
  * have caught up, and stepping down. After an election timeout without events, it checks that a quorum still responds
  * (Raft dissertation, §6.2). It replaces Ratis's {@code LeaderStateImpl.EventProcessor} thread.
+ *
+ * <p>That check stops until the next event while the heartbeats between hosts monitor a quorum.
  *
  * <p>Threading: thread-safe; events run under the member's lock.
  */
@@ -27,6 +32,7 @@ final class LeaderEvents {
     private final SerialTask serialTask;
     private final SerialTask watch;
     private final Queue<LeaderStateImpl.StateUpdateEvent> events = new Events();
+    private final Hibernation hibernation = new Hibernation();
     private volatile Timestamp lastEvent = Timestamp.currentTime();
 
     /** Ratis calls this under the member's lock, and starts the leadership before it releases the lock. */
@@ -63,6 +69,9 @@ final class LeaderEvents {
             }
         }
         lastEvent = Timestamp.currentTime();
+        if (hibernation.end()) {
+            start();
+        }
     }
 
     private void checkIdle() {
@@ -70,9 +79,17 @@ final class LeaderEvents {
         if (leftMillis <= 0) {
             checkFollowers();
         }
-        if (leader.isRunning()) {
+        if (leader.isRunning() && !hibernation.beginIf(() -> leftMillis <= 0 && hasMonitoredQuorum())) {
             host.schedule(watch::schedule, leftMillis > 0 ? leftMillis : member.getMaxTimeoutMs());
         }
+    }
+
+    private boolean hasMonitoredQuorum() {
+        List<RaftPeerId> monitored = leader.getLogAppenders()
+                .filter(appender -> appender instanceof MonitoredAppender one && one.isMonitored())
+                .map(LogAppender::getFollowerId)
+                .toList();
+        return !leader.inStagingState() && member.getRaftConf().hasMajority(monitored, member.getId());
     }
 
     private void checkFollowers() {

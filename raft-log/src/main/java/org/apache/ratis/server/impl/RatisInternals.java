@@ -2,6 +2,8 @@ package org.apache.ratis.server.impl;
 
 import static java.util.Objects.requireNonNull;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.reflect.Field;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -10,11 +12,14 @@ import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.exceptions.LeaderNotReadyException;
 import org.apache.ratis.protocol.exceptions.LeaderSteppingDownException;
 import org.apache.ratis.protocol.exceptions.RaftException;
+import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.DelegatingMetadataFile;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.server.storage.RaftStorageImpl;
+import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +31,10 @@ public final class RatisInternals {
 
     private static final Field METADATA_FILE = field(RaftStorageImpl.class, "metaFile");
     private static final Field METADATA_FILE_REFERENCE = field(METADATA_FILE.getType(), "ref");
+
+    private static final Field LAST_RESPONSE = field(FollowerInfoImpl.class, "lastRpcResponseTime");
+
+    private static final Field VOTED_FOR = field(ServerState.class, "votedFor");
 
     private RatisInternals() {}
 
@@ -90,9 +99,45 @@ public final class RatisInternals {
         ((RaftServerImpl) member).submitUpdateCommitEvent();
     }
 
+    /** Makes a leader resume the periodic check of its quorum. */
+    public static void wakeLeader(RaftServer.Division member) {
+        synced(member); // any event does
+    }
+
+    /** Replaces the holder of the time at which a follower last responded. Several followers may share one. */
+    public static void replaceLastResponse(FollowerInfo follower, AtomicReference<Timestamp> time) {
+        write(LAST_RESPONSE, follower, time);
+    }
+
     /** Discards the configurations in the entries that are truncated from a member's log. */
     public static void truncating(RaftServer.Division member, long firstRemoved) {
         ((RaftServerImpl) member).getState().truncate(firstRemoved);
+    }
+
+    /** Returns whether a member is a candidate, or a leader that has not applied its first entry yet. */
+    public static boolean isCampaigning(RaftServer.Division member) {
+        DivisionInfo info = member.getInfo();
+        return info.isAlive() && (info.isCandidate() || (info.isLeader() && !info.isLeaderReady()));
+    }
+
+    /** Makes a candidate a follower in its current term, as if it had lost. It blocks on the member's lock. */
+    public static void abandonElection(RaftServer.Division division) {
+        RaftServerImpl member = (RaftServerImpl) division;
+        synchronized (member) {
+            if (member.isRunning() && member.getInfo().isCandidate()) {
+                long term = member.getState().getCurrentTerm();
+                try {
+                    var unused = member.changeToFollowerAndPersistMetadata(
+                            term, false, new LeaderElection.ResultAndTerm(LeaderElection.Result.TIMEOUT, term));
+                } catch (IOException impossible) {
+                    throw new UncheckedIOException("nothing is written, since the term stays", impossible);
+                }
+            }
+        }
+    }
+
+    static boolean hasVotedForItself(RaftServerImpl member) {
+        return member.getId().equals(readNullable(VOTED_FOR, member.getState()));
     }
 
     static Field field(Class<?> owner, String name) {
@@ -108,8 +153,12 @@ public final class RatisInternals {
     }
 
     static Object read(Field field, Object owner) {
+        return requireNonNull(readNullable(field, owner));
+    }
+
+    private static @Nullable Object readNullable(Field field, Object owner) {
         try {
-            return requireNonNull(field.get(owner));
+            return field.get(owner);
         } catch (IllegalAccessException impossible) {
             throw new LinkageError(field + " was made accessible", impossible);
         }

@@ -47,12 +47,14 @@ class BatchCoalescerTest {
     }
 
     private final List<Proposal> proposals = new ArrayList<>();
-    private final BatchCoalescer batchCoalescer =
-            new BatchCoalescer(StorageSettings.DEFAULT.withEntriesInFlightMax(1), batches -> {
+    private final BatchCoalescer batchCoalescer = new BatchCoalescer(
+            StorageSettings.DEFAULT.withEntriesInFlightMax(1),
+            batches -> {
                 Proposal proposal = new Proposal(batches, new CompletableFuture<>());
                 proposals.add(proposal);
                 return proposal.answer();
-            });
+            },
+            () -> 0);
 
     private CompletableFuture<AppendResult> append(ByteBuffer batch) {
         return batchCoalescer.append(plain(batch), new AppendChain());
@@ -199,10 +201,13 @@ class BatchCoalescerTest {
 
     @Test
     void shouldLetNoEntryComeBetweenThePartsOfALargeBatch() {
-        BatchCoalescer pipelining = new BatchCoalescer(StorageSettings.DEFAULT, batches -> {
-            proposals.add(new Proposal(batches, new CompletableFuture<>()));
-            return proposals.get(proposals.size() - 1).answer();
-        });
+        BatchCoalescer pipelining = new BatchCoalescer(
+                StorageSettings.DEFAULT,
+                batches -> {
+                    proposals.add(new Proposal(batches, new CompletableFuture<>()));
+                    return proposals.get(proposals.size() - 1).answer();
+                },
+                () -> 0);
         Stream.of(10, 16 << 20, 1 << 20)
                 .forEach(bytes -> assertThat(pipelining.append(plain(ByteBuffer.allocate(bytes)), new AppendChain()))
                         .isNotDone());

@@ -46,7 +46,7 @@ class FirstReleaseTest {
         PartitionSettings settings = new PartitionSettings(64 << 10, 64 << 10);
         CheckpointFile.write(directory, Checkpoint.initial(ID, settings));
         var replica = new PartitionReplica(ID, 0, settings, StorageSettings.DEFAULT, () -> 0, () -> 1);
-        try (var flusher = new BackgroundFlusher(1, Duration.ofMinutes(1));
+        try (var flusher = new BackgroundFlusher(1, Duration.ofMinutes(1), Duration.ofMinutes(1));
                 var state = new PartitionStateMachine(
                         ID, directory, index, StorageSettings.DEFAULT, flusher, () -> 0, replica)) {
             assertThat(state.open().isNone()).isTrue();

@@ -60,7 +60,7 @@ class LogCleanerTest {
 
     private final class Background implements FlushScheduler {
         @Override
-        public FlushScheduler.PeriodicTask schedulePeriodic(Runnable task, int seed) {
+        public FlushScheduler.PeriodicTask schedulePeriodic(Runnable task) {
             repeated = task;
             return () -> {};
         }

@@ -1,6 +1,7 @@
 package io.flotilla.raftlog.partition.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.protocol.error.ErrorCode;
@@ -575,12 +576,12 @@ class PartitionHostTest {
 
     @Test
     void shouldKeepAReplicaWhoseMemberStartedThoughItsMarkerCouldNotBeWritten() throws IOException {
-        Path obstacle = data.resolve("partitions").resolve(ID.toString()).resolve("joined.tmp");
-        raft.whileOpening(
-                () -> assertThat(obstacle.resolve("child").toFile().mkdirs()).isTrue());
+        Path obstacle = data.resolve("partitions").resolve(ID.toString()).resolve("joined");
+        raft.whileOpening(() -> assertThatCode(() -> Files.createSymbolicLink(obstacle, data.resolve("missing/file")))
+                .doesNotThrowAnyException());
         assertThatThrownBy(() -> host.create(ID, SETTINGS, List.of())).isInstanceOf(IOException.class);
         raft.whileOpening(() -> {});
-        Files.delete(obstacle.resolve("child"));
+
         Files.delete(obstacle);
 
         AppendResult unused = host.create(ID, SETTINGS, List.of())

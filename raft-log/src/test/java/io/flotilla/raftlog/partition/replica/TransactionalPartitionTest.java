@@ -98,7 +98,7 @@ class TransactionalPartitionTest {
                 StorageSettings.DEFAULT,
                 new FlushScheduler() {
                     @Override
-                    public PeriodicTask schedulePeriodic(Runnable task, int seed) {
+                    public PeriodicTask schedulePeriodic(Runnable task) {
                         periodic = task;
                         return () -> {};
                     }

@@ -49,7 +49,8 @@ class PartitionStateMachinePropertyTest {
     private static final class Replica implements PartitionStateMachine.Owner, AutoCloseable {
         private final Path root;
         private final LogIndex index = new InMemoryIndexStore().of(ID.groupId());
-        private final BackgroundFlusher flusher = new BackgroundFlusher(1, Duration.ofMinutes(1));
+        private final BackgroundFlusher flusher =
+                new BackgroundFlusher(1, Duration.ofMinutes(1), Duration.ofMinutes(1));
         private int lives;
         private Path directory;
         private PartitionStateMachine state;

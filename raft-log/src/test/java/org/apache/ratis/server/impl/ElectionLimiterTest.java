@@ -20,11 +20,12 @@ class ElectionLimiterTest {
     private final ElectionLimiter gate =
             new ElectionLimiter(PATIENCE_NANOS, now::get, (look, millis) -> looks.add(look));
     private final List<Integer> admitted = new ArrayList<>();
+    private final List<Integer> abandoned = new ArrayList<>();
     private final Set<Integer> elected = new HashSet<>();
 
     @Test
     void shouldAdmitTheNextInLineForEachElectionThatEnds() {
-        IntStream.range(0, 500).forEach(this::enter);
+        IntStream.range(0, 10 * ElectionLimiter.CANDIDATES_MAX).forEach(this::enter);
         assertThat(admitted).hasSize(ElectionLimiter.CANDIDATES_MAX);
 
         elected.addAll(List.of(3, 7));
@@ -35,29 +36,51 @@ class ElectionLimiterTest {
 
     @Test
     void shouldNotWaitForEverForElectionsThatNobodyCanWin() {
-        IntStream.range(0, 20).forEach(this::enter);
+        IntStream.range(0, ElectionLimiter.CANDIDATES_MAX + 2).forEach(this::enter);
 
         now.set(PATIENCE_NANOS);
         looks.remove().run();
 
-        assertThat(admitted).hasSize(20);
+        assertThat(admitted).hasSize(ElectionLimiter.CANDIDATES_MAX + 2);
+        assertThat(abandoned).containsExactly(0, 1);
     }
 
     @Test
-    void shouldRestWhenNobodyStands() {
-        enter(0);
-
+    void shouldRestWhenNobodyWaits() {
+        IntStream.rangeClosed(0, ElectionLimiter.CANDIDATES_MAX).forEach(this::enter);
         elected.add(0);
         looks.remove().run();
 
         assertThat(looks).isEmpty();
     }
 
+    @Test
+    void shouldAdmitThePreferredFirstAfterAPause() {
+        gate.setPaused(true);
+        List.of(1, 2, -1, -2).forEach(this::enter);
+        assertThat(admitted).isEmpty();
+
+        gate.setPaused(false);
+
+        assertThat(admitted).containsExactly(-1, -2, 1, 2);
+    }
+
+    /** Negative members are preferred. */
     private void enter(int member) {
         gate.enter(new ElectionLimiter.Candidate() {
             @Override
             public void admit() {
                 admitted.add(member);
+            }
+
+            @Override
+            public void abandon() {
+                abandoned.add(member);
+            }
+
+            @Override
+            public boolean isPreferred() {
+                return member < 0;
             }
 
             @Override

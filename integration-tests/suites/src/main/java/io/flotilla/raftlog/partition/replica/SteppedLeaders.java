@@ -167,7 +167,7 @@ public final class SteppedLeaders implements AutoCloseable {
         private final Queue<Runnable> queued = new ArrayDeque<>();
 
         @Override
-        public PeriodicTask schedulePeriodic(Runnable task, int seed) {
+        public PeriodicTask schedulePeriodic(Runnable task) {
             repeated.add(task);
             return () -> repeated.remove(task);
         }

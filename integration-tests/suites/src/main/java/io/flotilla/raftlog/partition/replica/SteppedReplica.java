@@ -65,7 +65,7 @@ public final class SteppedReplica implements AutoCloseable {
     /** Queues tasks without running them. */
     private final class Background implements FlushScheduler {
         @Override
-        public PeriodicTask schedulePeriodic(Runnable task, int seed) {
+        public PeriodicTask schedulePeriodic(Runnable task) {
             repeated = task;
             return () -> repeated = null;
         }

@@ -125,8 +125,12 @@ final class LeaderAwaiter {
         }
 
         private boolean haveLeaders(MetadataImage image) {
-            return partitionsIn(image).stream()
-                    .allMatch(partition -> partition.assignment().leader().isPresent());
+            return firstPartitions.entrySet().stream().noneMatch(first -> image.topic(first.getKey())
+                    .filter(topic -> topic.partitions().stream()
+                            .skip(first.getValue())
+                            .anyMatch(partition ->
+                                    partition.leader().isEmpty() && RecoveryRules.hasLiveMajority(image, partition)))
+                    .isPresent());
         }
 
         private CompletableFuture<Boolean> settle() {

@@ -89,7 +89,8 @@ public final class ProduceHandler implements Handler<ProduceRequestData> {
                 new ProduceErrors(image.featureLevel()),
                 new ArrayList<>(),
                 response);
-        List<CompletableFuture<?>> appends = Batcher.combining(() -> appendAll(call, request));
+        List<CompletableFuture<?>> appends =
+                call.sender().isEmpty() ? appendAll(call, request) : Batcher.combining(() -> appendAll(call, request));
         Runnable sent = () -> call.tickets().forEach(Ticket::responded);
         return CompletableFuture.allOf(appends.toArray(CompletableFuture[]::new))
                 .thenApply(done -> request.acks() == NO_ACKS ? silent(response, sent) : Response.of(response, sent));

@@ -10,6 +10,7 @@ import io.flotilla.broker.kafka.codec.RequestDecoder;
 import io.flotilla.broker.kafka.codec.RequestKind;
 import io.flotilla.broker.kafka.codec.ResponseEncoder;
 import io.flotilla.broker.produce.ByteBudget;
+import io.flotilla.raftlog.background.DeferredTask;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -103,7 +104,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         this.requestsMax = requestsMax;
         this.host = hostOf(channel);
         this.throttle = throttle;
-        this.starter = new WakeableTask(threads, this::begin);
+        this.starter = new WakeableTask(threads, () -> DeferredTask.batch(this::begin));
     }
 
     static String hostOf(Channel channel) {

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,6 +35,9 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.ElectionLimiter;
+import org.apache.ratis.server.impl.HostProperties;
+import org.apache.ratis.server.impl.RatisInternals;
 import org.apache.ratis.server.protocol.RaftServerProtocol;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.LifeCycle;
@@ -47,13 +51,12 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A peer is lost when no connection to it has been open for about a third of an election timeout, because the
  * connections of a dead process close at once. A server that loses its last connection probes the peer once, which
- * reconnects if the peer is alive. A peer is also lost when nothing has been received from it for the mean election
- * timeout. A member's own timer sleeps a whole timeout between checks, so it can take twice the maximum timeout.
+ * reconnects if the peer is alive. A peer is also lost when nothing has been received from it for the mean election timeout, or longer if it leads many groups. A member's own timer sleeps a whole timeout between checks, so it can take twice the maximum timeout.
  *
  * <p>In each group that the lost peer led, the remaining voters try one after another. A voter asks the others whether
  * they have also lost the leader and have no newer entry, and starts an election if a majority agrees. This replaces
  * Ratis's pre-vote, which members reject until the minimum election timeout has passed. A member that still hears from
- * the leader rejects the request, so one broken link causes no election.
+ * the leader rejects the request, so one broken link causes no election. The attempts queue with the host's other elections.
  *
  * <p>As with Pre-Vote, a live leader is deposed if it becomes reachable between the pre-vote and the vote. It finds out
  * at its next ReadIndex round. A candidate that then reaches no peer keeps starting elections, each with a new term,
@@ -90,6 +93,7 @@ public final class FastFailover implements AutoCloseable {
     private final PendingCalls pendingCalls;
     private final Timeouts timeouts;
     private final Consumer<Runnable> blocking;
+    private final ElectionLimiter limiter;
     private final ScheduledThreadPoolExecutor timer;
     private final Map<RaftPeerId, Long> brokenSinceNanos = new ConcurrentHashMap<>();
     /** The peers that have been connected, and whether each is silent. */
@@ -117,6 +121,7 @@ public final class FastFailover implements AutoCloseable {
         this.pendingCalls = pendingCalls;
         this.timeouts = timeouts;
         this.blocking = blocking;
+        this.limiter = HostProperties.of(server).elections();
         this.timer = new ScheduledThreadPoolExecutor(1, DaemonThreads.named(self + "-raft-lost"));
         timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     }
@@ -163,7 +168,12 @@ public final class FastFailover implements AutoCloseable {
     }
 
     private boolean isSilent(RaftPeerId peer) {
-        return FastFailoverRules.isSilent(wire.silentMillis(peer), millisSince(awakeSinceNanos), timeouts);
+        long silenceMillis =
+                timeouts.silenceMillis() + HostProperties.of(server).leaders().graceMillis(peer);
+        return FastFailoverRules.isSilent(
+                wire.silentMillis(peer),
+                millisSince(awakeSinceNanos),
+                new Timeouts(timeouts.leaseMillis(), silenceMillis));
     }
 
     private boolean isLost(RaftPeerId peer) {
@@ -191,13 +201,15 @@ public final class FastFailover implements AutoCloseable {
 
     private void scheduleElections(RaftPeerId peer) {
         List<RaftServer.Division> members = isLost(peer) ? membersLedBy(peer) : List.of();
+        Map<Integer, List<Attempt>> byRank = new TreeMap<>();
         for (RaftServer.Division member : members) {
             List<RaftPeerId> left = remainingVoters(member, peer);
             if (left.size() > 1) {
-                long millis = STAGGER_MILLIS * FastFailoverRules.rank(groupOf(member), self, left);
-                schedule(millis, () -> blocking.accept(() -> runPreVote(member, peer, 1)));
+                byRank.computeIfAbsent(FastFailoverRules.rank(groupOf(member), self, left), first -> new ArrayList<>())
+                        .add(new Attempt(member, peer, 1));
             }
         }
+        byRank.forEach((rank, attempts) -> schedule(STAGGER_MILLIS * rank, () -> attempts.forEach(limiter::enter)));
         if (!members.isEmpty()) {
             LOG.info("lost a leader peer={} groups={}", peer, members.size());
         }
@@ -233,41 +245,82 @@ public final class FastFailover implements AutoCloseable {
                 : List.of();
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // a failed request counts as a rejected pre-vote
-    private void runPreVote(RaftServer.Division member, RaftPeerId lost, int round) {
-        View view = viewOf(member);
-        if (!isLost(lost) || !FastFailoverRules.mayStartElection(view, lost)) {
-            return;
+    /** One pre-vote of one member, and the election that may follow. */
+    private final class Attempt implements ElectionLimiter.Candidate {
+        private final RaftServer.Division member;
+        private final RaftPeerId lost;
+        private final int round;
+        private volatile boolean asking = true;
+
+        Attempt(RaftServer.Division member, RaftPeerId lost, int round) {
+            this.member = member;
+            this.lost = lost;
+            this.round = round;
         }
-        if (isRecent(promisedNanos, groupOf(member))) {
-            retry(member, lost, round, PROMISE_MILLIS);
-            return;
+
+        @Override
+        public void admit() {
+            blocking.accept(this::run);
         }
-        requestedNanos.put(groupOf(member), System.nanoTime());
-        Collection<RaftPeerId> left = remainingVoters(member, lost);
-        int voters = left.size() + 1;
-        AtomicInteger granted = new AtomicInteger(1);
-        AtomicInteger unanswered = new AtomicInteger(left.size() - 1);
-        for (RaftPeerId other : left) {
-            if (!other.equals(self)) {
-                requestPreVote(member, view, other).whenComplete((reply, failure) -> {
-                    boolean supported =
-                            failure == null && reply.getServerReply().getSuccess();
-                    int count = supported ? granted.incrementAndGet() : granted.get();
-                    boolean last = unanswered.decrementAndGet() == 0;
-                    if (supported && count == FastFailoverRules.majority(voters)) {
-                        blocking.accept(() -> startElection(member, view, lost));
-                    } else if (last && count < FastFailoverRules.majority(voters)) {
-                        retry(member, lost, round, STAGGER_MILLIS * left.size());
-                    }
-                });
+
+        @Override
+        public boolean isPreferred() {
+            return round == 1;
+        }
+
+        @Override
+        public boolean isCampaigning() {
+            return asking || RatisInternals.isCampaigning(member);
+        }
+
+        @Override
+        public void abandon() {
+            blocking.accept(() -> RatisInternals.abandonElection(member));
+        }
+
+        private void run() {
+            View view = viewOf(member);
+            if (!isLost(lost) || !FastFailoverRules.mayStartElection(view, lost)) {
+                asking = false;
+            } else if (isRecent(promisedNanos, groupOf(member))) {
+                retry(PROMISE_MILLIS);
+            } else {
+                requestPreVotes(view);
             }
         }
-    }
 
-    private void retry(RaftServer.Division member, RaftPeerId lost, int round, long millis) {
-        if (round < ATTEMPTS_MAX) {
-            schedule(millis, () -> blocking.accept(() -> runPreVote(member, lost, round + 1)));
+        @SuppressWarnings("FutureReturnValueIgnored") // a failed request counts as a rejected pre-vote
+        private void requestPreVotes(View view) {
+            requestedNanos.put(groupOf(member), System.nanoTime());
+            Collection<RaftPeerId> left = remainingVoters(member, lost);
+            int majority = FastFailoverRules.majority(left.size() + 1);
+            AtomicInteger granted = new AtomicInteger(1);
+            AtomicInteger unanswered = new AtomicInteger(left.size() - 1);
+            for (RaftPeerId other : left) {
+                if (!other.equals(self)) {
+                    requestPreVote(member, view, other).whenComplete((reply, failure) -> {
+                        boolean supported =
+                                failure == null && reply.getServerReply().getSuccess();
+                        int count = supported ? granted.incrementAndGet() : granted.get();
+                        boolean last = unanswered.decrementAndGet() == 0;
+                        if (supported && count == majority) {
+                            blocking.accept(() -> {
+                                startElection(member, view, lost);
+                                asking = false;
+                            });
+                        } else if (last && count < majority) {
+                            retry(STAGGER_MILLIS * left.size());
+                        }
+                    });
+                }
+            }
+        }
+
+        private void retry(long millis) {
+            asking = false;
+            if (round < ATTEMPTS_MAX) {
+                schedule(millis, () -> limiter.enter(new Attempt(member, lost, round + 1)));
+            }
         }
     }
 

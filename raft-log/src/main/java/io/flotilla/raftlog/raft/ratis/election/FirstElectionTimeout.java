@@ -1,8 +1,11 @@
 package io.flotilla.raftlog.raft.ratis.election;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.RaftSettings.Elections;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,10 +25,7 @@ public final class FirstElectionTimeout {
     private final BiConsumer<Duration, Duration> timeouts;
 
     @GuardedBy("this")
-    private int opening;
-
-    @GuardedBy("this")
-    private int waiting;
+    private final Set<GroupId> waiting = new HashSet<>();
 
     @GuardedBy("this")
     private boolean usesNormalTimeout;
@@ -36,35 +36,26 @@ public final class FirstElectionTimeout {
         this.timeouts = timeouts;
     }
 
-    /** Reports that members are about to be opened. {@link #opened} must be called for each. */
-    public synchronized void opening(int members) {
-        opening += members;
+    /** Counts a member that is open, or about to be opened, and has not seen a leader. May be called twice. */
+    public synchronized void add(GroupId group) {
+        waiting.add(group);
         update();
     }
 
-    /** Reports that one of them was opened or failed to open. */
-    public synchronized void opened(boolean waits) {
-        opening--;
-        if (waits) {
-            waiting++;
-        }
-        update();
-    }
-
-    /** Sets the number of open members without a first leader, replacing the running count. */
-    public synchronized void waiting(int members) {
-        waiting = members;
+    /** Reports that a member has seen a leader, has stopped, or did not open. */
+    public synchronized void remove(GroupId group) {
+        waiting.remove(group);
         update();
     }
 
     @GuardedBy("this")
     private void update() {
-        boolean many = opening + waiting > Elections.FIRST_TIMEOUT_GROUPS_MAX;
+        boolean many = waiting.size() > Elections.FIRST_TIMEOUT_GROUPS_MAX;
         if (many == usesNormalTimeout) {
             return;
         }
         usesNormalTimeout = many;
-        LOG.debug("first elections patient={} opening={} waiting={}", many, opening, waiting);
+        LOG.debug("first elections patient={} waiting={}", many, waiting.size());
         if (many) {
             timeouts.accept(elections.timeoutMin(), elections.timeoutMax());
         } else {

@@ -1,5 +1,8 @@
 package io.flotilla.raftlog.raft.ratis.net;
 
+import static java.util.Objects.requireNonNull;
+
+import io.flotilla.raftlog.background.DeferredTask;
 import io.flotilla.raftlog.raft.ratis.net.FrameHeader.Control;
 import io.flotilla.raftlog.raft.ratis.net.RejectionCounter.Reason;
 import io.netty.buffer.ByteBuf;
@@ -39,9 +42,11 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameRead
     private final Queue<ByteBuf> queue = new ConcurrentLinkedQueue<>();
     private final AtomicLong queuedBytes = new AtomicLong();
     private final AtomicBoolean flushing = new AtomicBoolean();
+    private final DeferredTask flushAfterBatch = new DeferredTask(() -> flushSoon(requireNonNull(this.channel)));
     private volatile @Nullable Channel channel;
     private @Nullable Hello hello;
     private boolean ready;
+    private volatile long peerCodeMax;
     private volatile long lastReadNanos = System.nanoTime();
 
     private Connection(WireContext context, @Nullable Hello hello) {
@@ -64,6 +69,11 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameRead
         return dialed;
     }
 
+    /** Returns whether the peer knows a type of message. It would close the connection for one that it does not know. */
+    boolean supports(MessageType type) {
+        return type.code() <= peerCodeMax;
+    }
+
     /** Returns the time since the last bytes were received. */
     long silentMillis() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastReadNanos);
@@ -81,7 +91,11 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameRead
             return false;
         }
         queue.add(frame);
-        flushSoon(open);
+        if (requireHello().lane() == Lane.BULK) {
+            flushAfterBatch.request();
+        } else {
+            flushSoon(open);
+        }
         return true;
     }
 
@@ -155,7 +169,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameRead
             return;
         }
         long silentMillis = silentMillis();
-        if (silentMillis >= context.silenceMillisMax()) {
+        if (silentMillis
+                >= context.silenceMillisMax() + (ready ? context.inbox().graceMillis(peer()) : 0)) {
             LOG.info("closing a silent connection peer={} silentMillis={}", name(ctx), silentMillis);
             ctx.close();
             return;
@@ -175,7 +190,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameRead
 
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object read) {
-        ByteBuf bytes = (ByteBuf) read;
+        DeferredTask.batch(() -> read(ctx, (ByteBuf) read));
+    }
+
+    private void read(ChannelHandlerContext ctx, ByteBuf bytes) {
         try {
             lastReadNanos = System.nanoTime();
             if (ctx.channel().isActive()) {
@@ -196,6 +214,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameRead
             if (header.code() != expected || header.length() > Hello.BYTES_MAX) {
                 throw new BadFrameException(Reason.MALFORMED, "code " + header.code() + " before the greeting");
             }
+            peerCodeMax = Math.max(header.call(), MessageType.CODE_MAX_UNANNOUNCED);
             return true;
         }
         if (header.code() == Control.PING || header.code() == Control.PONG) {

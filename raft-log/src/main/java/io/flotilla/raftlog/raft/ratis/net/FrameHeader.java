@@ -20,7 +20,7 @@ import java.util.zip.CRC32C;
  *   <tr><td>3</td><td>code: that of a {@link MessageType}, or one of {@link Control}</td></tr>
  *   <tr><td>4-7</td><td>length of the content, 0 or more</td></tr>
  *   <tr><td>8-23</td><td>group</td></tr>
- *   <tr><td>24-31</td><td>call id</td></tr>
+ *   <tr><td>24-31</td><td>call id; in a control frame, the highest code of a message type that the sender knows</td></tr>
  *   <tr><td>32-35</td><td>CRC-32C of the content</td></tr>
  *   <tr><td>36-39</td><td>CRC-32C of the bytes before</td></tr>
  * </table>
@@ -54,7 +54,8 @@ record FrameHeader(int code, int length, UUID group, long call, int contentCrc) 
     }
 
     static FrameHeader control(int code, byte[] content) {
-        return new FrameHeader(code, content.length, Message.MULTI_GROUP, 0, crcOf(ByteBuffer.wrap(content)));
+        return new FrameHeader(
+                code, content.length, Message.MULTI_GROUP, MessageType.CODE_MAX, crcOf(ByteBuffer.wrap(content)));
     }
 
     /** @param content read from position to limit, which are not changed */

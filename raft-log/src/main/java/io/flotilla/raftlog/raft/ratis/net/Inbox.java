@@ -22,4 +22,9 @@ public interface Inbox {
 
     /** Reports that a lane to the peer is broken. Requests without a response may have been lost. */
     void lost(RaftPeerId peer, Lane lane);
+
+    /** Returns how much longer than usual a connection to the peer may be silent before it is closed. */
+    default long graceMillis(RaftPeerId peer) {
+        return 0;
+    }
 }

@@ -33,6 +33,11 @@ public record Message(Envelope envelope, List<MessageLite> parts) {
         return new Message(new Envelope(messageType, group, call), List.of(part));
     }
 
+    /** Returns a message between hosts, which belongs to no group. */
+    public static Message ofHost(MessageType messageType, MessageLite content) {
+        return of(messageType, MULTI_GROUP, 0, content);
+    }
+
     public static Message multiGroup(MessageType messageType, long call, List<? extends MessageLite> parts) {
         return new Message(new Envelope(messageType, MULTI_GROUP, call), List.copyOf(parts));
     }

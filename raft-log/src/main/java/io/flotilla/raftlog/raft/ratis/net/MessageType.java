@@ -11,6 +11,7 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.BytesValue;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.thirdparty.com.google.protobuf.Parser;
 import org.apache.ratis.thirdparty.com.google.protobuf.StringValue;
@@ -43,7 +44,16 @@ public enum MessageType {
     FAILED(14, Lane.URGENT, StringValue.parser()),
     /** The pre-vote of fast failover: has the receiver lost the leader too, and would it vote for the sender? */
     LEADER_LOST(15, Lane.URGENT, RequestVoteRequestProto.parser()),
-    LEADER_LOST_REPLY(16, Lane.URGENT, RequestVoteReplyProto.parser());
+    LEADER_LOST_REPLY(16, Lane.URGENT, RequestVoteReplyProto.parser()),
+    /** One heartbeat for all the groups that the sender lists. */
+    HOST_HEARTBEAT(17, Lane.URGENT, BytesValue.parser()),
+    HOST_HEARTBEAT_REPLY(18, Lane.URGENT, BytesValue.parser());
+
+    /** The highest code that this release knows. */
+    static final int CODE_MAX = values().length;
+
+    /** The highest code of a peer that announces none: release 0.2.0. */
+    static final int CODE_MAX_UNANNOUNCED = LEADER_LOST_REPLY.code;
 
     /** The most parts in a multi-group message. A parsed part takes far more memory than its bytes. */
     public static final int PARTS_MAX = 1024;

@@ -81,7 +81,8 @@ final class PeerLane {
 
     private boolean offer(Connection connection, Message message) {
         // The default allocator does not pool frames above 1 MiB.
-        return connection.offer(MessageCodec.encode(message, PooledByteBufAllocator.DEFAULT), queuedBytesMax);
+        return connection.supports(message.kind())
+                && connection.offer(MessageCodec.encode(message, PooledByteBufAllocator.DEFAULT), queuedBytesMax);
     }
 
     /** @return the connection that this one replaces, which the caller closes */

@@ -38,7 +38,7 @@ public interface Wire extends Closeable {
     /**
      * Sends a message over the lane of its type, connecting first if necessary.
      *
-     * @return false if the message was dropped because the peer is unknown or unreachable, or its queue is full. True
+     * @return false if the message was dropped because the peer is unknown, is unreachable or does not know its type, or its queue is full. True
      *     does not guarantee delivery
      */
     boolean send(RaftPeerId to, Message message);

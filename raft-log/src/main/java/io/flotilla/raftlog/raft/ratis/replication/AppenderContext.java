@@ -22,9 +22,7 @@ public interface AppenderContext {
     /** Runs a task that may block on a member's lock or the disk, outside the appenders' executor. */
     void runBlocking(Runnable task);
 
-    void started(PipelinedAppender appender);
-
-    void stopped(PipelinedAppender appender);
+    AppenderRegistry appenders();
 
     int requestsInFlightMax();
 

@@ -2,11 +2,14 @@ package io.flotilla.raftlog.raft.ratis.replication;
 
 import io.flotilla.raftlog.background.BackgroundTask;
 import io.flotilla.raftlog.background.DaemonThreads;
+import io.flotilla.raftlog.raft.ratis.liveness.HostHeartbeat;
+import io.flotilla.raftlog.raft.ratis.liveness.LeaderHosts;
+import io.flotilla.raftlog.raft.ratis.net.Message;
 import io.flotilla.raftlog.raft.ratis.net.MessageType;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -14,9 +17,9 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
 
 /**
- * Sends the heartbeats of all groups that this server leads (Raft dissertation, §3.4). On each tick, the heartbeats
- * that are due are batched into one message per peer. Every few ticks all followers are due, busy or not. On the other
- * ticks, only followers that have all entries but an old commit index are due.
+ * Sends the heartbeats of all groups that this server leads (Raft dissertation, §3.4). On each tick, every peer gets a
+ * {@link HostHeartbeat}, and one batch with the heartbeats that are due in the groups that do not hibernate. Every few
+ * ticks all of those are due. On the other ticks, only followers that have all entries but an old commit index are due.
  *
  * <p>Threading: a tick runs on the scheduler's own thread and never waits for an appender.
  */
@@ -25,15 +28,15 @@ public final class HeartbeatScheduler implements AutoCloseable {
     private static final long CLOSE_SECONDS = 2;
 
     private final ScheduledExecutorService timer;
-    private final AppenderRegistry appenderRegistry;
+    private final LeaderHosts leaders;
     private final AppenderContext context;
     private final long tickMillis;
     private final int ticksPerHeartbeat;
+    private final Set<RaftPeerId> disconnected = new HashSet<>();
     private long count;
 
-    public HeartbeatScheduler(
-            AppenderRegistry appenderRegistry, AppenderContext context, long beatMillis, String name) {
-        this.appenderRegistry = appenderRegistry;
+    public HeartbeatScheduler(LeaderHosts leaders, AppenderContext context, long beatMillis, String name) {
+        this.leaders = leaders;
         this.context = context;
         this.tickMillis = beatMillis;
         // Rounded down, so that heartbeats are at most half the minimum election timeout apart.
@@ -54,10 +57,30 @@ public final class HeartbeatScheduler implements AutoCloseable {
 
     private void tick() {
         boolean heartbeats = count++ % ticksPerHeartbeat == 0;
-        Map<RaftPeerId, List<AppendEntriesRequestProto>> due = new HashMap<>();
-        appenderRegistry.forEach(appender -> appender.tick(
-                heartbeats, due.computeIfAbsent(appender.getFollowerId(), follower -> new ArrayList<>())));
-        due.forEach(this::send);
+        long silenceMillis = 2 * context.heartbeatMillis();
+        AppenderRegistry appenders = context.appenders();
+        // These go first, because the groups' heartbeats can take long.
+        appenders.forEachPeer((follower, of) -> {
+            context.wire()
+                    .send(
+                            follower,
+                            Message.ofHost(
+                                    MessageType.HOST_HEARTBEAT,
+                                    of.host().nextHeartbeat().encode()));
+            of.host().checkSilence(silenceMillis);
+        });
+        leaders.checkSilence(silenceMillis);
+        appenders.forEachPeer((follower, of) -> {
+            boolean connected = context.wire().silentMillis(follower).isPresent();
+            if (!connected) {
+                disconnected.add(follower);
+            } else if (disconnected.remove(follower)) {
+                of.all().values().forEach(PipelinedAppender::notifyLogAppender);
+            }
+            List<AppendEntriesRequestProto> due = new ArrayList<>();
+            of.awake().forEach(appender -> appender.tick(heartbeats, connected, due));
+            send(follower, due);
+        });
     }
 
     private void send(RaftPeerId follower, List<AppendEntriesRequestProto> heartbeats) {

@@ -73,6 +73,10 @@ public final class PendingProposals {
         failed.forEach(open -> open.result().completeExceptionally(reason));
     }
 
+    public synchronized boolean isEmpty() {
+        return queue.isEmpty();
+    }
+
     public synchronized boolean hasOverdue(long nowNanos) {
         return !queue.isEmpty() && nowNanos - queue.element().dueNanos() >= 0;
     }

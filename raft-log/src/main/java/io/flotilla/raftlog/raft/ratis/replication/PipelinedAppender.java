@@ -21,6 +21,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.MonitoredAppender;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppenderBase;
@@ -38,6 +39,8 @@ import org.slf4j.LoggerFactory;
  * §3.5 and §10.2.2). It has no thread. It runs as a serial task on a shared pool after new entries, a response, a lost
  * connection, and on ticks of the {@link HeartbeatScheduler}.
  *
+ * <p>It hibernates, and gets no ticks, while its follower is up to date and listed ({@link FollowerListing}).
+ *
  * <p>Only the bookkeeping of {@link LogAppenderBase} is used. Its daemon thread is never started, so its life cycle
  * stays NEW. Ratis treats that as a running appender, and stopping it takes effect at once. That is necessary because
  * Ratis waits for the stop under its lock, which a running task may need. A task can therefore still run while the
@@ -47,16 +50,19 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Threading: all state except the event queue is confined to the serial task.
  */
-public final class PipelinedAppender extends LogAppenderBase {
+public final class PipelinedAppender extends LogAppenderBase implements MonitoredAppender {
     private static final Logger LOG = LoggerFactory.getLogger(PipelinedAppender.class);
 
     /** The most entries in one request. */
     static final int ENTRIES_PER_REQUEST_MAX = 1024;
 
+    /** After this many heartbeat intervals, a heartbeat without a response counts as lost. */
+    private static final int BACKLOG_HEARTBEATS_MAX = 8;
+
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(20), Duration.ofMinutes(1));
 
     /** An event from another thread, handled in the task's next run. */
-    private interface Event {
+    interface Event {
         void happened();
     }
 
@@ -68,11 +74,15 @@ public final class PipelinedAppender extends LogAppenderBase {
     private final PendingHeartbeats heartbeats = new PendingHeartbeats();
     private final InstallSnapshotSender installSnapshots;
     private final AppendEntriesRequestFactory requests;
+    private final FollowerListing listing;
     private final Queue<Event> events = new ConcurrentLinkedQueue<>();
     private volatile boolean heartbeatRequested;
     private int failures;
     private long pausedUntilNanos;
     private boolean paused;
+    private boolean awake;
+    private boolean sentSinceHeartbeat;
+    private @Nullable Timestamp heartbeatUnansweredSince;
     private long announcedCommit = RaftLog.INVALID_LOG_INDEX;
 
     public PipelinedAppender(
@@ -85,6 +95,7 @@ public final class PipelinedAppender extends LogAppenderBase {
         this.inFlightAppends = new InFlightAppends(context.requestsInFlightMax(), context.bytesInFlightMax(), budget);
         this.requests = new AppendEntriesRequestFactory(this);
         this.installSnapshots = new InstallSnapshotSender(this);
+        this.listing = new FollowerListing(this, context.appenders().hostOf(follower.getId()));
     }
 
     UUID group() {
@@ -96,14 +107,14 @@ public final class PipelinedAppender extends LogAppenderBase {
         if (RemovedFollowerCheck.dropIfRemoved(this)) {
             return;
         }
-        context.started(this);
+        context.appenders().add(this);
         serialTask.schedule();
     }
 
     @Override
     public CompletableFuture<LifeCycle.State> stopAsync() {
         CompletableFuture<LifeCycle.State> stopped = super.stopAsync();
-        context.stopped(this);
+        context.appenders().remove(this);
         serialTask.schedule();
         return stopped;
     }
@@ -141,6 +152,11 @@ public final class PipelinedAppender extends LogAppenderBase {
         return !inFlightAppends.isEmpty();
     }
 
+    @Override
+    public boolean isMonitored() {
+        return listing.isMonitored();
+    }
+
     // Events from other threads.
 
     public void onAppendEntriesReply(AppendEntriesReplyProto reply) {
@@ -165,7 +181,7 @@ public final class PipelinedAppender extends LogAppenderBase {
         enqueue(() -> paused = false);
     }
 
-    private void enqueue(Event event) {
+    void enqueue(Event event) {
         events.add(event);
         serialTask.schedule();
     }
@@ -174,30 +190,46 @@ public final class PipelinedAppender extends LogAppenderBase {
      * Handles one tick of the heartbeat scheduler. If a heartbeat is due, it is added to the batch for this follower.
      * If the serial task is running, it sends its own heartbeat afterward.
      *
-     * @param heartbeats whether every follower gets a heartbeat on this tick
+     * @param heartbeats whether the periodic heartbeats are due on this tick
+     * @param connected whether the follower's host has a connection; the heartbeats between hosts open one, and the scheduler then wakes the appender
      */
-    void tick(boolean heartbeats, List<AppendEntriesRequestProto> due) {
-        boolean now = serialTask.tryRunInline(() -> {
-            if (!isRunning()) {
-                clearPending();
-                return;
-            }
-            expire();
-            getLeaderState().checkHealth(getFollower());
-            if (heartbeats) {
-                checkLearner();
-            }
-            if (heartbeatRequested || heartbeats || lacksCommit()) {
-                heartbeatRequested = false;
-                heartbeat().ifPresent(due::add);
-            }
-            if (hasAppendEntries() || !events.isEmpty()) {
-                serialTask.schedule();
-            }
-        });
-        if (!now && heartbeats) {
+    void tick(boolean heartbeats, boolean connected, List<AppendEntriesRequestProto> due) {
+        if (!serialTask.tryRunInline(() -> tickInline(heartbeats, connected, due)) && heartbeats) {
             triggerHeartbeat();
         }
+    }
+
+    private void tickInline(boolean heartbeats, boolean connected, List<AppendEntriesRequestProto> due) {
+        if (!isRunning()) {
+            clearPending();
+            return;
+        }
+        expire();
+        if (heartbeats) {
+            checkLearner();
+        }
+        if (!connected) {
+            setAwake(!inFlightAppends.isEmpty() || getLeaderState().isFollowerBootstrapping(getFollower()));
+            return;
+        }
+        boolean idle = listing.confirm() && listing.isUpToDate() && inFlightAppends.isEmpty() && !sentSinceHeartbeat;
+        if (heartbeatRequested || (((heartbeats && !idle) || lacksCommit()) && !isBacklogged())) {
+            heartbeatRequested = false;
+            heartbeat().ifPresent(due::add);
+        }
+        if (hasAppendEntries() || !events.isEmpty()) {
+            serialTask.schedule();
+        } else if (idle) {
+            setAwake(false);
+        }
+    }
+
+    /** Returns whether the follower's host is alive but has yet to get to the last heartbeat. More would only add to its queue. */
+    private boolean isBacklogged() {
+        Timestamp since = heartbeatUnansweredSince;
+        return listing.sharesResponseTime()
+                && since != null
+                && since.elapsedTimeMs() < BACKLOG_HEARTBEATS_MAX * context.heartbeatMillis();
     }
 
     /**
@@ -223,6 +255,7 @@ public final class PipelinedAppender extends LogAppenderBase {
     // The serial task.
 
     private void runOnce() {
+        setAwake(true);
         processEvents();
         if (!isRunning()) {
             clearPending();
@@ -285,6 +318,15 @@ public final class PipelinedAppender extends LogAppenderBase {
     private void clearPending() {
         inFlightAppends.clear();
         heartbeats.clear();
+        listing.remove();
+        setAwake(false);
+    }
+
+    private void setAwake(boolean wanted) {
+        if (awake != wanted) {
+            awake = wanted;
+            context.appenders().setAwake(this, wanted);
+        }
     }
 
     private void sendEntries() throws IOException {
@@ -311,6 +353,7 @@ public final class PipelinedAppender extends LogAppenderBase {
         inFlightAppends.add(call, sent);
         follower.increaseNextIndex(last + 1);
         follower.updateLastRpcSendTime(false);
+        sentSinceHeartbeat = true;
         if (!context.wire().send(follower.getId(), Message.of(MessageType.APPEND, group, call, request))) {
             resendAll();
             pause();
@@ -330,6 +373,8 @@ public final class PipelinedAppender extends LogAppenderBase {
             AppendEntriesRequestProto request =
                     getLeaderState().newAppendEntriesRequestProto(getFollower(), List.of(), previous, call);
             getFollower().updateLastRpcSendTime(true);
+            sentSinceHeartbeat = false;
+            heartbeatUnansweredSince = Timestamp.currentTime();
             return Optional.of(request);
         } catch (IOException | RuntimeException failure) {
             if (isRunning()) {
@@ -372,6 +417,9 @@ public final class PipelinedAppender extends LogAppenderBase {
     private void onReply(AppendEntriesReplyProto reply) {
         long call = reply.getServerReply().getCallId();
         Timestamp heartbeatSentAt = heartbeats.remove(call);
+        if (heartbeatSentAt != null) {
+            heartbeatUnansweredSince = null;
+        }
         Sent sent = inFlightAppends.remove(call);
         if (!isRunning()) {
             return;
@@ -409,7 +457,9 @@ public final class PipelinedAppender extends LogAppenderBase {
     private void recordResponse(@Nullable Timestamp sentAt) {
         failures = 0;
         paused = false;
-        getFollower().updateLastRpcResponseTime();
+        if (!listing.sharesResponseTime()) {
+            getFollower().updateLastRpcResponseTime();
+        }
         if (sentAt != null && sentAt.compareTo(getFollower().getLastRespondedAppendEntriesSendTime()) > 0) {
             getFollower().updateLastRespondedAppendEntriesSendTime(sentAt);
         }
@@ -418,6 +468,7 @@ public final class PipelinedAppender extends LogAppenderBase {
     private void onSuccess(AppendEntriesReplyProto reply) {
         FollowerInfo follower = getFollower();
         follower.updateCommitIndex(reply.getFollowerCommit());
+        listing.onSuccess(reply);
         if (reply.getIsHearbeat()) {
             return; // it says nothing about entries
         }
@@ -444,6 +495,7 @@ public final class PipelinedAppender extends LogAppenderBase {
                 reply.getNextIndex());
         inFlightAppends.clear();
         follower.setNextIndex(next);
+        listing.remove();
     }
 
     private void onFailure(long call, String why) {
@@ -453,6 +505,7 @@ public final class PipelinedAppender extends LogAppenderBase {
             return;
         }
         LOG.info("{} failed: {}", this, why);
+        listing.remove();
         resendAll();
         pause();
     }
@@ -473,6 +526,7 @@ public final class PipelinedAppender extends LogAppenderBase {
                 .filter(oldest -> oldest.sentAt().elapsedTimeMs() > context.requestTimeoutMillis())
                 .ifPresent(oldest -> {
                     LOG.warn("{} got no answer to entries from {}", this, oldest.firstIndex());
+                    listing.remove();
                     resendAll();
                     pause();
                 });

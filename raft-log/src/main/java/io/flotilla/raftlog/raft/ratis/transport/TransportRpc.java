@@ -4,6 +4,8 @@ import io.flotilla.raftlog.background.SerialTaskExecutor;
 import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.raft.ratis.election.FastFailover;
 import io.flotilla.raftlog.raft.ratis.election.FastFailoverRules;
+import io.flotilla.raftlog.raft.ratis.liveness.HostHeartbeat;
+import io.flotilla.raftlog.raft.ratis.liveness.LeaderHosts;
 import io.flotilla.raftlog.raft.ratis.net.ConnectionStatus;
 import io.flotilla.raftlog.raft.ratis.net.Inbox;
 import io.flotilla.raftlog.raft.ratis.net.Lane;
@@ -50,6 +52,7 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.server.impl.HostProperties;
 import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
+import org.apache.ratis.thirdparty.com.google.protobuf.BytesValue;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.thirdparty.com.google.protobuf.StringValue;
 import org.apache.ratis.util.ProtoUtils;
@@ -73,7 +76,8 @@ final class TransportRpc
     private final RaftSettings.Transport settings;
     private final Wire wire;
     private final CallIds ids = new CallIds();
-    private final AppenderRegistry appenderRegistry = new AppenderRegistry();
+    private final AppenderRegistry appenderRegistry = new AppenderRegistry(ids);
+    private final LeaderHosts leaders;
     private final Map<RaftPeerId, PeerBudget> budgets = new ConcurrentHashMap<>();
     private final PendingCalls callIds;
     private final SerialTaskExecutor executor;
@@ -100,7 +104,8 @@ final class TransportRpc
         this.fastFailover = new FastFailover(
                 server, self, wire, callIds, FastFailoverRules.Timeouts.of(properties), this::runBlocking);
         this.dispatcher = new RequestDispatcher(server, wire, fastFailover, options.refusals(), executor, name);
-        this.heartbeatScheduler = new HeartbeatScheduler(appenderRegistry, this, tickMillis(), name + "-raft-beat");
+        this.leaders = HostProperties.of(server).leaders();
+        this.heartbeatScheduler = new HeartbeatScheduler(leaders, this, tickMillis(), name + "-raft-beat");
     }
 
     @Override
@@ -238,7 +243,7 @@ final class TransportRpc
     public boolean admits(RaftPeerId from, Message.Envelope envelope) {
         return switch (envelope.kind()) {
             // A new member learns its peers from one of these.
-            case APPEND, HEARTBEATS, SNAPSHOT_NOTICE -> true;
+            case APPEND, HEARTBEATS, HOST_HEARTBEAT, SNAPSHOT_NOTICE -> true;
             default -> wire.knows(from);
         };
     }
@@ -248,6 +253,16 @@ final class TransportRpc
         switch (message.kind()) {
             case APPEND, HEARTBEATS, VOTE, SNAPSHOT_NOTICE, READ_INDEX, START_ELECTION, LEADER_LOST ->
                 dispatcher.received(from, message);
+            case HOST_HEARTBEAT -> {
+                HostHeartbeat heartbeat = HostHeartbeat.decode((BytesValue) message.part());
+                wire.send(
+                        from,
+                        Message.ofHost(
+                                MessageType.HOST_HEARTBEAT_REPLY,
+                                leaders.onHeartbeat(from, heartbeat).encode()));
+            }
+            case HOST_HEARTBEAT_REPLY ->
+                appenderRegistry.hostOf(from).onReply(HostHeartbeat.Reply.decode((BytesValue) message.part()));
             case APPEND_REPLY -> {
                 if (!callIds.onResponse(from, message)) {
                     AppendEntriesReplyProto reply = (AppendEntriesReplyProto) message.part();
@@ -296,6 +311,8 @@ final class TransportRpc
         fastFailover.onConnected(peer);
         if (lane == Lane.BULK) {
             appenderRegistry.forEachOf(peer, PipelinedAppender::connected);
+        } else {
+            appenderRegistry.hostOf(peer).connected();
         }
     }
 
@@ -305,8 +322,15 @@ final class TransportRpc
             appenderRegistry.forEachOf(peer, PipelinedAppender::connectionLost);
         } else {
             callIds.onConnectionLost(peer);
+            leaders.disconnected(peer);
+            appenderRegistry.hostOf(peer).disconnected();
         }
         fastFailover.onConnectionLost(peer);
+    }
+
+    @Override
+    public long graceMillis(RaftPeerId peer) {
+        return Math.max(leaders.graceMillis(peer), appenderRegistry.hostOf(peer).graceMillis());
     }
 
     // The appenders' context.
@@ -344,13 +368,8 @@ final class TransportRpc
     }
 
     @Override
-    public void started(PipelinedAppender appender) {
-        appenderRegistry.add(appender);
-    }
-
-    @Override
-    public void stopped(PipelinedAppender appender) {
-        appenderRegistry.remove(appender);
+    public AppenderRegistry appenders() {
+        return appenderRegistry;
     }
 
     @Override

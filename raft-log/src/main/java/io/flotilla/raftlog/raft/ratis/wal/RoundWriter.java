@@ -2,6 +2,7 @@ package io.flotilla.raftlog.raft.ratis.wal;
 
 import static java.util.Objects.requireNonNull;
 
+import io.flotilla.raftlog.background.DeferredTask;
 import io.flotilla.raftlog.io.DirectIo;
 import io.flotilla.raftlog.io.DiskFullErrors;
 import java.io.IOException;
@@ -124,7 +125,8 @@ final class RoundWriter {
             lastChange = position;
         }
         position = summary.end();
-        apply(round, summary);
+        Summary stored = summary;
+        DeferredTask.batch(() -> apply(round, stored));
     }
 
     private Summary encode(List<Write> round) throws IOException {

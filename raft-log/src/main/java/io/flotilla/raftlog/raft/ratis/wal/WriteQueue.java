@@ -2,6 +2,7 @@ package io.flotilla.raftlog.raft.ratis.wal;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.flotilla.raftlog.background.BackgroundTask;
+import io.flotilla.raftlog.background.DeferredTask;
 import io.flotilla.raftlog.raft.StoppedMember;
 import java.io.IOException;
 import java.time.Duration;
@@ -40,6 +41,7 @@ final class WriteQueue {
     private final Executor thread;
     private final LongSupplier nanoTime;
     private final BackgroundTask maintenance = new BackgroundTask("maintaining the write-ahead log", this::maintain);
+    private final DeferredTask wakeAfterBatch = new DeferredTask(this::wake);
     private final Set<MemberState> newlyCommitted = ConcurrentHashMap.newKeySet();
     private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
 
@@ -96,7 +98,9 @@ final class WriteQueue {
         synchronized (this) {
             accepted = !closed && (write.log == null ? hardStates : entries).add(write);
         }
-        if (accepted) {
+        if (accepted && write.log != null) {
+            wakeAfterBatch.request();
+        } else if (accepted) {
             wake();
         } else {
             write.durable.completeExceptionally(new IOException("the write-ahead log is closed"));
@@ -275,7 +279,9 @@ final class WriteQueue {
 
     private void maintain() throws IOException {
         futilePasses = waitsForSpace && peek() != null ? futilePasses : 0;
-        reclaimer.requestCheckpoints();
+        if (!idle || waitsForSpace) { // it looks at all members
+            reclaimer.requestCheckpoints();
+        }
         if (overBudget) {
             limitUncommitted();
         }

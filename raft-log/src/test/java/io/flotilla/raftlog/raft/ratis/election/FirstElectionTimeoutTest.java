@@ -3,10 +3,13 @@ package io.flotilla.raftlog.raft.ratis.election;
 import static io.flotilla.raftlog.raft.RaftSettings.Elections.FIRST_TIMEOUT_GROUPS_MAX;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.RaftSettings.Elections;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class FirstElectionTimeoutTest {
@@ -17,30 +20,23 @@ class FirstElectionTimeoutTest {
     private final FirstElectionTimeout elections =
             new FirstElectionTimeout(Elections.DEFAULT, (min, max) -> told.add(min));
 
+    private static GroupId group(int number) {
+        return new GroupId(new UUID(1, number));
+    }
+
     @Test
-    void shouldLeaveAFewGroupsTheirShortTimeouts() {
-        elections.opening(FIRST_TIMEOUT_GROUPS_MAX);
+    void shouldLeaveAFewGroupsTheirShortTimeoutsHoweverOftenTheyAreAdded() {
+        IntStream.range(0, 2 * FIRST_TIMEOUT_GROUPS_MAX).forEach(number -> elections.add(group(number / 2)));
 
         assertThat(told).isEmpty();
     }
 
     @Test
-    void shouldBePatientWhileManyMembersAreBeingOpened() {
-        elections.opening(FIRST_TIMEOUT_GROUPS_MAX + 1);
-        elections.opened(false);
-
-        assertThat(told).containsExactly(LONG, SHORT);
-    }
-
-    @Test
-    void shouldBePatientUntilMostOpenMembersHaveSeenALeader() {
-        for (int i = 0; i <= FIRST_TIMEOUT_GROUPS_MAX; i++) {
-            elections.opening(1);
-            elections.opened(true);
-        }
+    void shouldBePatientUntilMostMembersHaveSeenALeader() {
+        IntStream.rangeClosed(0, FIRST_TIMEOUT_GROUPS_MAX).forEach(number -> elections.add(group(number)));
         assertThat(told).containsExactly(LONG);
 
-        elections.waiting(FIRST_TIMEOUT_GROUPS_MAX);
+        elections.remove(group(0));
 
         assertThat(told).containsExactly(LONG, SHORT);
     }

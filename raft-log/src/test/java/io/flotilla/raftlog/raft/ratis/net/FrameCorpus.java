@@ -1,11 +1,15 @@
 package io.flotilla.raftlog.raft.ratis.net;
 
+import io.flotilla.raftlog.raft.ratis.liveness.HostHeartbeat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.zip.CRC32C;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -169,6 +173,8 @@ final class FrameCorpus {
                         .build();
             case START_ELECTION_REPLY ->
                 StartLeaderElectionReplyProto.newBuilder().setServerReply(reply).build();
+            case HOST_HEARTBEAT -> new HostHeartbeat(3, Optional.of(Map.of(GROUP, 4L))).encode();
+            case HOST_HEARTBEAT_REPLY -> new HostHeartbeat.Reply(3, Set.of(GROUP)).encode();
             case APPEND_FAILED, FAILED -> StringValue.of("no");
         };
     }
