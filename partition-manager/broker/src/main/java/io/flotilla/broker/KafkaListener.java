@@ -12,6 +12,7 @@ import io.flotilla.broker.kafka.data.DeleteRecordsHandler;
 import io.flotilla.broker.kafka.data.DescribeProducersHandler;
 import io.flotilla.broker.kafka.data.DescribeTopicPartitionsHandler;
 import io.flotilla.broker.kafka.data.FetchHandler;
+import io.flotilla.broker.kafka.data.FetchSessions;
 import io.flotilla.broker.kafka.data.FirstElectionAwaiter;
 import io.flotilla.broker.kafka.data.ListOffsetsHandler;
 import io.flotilla.broker.kafka.data.MetadataHandler;
@@ -206,6 +207,7 @@ final class KafkaListener implements AutoCloseable {
                                 metadata,
                                 services.fetch(),
                                 new ReplicaSelector(config.nodeId(), config.rackAwareReads(), metadata, reports),
+                                new FetchSessions(limits.fetchSessionsMax()),
                                 fetched,
                                 limits.fetchBytesMax(),
                                 threads.timer(),

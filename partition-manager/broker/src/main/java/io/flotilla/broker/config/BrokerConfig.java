@@ -375,7 +375,8 @@ public record BrokerConfig(
                 settings.integer(BrokerKeys.KAFKA_CONNECTIONS_PER_IP),
                 Duration.ofMillis(Math.max(0, settings.number(BrokerKeys.KAFKA_IDLE))),
                 settings.integer(BrokerKeys.KAFKA_FETCH_BYTES),
-                settings.integer(BrokerKeys.KAFKA_FETCH_IN_FLIGHT_BYTES));
+                settings.integer(BrokerKeys.KAFKA_FETCH_IN_FLIGHT_BYTES),
+                settings.integer(BrokerKeys.KAFKA_FETCH_SESSIONS));
     }
 
     private static RaftTimeouts raftTimeouts(Settings settings) {

@@ -217,6 +217,12 @@ public final class BrokerKeys {
             Integer.toString(64 << 20),
             "The limit on bytes of records that were read for Kafka clients but not yet sent, for the whole"
                     + " broker. At the limit, fetches wait.");
+    static final ConfigKey KAFKA_FETCH_SESSIONS = integer(
+            "max.incremental.fetch.session.cache.slots",
+            0,
+            Integer.MAX_VALUE,
+            "1000",
+            "The maximum number of Kafka fetch sessions. A consumer without one names all its partitions in each request.");
     static final String RACK_AWARE_SELECTOR = "org.apache.kafka.common.replica.RackAwareReplicaSelector";
     static final ConfigKey REPLICA_SELECTOR = text(
             "replica.selector.class",
@@ -395,6 +401,7 @@ public final class BrokerKeys {
                             KAFKA_IDLE,
                             KAFKA_FETCH_BYTES,
                             KAFKA_FETCH_IN_FLIGHT_BYTES,
+                            KAFKA_FETCH_SESSIONS,
                             REPLICA_SELECTOR,
                             ELECTION_TIMEOUT_MIN,
                             ELECTION_TIMEOUT_MAX,

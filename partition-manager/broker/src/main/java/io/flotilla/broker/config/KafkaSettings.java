@@ -100,7 +100,7 @@ final class KafkaSettings {
             Map.entry("threads follow the number of processors, and request.threads", """
                     num.network.threads num.io.threads num.recovery.threads.per.data.dir background.threads"""),
             Map.entry("connections are bounded by other settings, of which --print-config shows all", """
-                    socket.* queued.max.* max.connection.creation.rate max.connections.per.ip.overrides max.incremental.fetch.session.cache.slots
+                    socket.* queued.max.* max.connection.creation.rate max.connections.per.ip.overrides
                     max.request.partition.size.limit request.timeout.ms fetch.* delete.records.*
                     producer.purgatory.*"""),
             Map.entry("groups are of one kind, those of consumers", "share.* group.share.* group.streams.*"),

@@ -36,6 +36,7 @@ final class ReadScenarios {
         fetchRecords(client);
         limitBytes(client);
         waitForRecords(client);
+        fetchIncrementally(client);
         findOffsets(client);
         endOfEpochs(client);
         delete(client);
@@ -138,6 +139,47 @@ final class ReadScenarios {
         Topics.append(client, "awaited", 0, Batches.ofBytes(1000));
         waiting.record(
                 "until min_bytes have arrived", FETCH_BY_ID, waiting.receive(FETCH_BY_ID, new FetchResponseData()));
+    }
+
+    private static void fetchIncrementally(RecordingClient client) throws IOException {
+        Topics.create(client, "incremental", 2);
+        FetchRequestData full = fetch(client, "incremental", 0, 0).setSessionEpoch(0);
+        full.topics().get(0).setPartitions(List.of(fetchPartition(0, 0), fetchPartition(1, 0)));
+        int id = client.call("the start of a session", FETCH_BY_ID, full, new FetchResponseData())
+                .sessionId();
+        client.call(
+                "a session without news",
+                FETCH_BY_ID,
+                emptyFetch().setSessionId(id).setSessionEpoch(1));
+        Topics.append(client, "incremental", 1, Batches.of(1));
+        client.call(
+                "a session with a new record",
+                FETCH_BY_ID,
+                emptyFetch().setSessionId(id).setSessionEpoch(2));
+        client.call(
+                "a session at the same offset",
+                FETCH_BY_ID,
+                emptyFetch().setSessionId(id).setSessionEpoch(3));
+        client.call(
+                "a session at the next offset",
+                FETCH_BY_ID,
+                fetch(client, "incremental", 1, 1).setSessionId(id).setSessionEpoch(4));
+        client.call(
+                "a session with an old epoch",
+                FETCH_BY_ID,
+                emptyFetch().setSessionId(id).setSessionEpoch(4));
+        client.call(
+                "a session after the end",
+                FETCH_BY_ID,
+                fetch(client, "incremental", 0, 9).setSessionId(id).setSessionEpoch(5));
+        client.call(
+                "the end of a session",
+                FETCH_BY_ID,
+                emptyFetch().setSessionId(id).setSessionEpoch(-1));
+        client.call(
+                "a session that has ended",
+                FETCH_BY_ID,
+                emptyFetch().setSessionId(id).setSessionEpoch(6));
     }
 
     private static void findOffsets(RecordingClient client) throws IOException {

@@ -64,6 +64,7 @@ final class ResponseFields {
             "error_message",
             "batch_index_error_message",
             "finalized_features_epoch",
+            "session_id",
             "documentation");
 
     /** Lists of values whose order means nothing. */
@@ -197,7 +198,9 @@ final class ResponseFields {
             return "(of broker "
                     + (brokers.stream().map(HostPort::port).toList().indexOf(value) + 1) + ")";
         }
-        return name.equals("member_epoch") && Objects.equals(value, 0) ? "0" : aliases.getOrDefault(value, PRESENT);
+        return (name.equals("member_epoch") || name.equals("session_id")) && Objects.equals(value, 0)
+                ? "0"
+                : aliases.getOrDefault(value, PRESENT);
     }
 
     private static boolean isPresent(@Nullable Object value) {

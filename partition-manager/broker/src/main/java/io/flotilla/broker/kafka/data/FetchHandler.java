@@ -13,32 +13,21 @@ import io.flotilla.metadata.access.Operation;
 import io.flotilla.metadata.access.QuotaKey;
 import io.flotilla.protocol.error.NotLeader;
 import io.flotilla.protocol.error.Refused;
+import io.flotilla.thirdparty.kafka.common.errors.ApiException;
 import io.flotilla.thirdparty.kafka.common.message.FetchRequestData;
-import io.flotilla.thirdparty.kafka.common.message.FetchRequestData.FetchPartition;
-import io.flotilla.thirdparty.kafka.common.message.FetchRequestData.FetchTopic;
 import io.flotilla.thirdparty.kafka.common.message.FetchResponseData;
-import io.flotilla.thirdparty.kafka.common.message.FetchResponseData.FetchableTopicResponse;
 import io.flotilla.thirdparty.kafka.common.message.FetchResponseData.LeaderIdAndEpoch;
 import io.flotilla.thirdparty.kafka.common.message.FetchResponseData.NodeEndpoint;
 import io.flotilla.thirdparty.kafka.common.message.FetchResponseData.PartitionData;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 
 /**
- * Handles Fetch. Every requested partition is in the response, even without records, because the Java consumer discards other
- * responses. Fetch sessions are not supported, so each request names all its partitions.
+ * Handles Fetch. The response to a full request has every requested partition, even without records, because the Java consumer discards other responses. That to an incremental request has only those with news.
  */
 public final class FetchHandler implements Handler<FetchRequestData> {
-    private static final int NO_SESSION = 0;
-    private static final int NO_EPOCH = 0;
-    private static final int END_OF_SESSION = -1;
     private static final int VERSION_WITH_TOPIC_IDS = 13;
     private static final int VERSION_WITH_LEADERS = 16;
 
@@ -48,6 +37,7 @@ public final class FetchHandler implements Handler<FetchRequestData> {
     private final ClusterMetadata metadata;
     private final FetchService service;
     private final ReplicaSelector selector;
+    private final FetchSessions sessions;
     private final ByteBudget budget;
     private final int bytesMax;
     private final ScheduledExecutorService timer;
@@ -61,6 +51,7 @@ public final class FetchHandler implements Handler<FetchRequestData> {
             ClusterMetadata metadata,
             FetchService service,
             ReplicaSelector selector,
+            FetchSessions sessions,
             ByteBudget budget,
             int bytesMax,
             ScheduledExecutorService timer,
@@ -68,6 +59,7 @@ public final class FetchHandler implements Handler<FetchRequestData> {
         this.metadata = metadata;
         this.service = service;
         this.selector = selector;
+        this.sessions = sessions;
         this.budget = budget;
         this.bytesMax = bytesMax;
         this.timer = timer;
@@ -76,69 +68,72 @@ public final class FetchHandler implements Handler<FetchRequestData> {
 
     @Override
     public CompletableFuture<Response> handle(FetchRequestData request, RequestContext context) {
-        if (request.sessionEpoch() != NO_EPOCH && request.sessionEpoch() != END_OF_SESSION) {
-            return CompletableFuture.completedFuture(
-                    Response.of(new FetchResponseData().setErrorCode(Errors.FETCH_SESSION_ID_NOT_FOUND.code())));
+        FetchSession session;
+        long nowNanos = System.nanoTime();
+        try {
+            session = sessions.open(
+                    request,
+                    new FetchSessions.Owner(
+                            context.requester().principal(), context.version() >= VERSION_WITH_TOPIC_IDS),
+                    nowNanos);
+        } catch (ApiException startOver) {
+            return CompletableFuture.completedFuture(Response.of(new FetchResponseData()
+                    .setErrorCode(Errors.forException(startOver).code())));
         }
         int owedMillis = context.charge(QuotaKey.CONSUMER_BYTE_RATE, 0);
-        if (owedMillis > OWED_MILLIS_MAX) { // the only empty response that consumers accept
-            return CompletableFuture.completedFuture(
-                    Response.of(new FetchResponseData().setThrottleTimeMs(owedMillis)));
+        if (owedMillis > OWED_MILLIS_MAX) { // the only empty response to a full request that consumers accept
+            FetchResponseData throttled = new FetchResponseData().setThrottleTimeMs(owedMillis);
+            if (FetchSessions.isFull(request)) {
+                sessions.end(session);
+            } else {
+                throttled.setSessionId(session.id());
+            }
+            return CompletableFuture.completedFuture(Response.of(throttled));
         }
         MetadataImage image = metadata.image();
-        FetchResponseData response = new FetchResponseData().setSessionId(NO_SESSION);
         FetchingConsumer consumer = FetchingConsumer.of(request, context);
-        List<Asked> asked = new ArrayList<>();
-        for (FetchTopic topic : request.topics()) {
-            if (topic.partitions().isEmpty()) {
-                continue;
+        session.begin(new FetchSession.Conditions(consumer, image.version()), nowNanos);
+        FetchedPartitions partitions = new FetchedPartitions(
+                session,
+                entry -> new PartitionFetch(
+                        service, selector, consumer, resolve(image, entry.key(), context), entry.asked(), budget));
+        CompletableFuture<Response> responded = fetch(request, context, session.id(), partitions);
+        var unused = responded.whenComplete((done, failure) -> {
+            if (failure != null || session.id() == FetchSession.NO_ID) {
+                sessions.end(session);
             }
-            FetchableTopicResponse topicResponse =
-                    new FetchableTopicResponse().setTopic(topic.topic()).setTopicId(topic.topicId());
-            response.responses().add(topicResponse);
-            for (FetchPartition partition : distinctPartitions(topic)) {
-                try {
-                    PartitionName name = resolve(image, topic, partition.partition(), context);
-                    asked.add(new Asked(
-                            topicResponse, new PartitionFetch(service, selector, consumer, name, partition, budget)));
-                } catch (Refused refused) {
-                    topicResponse
-                            .partitions()
-                            .add(PartitionFetch.errorResponse(partition.partition(), DataErrors.ofRead(refused)));
-                }
-            }
-        }
+        });
+        return responded;
+    }
+
+    private CompletableFuture<Response> fetch(
+            FetchRequestData request, RequestContext context, int sessionId, FetchedPartitions partitions) {
+        partitions.addChanged();
         MultiPartitionFetch fetching = new MultiPartitionFetch(
-                asked.stream().map(Asked::fetch).toList(),
+                partitions,
                 request.minBytes(),
                 Math.min(
                         Math.min(request.maxBytes(), bytesMax),
                         context.throttle().fetchBytesMax(context.requester())),
                 budget,
                 readers);
-        // A closing consumer requests no partitions, and waits for the response.
         CompletableFuture<Void> found = fetching.start(
-                timer, asked.isEmpty() ? 0 : Math.min(request.maxWaitMs(), FetchService.WAIT_MAX.toMillis()));
-        Runnable close = () -> asked.forEach(each -> each.fetch().close());
-        CompletableFuture<Response> responded = found.thenCompose(done -> confirmed(asked))
+                timer,
+                partitions.canGetRecords() ? Math.min(request.maxWaitMs(), FetchService.WAIT_MAX.toMillis()) : 0);
+        CompletableFuture<Response> responded = found.thenCompose(done -> confirmed(partitions))
                 .thenApply(sure -> {
-                    asked.forEach(each -> addToResponse(each, response, context));
+                    FetchResponseData response = new FetchResponseData().setSessionId(sessionId);
+                    response.setResponses(
+                            partitions.toResponse((fetch, data) -> nameLeader(fetch, data, response, context)));
                     response.setThrottleTimeMs(context.charge(QuotaKey.CONSUMER_BYTE_RATE, fetching.bytesFound()));
-                    return Response.of(response, close);
+                    return Response.of(response, partitions::close);
                 });
         var unused = responded.whenComplete((done, failure) -> {
             if (failure != null && !found.cancel(false)) { // nobody receives the records
-                close.run();
+                partitions.close();
             }
         });
         return responded;
-    }
-
-    /** A partition that is named twice is read once, as its last entry asks. */
-    private static Collection<FetchPartition> distinctPartitions(FetchTopic topic) {
-        Map<Integer, FetchPartition> byNumber = new LinkedHashMap<>();
-        topic.partitions().forEach(partition -> byNumber.put(partition.partition(), partition));
-        return byNumber.values();
     }
 
     /**
@@ -146,29 +141,24 @@ public final class FetchHandler implements Handler<FetchRequestData> {
      *
      * @throws Refused if the partition does not exist, or the client may not read it
      */
-    private static PartitionName resolve(MetadataImage image, FetchTopic topic, int partition, RequestContext context) {
+    private static PartitionName resolve(MetadataImage image, FetchSession.Key key, RequestContext context) {
         PartitionName name = context.version() >= VERSION_WITH_TOPIC_IDS
-                ? RequestedPartition.of(image, topic.topicId(), partition)
-                : new PartitionName(topic.topic(), partition);
-        context.authorizer().requireOnTopic(Operation.READ, name.topic(), topic.topicId());
+                ? RequestedPartition.of(image, key.topic().id(), key.partition())
+                : new PartitionName(key.topic().name(), key.partition());
+        context.authorizer()
+                .requireOnTopic(Operation.READ, name.topic(), key.topic().id());
         return name.boundTo(name.idIn(image).topicId());
     }
 
-    /** A partition and its topic's entry in the response. */
-    private record Asked(FetchableTopicResponse place, PartitionFetch fetch) {}
-
-    private static CompletableFuture<Void> confirmed(List<Asked> asked) {
+    private static CompletableFuture<Void> confirmed(FetchedPartitions partitions) {
         return CompletableFuture.allOf(
-                asked.stream().map(each -> each.fetch().confirm()).toArray(CompletableFuture[]::new));
+                partitions.all().stream().map(PartitionFetch::confirm).toArray(CompletableFuture[]::new));
     }
 
-    private void addToResponse(Asked asked, FetchResponseData response, RequestContext context) {
-        PartitionData data = asked.fetch().toResponse();
-        asked.place().partitions().add(data);
+    private void nameLeader(
+            PartitionFetch fetch, PartitionData data, FetchResponseData response, RequestContext context) {
         if (context.version() >= VERSION_WITH_LEADERS) {
-            asked.fetch()
-                    .notLeader()
-                    .ifPresent(other -> name(asked.fetch().name(), other, context.listener(), data, response));
+            fetch.notLeader().ifPresent(other -> name(fetch.name(), other, context.listener(), data, response));
         }
     }
 

@@ -3,7 +3,6 @@ package io.flotilla.broker.kafka.data;
 import io.flotilla.broker.concurrent.WakeableTask;
 import io.flotilla.broker.produce.ByteBudget;
 import io.flotilla.raftlog.partition.Partition.Listening;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
@@ -18,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  * <p>Threading: attempts run serially on request threads.
  */
 final class MultiPartitionFetch {
-    private final List<PartitionFetch> partitions;
+    private final FetchedPartitions partitions;
     private final int bytesMin;
     private final int bytesMax;
     private final ByteBudget budget;
@@ -29,8 +28,7 @@ final class MultiPartitionFetch {
     private int bytes;
 
     /** @param budget that the partitions take bytes from */
-    MultiPartitionFetch(
-            List<PartitionFetch> partitions, int bytesMin, int bytesMax, ByteBudget budget, Executor readers) {
+    MultiPartitionFetch(FetchedPartitions partitions, int bytesMin, int bytesMax, ByteBudget budget, Executor readers) {
         this.partitions = partitions;
         this.bytesMax = Math.max(1, bytesMax); // the first batch is always returned
         this.bytesMin = Math.min(bytesMin, this.bytesMax);
@@ -56,11 +54,10 @@ final class MultiPartitionFetch {
                 },
                 waitMillis,
                 TimeUnit.MILLISECONDS);
-        List<Listening> changes =
-                partitions.stream().flatMap(partition -> partition.listen(wake)).toList();
+        Listening changes = partitions.listen(wake);
         var unused = response.whenComplete((done, failure) -> {
             expiry.cancel(false);
-            changes.forEach(Listening::close);
+            changes.close();
             budget.forget(wake);
             wake.run(); // so that a cancelled fetch releases its records
         });
@@ -84,29 +81,32 @@ final class MultiPartitionFetch {
             return;
         }
         try {
-            for (PartitionFetch partition : partitions) {
+            partitions.addChanged();
+            for (PartitionFetch partition : partitions.all()) {
                 bytes += partition.findMore(budget.isExhausted() ? 0 : bytesMax - bytes, bytes == 0);
             }
             if (last
                     || bytes >= bytesMin
                     || (bytes > 0 && (budget.isExhausted() || bytesAvailable() >= bytesMin))
-                    || partitions.stream().anyMatch(PartitionFetch::endsWait)) {
+                    || partitions.all().stream().anyMatch(PartitionFetch::endsWait)) {
                 response.complete(null);
                 giveBackIfCancelled();
             }
         } catch (RuntimeException | Error bug) { // the client must not wait forever
-            partitions.forEach(PartitionFetch::close);
+            partitions.close();
             response.completeExceptionally(bug);
         }
     }
 
     private long bytesAvailable() {
-        return partitions.stream().mapToLong(PartitionFetch::bytesAvailable).sum();
+        return partitions.all().stream()
+                .mapToLong(PartitionFetch::bytesAvailable)
+                .sum();
     }
 
     private void giveBackIfCancelled() {
         if (response.isCancelled()) {
-            partitions.forEach(PartitionFetch::close);
+            partitions.close();
         }
     }
 }

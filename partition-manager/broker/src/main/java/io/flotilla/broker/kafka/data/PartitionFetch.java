@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -179,13 +178,17 @@ final class PartitionFetch implements AutoCloseable {
         }
     }
 
-    /** Registers a callback for new records or a leader change. Returns empty if the replica no longer serves. */
-    Stream<Listening> listen(Runnable changed) {
+    /** Registers a callback for new records or a leader change, unless the replica no longer serves. */
+    Listening listen(Runnable changed) {
         try {
-            return Stream.of(service.leadingOrFollowing(name).listen(changed));
+            return service.leadingOrFollowing(name).listen(changed);
         } catch (LogException refused) { // the next attempt gets the same error
-            return Stream.empty();
+            return () -> {};
         }
+    }
+
+    boolean hasMore() {
+        return hasMore;
     }
 
     /** Returns whether the consumer must be told something at once. */

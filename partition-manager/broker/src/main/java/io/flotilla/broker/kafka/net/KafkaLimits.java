@@ -12,6 +12,7 @@ import java.time.Duration;
  * @param idleMax idle time after which a connection closes; zero for never
  * @param fetchBytesMax largest fetch response, except that its first batch may be larger
  * @param fetchInFlightBytesMax bytes of records that clients have not read yet, for the whole broker
+ * @param fetchSessionsMax fetch sessions; 0 for none
  */
 public record KafkaLimits(
         int requestBytesMax,
@@ -20,4 +21,5 @@ public record KafkaLimits(
         int connectionsPerIpMax,
         Duration idleMax,
         int fetchBytesMax,
-        int fetchInFlightBytesMax) {}
+        int fetchInFlightBytesMax,
+        int fetchSessionsMax) {}

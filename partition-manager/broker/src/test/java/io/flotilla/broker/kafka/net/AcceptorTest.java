@@ -53,7 +53,7 @@ class AcceptorTest {
                 .toList();
         SocketServer server = SocketServer.reserve(
                 listeners,
-                new KafkaLimits(BYTES, 1, connectionsMax, perAddressMax, Duration.ZERO, BYTES, BYTES),
+                new KafkaLimits(BYTES, 1, connectionsMax, perAddressMax, Duration.ZERO, BYTES, BYTES, 0),
                 SaslSettings.DEFAULT,
                 new ByteBudget(BYTES),
                 new ByteBudget(BYTES),

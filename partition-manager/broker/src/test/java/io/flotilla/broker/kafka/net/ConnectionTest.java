@@ -56,7 +56,7 @@ class ConnectionTest {
 
     /** Answers Metadata with {@link #ANSWER_BYTES}, and appends with nothing. */
     private void serve(Executor requests) {
-        KafkaLimits limits = new KafkaLimits(BUDGET, 3, 1, 1, Duration.ofMinutes(10), ANSWER_BYTES, ANSWER_BYTES);
+        KafkaLimits limits = new KafkaLimits(BUDGET, 3, 1, 1, Duration.ofMinutes(10), ANSWER_BYTES, ANSWER_BYTES, 0);
         MetadataResponseData answer = new MetadataResponseData();
         for (int i = 0; i < ANSWER_BYTES / HOST_BYTES; i++) {
             answer.brokers().add(new MetadataResponseBroker().setNodeId(i).setHost("x".repeat(HOST_BYTES)));

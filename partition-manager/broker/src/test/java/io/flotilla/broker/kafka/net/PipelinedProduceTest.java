@@ -52,7 +52,7 @@ class PipelinedProduceTest {
     private final BrokerMetrics metrics = BrokerMetrics.open();
     private final ByteBudget budget = new ByteBudget(BUDGET);
     private final PipelineInitializer pipelineInitializer = new PipelineInitializer(
-            new KafkaLimits(BUDGET, REQUESTS_MAX, 1, 1, Duration.ZERO, BUDGET, BUDGET),
+            new KafkaLimits(BUDGET, REQUESTS_MAX, 1, 1, Duration.ZERO, BUDGET, BUDGET, 0),
             budget,
             new ByteBudget(BUDGET),
             Runnable::run,
