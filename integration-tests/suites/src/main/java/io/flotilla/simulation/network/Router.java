@@ -49,6 +49,7 @@ public final class Router implements AutoCloseable {
     private final AtomicLong delivered = new AtomicLong();
     private final AtomicLong lost = new AtomicLong();
     private final AtomicLong sentByGroups = new AtomicLong();
+    private volatile long lostUpTo;
 
     public Router(long seed) {
         this.seed = seed;
@@ -114,6 +115,11 @@ public final class Router implements AutoCloseable {
         return sentByGroups.get();
     }
 
+    /** Loses the next messages that {@link #sentByGroups} counts. Unlike with {@link Faults}, the hosts notice nothing. */
+    public void loseNextOfGroups(int count) {
+        lostUpTo = sentByGroups.get() + count;
+    }
+
     boolean isUp(RaftPeerId server) {
         return wires.containsKey(server);
     }
@@ -139,7 +145,10 @@ public final class Router implements AutoCloseable {
             return false;
         }
         if (message.kind() != MessageType.HOST_HEARTBEAT && message.kind() != MessageType.HOST_HEARTBEAT_REPLY) {
-            sentByGroups.incrementAndGet();
+            if (sentByGroups.incrementAndGet() <= lostUpTo) {
+                lost.incrementAndGet();
+                return true;
+            }
         }
         if (faults.isEmpty()) {
             // It still queues after any messages that an earlier fault has delayed on this route.

@@ -79,6 +79,13 @@ class HibernationTest {
     }
 
     @Test
+    void shouldRepeatTheLostHeartbeatsOfAReadBarrier() {
+        cluster.router().loseNextOfGroups(2);
+
+        assertThat(member(leader).readBarrier()).succeedsWithin(PATIENCE);
+    }
+
+    @Test
     void shouldReplaceALeaderThatIsCutOff() {
         cutOff(leader);
 

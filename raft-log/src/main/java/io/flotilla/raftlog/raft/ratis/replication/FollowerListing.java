@@ -44,7 +44,7 @@ final class FollowerListing implements FollowerHost.Appender {
 
     void onSuccess(AppendEntriesReplyProto reply) {
         if (!reply.getIsHearbeat()) {
-            firstCallAfterMatch = appender.getCallId();
+            firstCallAfterMatch = appender.peekCallId();
         }
         if (reply.getServerReply().getCallId() < firstCall) {
             return;
@@ -86,7 +86,7 @@ final class FollowerListing implements FollowerHost.Appender {
             listing.remove();
             listing = null;
         }
-        firstCall = appender.getCallId();
+        firstCall = appender.peekCallId();
         followerCommit = RaftLog.INVALID_LOG_INDEX;
         if (confirmed) {
             Timestamp last =

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -56,9 +55,6 @@ public final class PipelinedAppender extends LogAppenderBase implements Monitore
     /** The most entries in one request. */
     static final int ENTRIES_PER_REQUEST_MAX = 1024;
 
-    /** After this many heartbeat intervals, a heartbeat without a response counts as lost. */
-    private static final int BACKLOG_HEARTBEATS_MAX = 8;
-
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(20), Duration.ofMinutes(1));
 
     /** An event from another thread, handled in the task's next run. */
@@ -71,19 +67,15 @@ public final class PipelinedAppender extends LogAppenderBase implements Monitore
     private final SerialTask serialTask;
     private final PeerBudget budget;
     private final InFlightAppends inFlightAppends;
-    private final PendingHeartbeats heartbeats = new PendingHeartbeats();
+    private final HeartbeatSender heartbeats;
     private final InstallSnapshotSender installSnapshots;
     private final AppendEntriesRequestFactory requests;
     private final FollowerListing listing;
     private final Queue<Event> events = new ConcurrentLinkedQueue<>();
-    private volatile boolean heartbeatRequested;
     private int failures;
     private long pausedUntilNanos;
     private boolean paused;
     private boolean awake;
-    private boolean sentSinceHeartbeat;
-    private @Nullable Timestamp heartbeatUnansweredSince;
-    private long announcedCommit = RaftLog.INVALID_LOG_INDEX;
 
     public PipelinedAppender(
             RaftServer.Division server, LeaderState leaderState, FollowerInfo follower, AppenderContext context) {
@@ -96,6 +88,7 @@ public final class PipelinedAppender extends LogAppenderBase implements Monitore
         this.requests = new AppendEntriesRequestFactory(this);
         this.installSnapshots = new InstallSnapshotSender(this);
         this.listing = new FollowerListing(this, context.appenders().hostOf(follower.getId()));
+        this.heartbeats = new HeartbeatSender(this, context, listing);
     }
 
     UUID group() {
@@ -132,13 +125,25 @@ public final class PipelinedAppender extends LogAppenderBase implements Monitore
 
     @Override
     public void triggerHeartbeat() {
-        heartbeatRequested = true;
+        heartbeats.request();
         serialTask.schedule();
     }
 
-    /** All appenders share one sequence, so a response from an earlier term is never mistaken for a current one. */
+    /**
+     * Returns the id of the next request. The caller, a ReadIndex round of ours or of Ratis, then waits for a response
+     * with at least that id, so the appender stays awake until it has one. The heartbeat that the caller triggers is not
+     * enough: it may be lost, and Ratis triggers it before it asks for the id.
+     */
     @Override
     public long getCallId() {
+        long call = peekCallId();
+        heartbeats.awaitResponseFrom(call);
+        serialTask.schedule();
+        return call;
+    }
+
+    /** All appenders share one sequence, so a response from an earlier term is never mistaken for a current one. */
+    long peekCallId() {
         return context.callIds().peek();
     }
 
@@ -190,46 +195,45 @@ public final class PipelinedAppender extends LogAppenderBase implements Monitore
      * Handles one tick of the heartbeat scheduler. If a heartbeat is due, it is added to the batch for this follower.
      * If the serial task is running, it sends its own heartbeat afterward.
      *
-     * @param heartbeats whether the periodic heartbeats are due on this tick
+     * @param periodic whether the periodic heartbeats are due on this tick
      * @param connected whether the follower's host has a connection; the heartbeats between hosts open one, and the scheduler then wakes the appender
      */
-    void tick(boolean heartbeats, boolean connected, List<AppendEntriesRequestProto> due) {
-        if (!serialTask.tryRunInline(() -> tickInline(heartbeats, connected, due)) && heartbeats) {
+    void tick(boolean periodic, boolean connected, List<AppendEntriesRequestProto> due) {
+        if (!serialTask.tryRunInline(() -> tickInline(periodic, connected, due)) && periodic) {
             triggerHeartbeat();
         }
     }
 
-    private void tickInline(boolean heartbeats, boolean connected, List<AppendEntriesRequestProto> due) {
-        if (!isRunning()) {
-            clearPending();
-            return;
+    private void tickInline(boolean periodic, boolean connected, List<AppendEntriesRequestProto> due) {
+        try {
+            if (isRunning()) {
+                tickRunning(periodic, connected, due);
+            } else {
+                clearPending();
+            }
+        } catch (IllegalStateException failure) {
+            if (isRunning()) {
+                throw failure;
+            } // otherwise the member has just closed its log
         }
+    }
+
+    private void tickRunning(boolean periodic, boolean connected, List<AppendEntriesRequestProto> due) {
         expire();
-        if (heartbeats) {
+        if (periodic) {
             checkLearner();
         }
         if (!connected) {
             setAwake(!inFlightAppends.isEmpty() || getLeaderState().isFollowerBootstrapping(getFollower()));
             return;
         }
-        boolean idle = listing.confirm() && listing.isUpToDate() && inFlightAppends.isEmpty() && !sentSinceHeartbeat;
-        if (heartbeatRequested || (((heartbeats && !idle) || lacksCommit()) && !isBacklogged())) {
-            heartbeatRequested = false;
-            heartbeat().ifPresent(due::add);
-        }
+        boolean idle = listing.confirm() && listing.isUpToDate() && inFlightAppends.isEmpty() && heartbeats.mayStop();
+        heartbeats.onTick(periodic && !idle).ifPresent(due::add);
         if (hasAppendEntries() || !events.isEmpty()) {
             serialTask.schedule();
         } else if (idle) {
             setAwake(false);
         }
-    }
-
-    /** Returns whether the follower's host is alive but has yet to get to the last heartbeat. More would only add to its queue. */
-    private boolean isBacklogged() {
-        Timestamp since = heartbeatUnansweredSince;
-        return listing.sharesResponseTime()
-                && since != null
-                && since.elapsedTimeMs() < BACKLOG_HEARTBEATS_MAX * context.heartbeatMillis();
     }
 
     /**
@@ -243,15 +247,6 @@ public final class PipelinedAppender extends LogAppenderBase implements Monitore
         }
     }
 
-    /** Returns whether the follower has all entries and needs a heartbeat to learn that they are committed. */
-    private boolean lacksCommit() {
-        FollowerInfo follower = getFollower();
-        return inFlightAppends.isEmpty()
-                && !hasAppendEntries()
-                && follower.getCommitIndex() < getRaftLog().getLastCommittedIndex()
-                && follower.getLastRpcResponseTime().elapsedTimeMs() < context.heartbeatMillis() * 2;
-    }
-
     // The serial task.
 
     private void runOnce() {
@@ -262,10 +257,7 @@ public final class PipelinedAppender extends LogAppenderBase implements Monitore
             return;
         }
         try {
-            if (announceCommit() || heartbeatRequested) {
-                heartbeatRequested = false;
-                heartbeat().ifPresent(request -> context.sendHeartbeats(getFollowerId(), List.of(request)));
-            }
+            heartbeats.sendIfUrgent();
             if (isPaused()) {
                 return;
             }
@@ -281,22 +273,6 @@ public final class PipelinedAppender extends LogAppenderBase implements Monitore
                 pause();
             }
         }
-    }
-
-    /**
-     * Returns whether a heartbeat must carry a new commit index now. Ratis schedules the appenders whenever it commits.
-     * Each index is announced once; if that heartbeat is lost, the next tick repeats it.
-     */
-    private boolean announceCommit() {
-        if (!context.announcesCommits()) {
-            return false;
-        }
-        long committed = getRaftLog().getLastCommittedIndex();
-        if (committed <= announcedCommit || !lacksCommit()) {
-            return false;
-        }
-        announcedCommit = committed;
-        return true;
     }
 
     /**
@@ -353,34 +329,12 @@ public final class PipelinedAppender extends LogAppenderBase implements Monitore
         inFlightAppends.add(call, sent);
         follower.increaseNextIndex(last + 1);
         follower.updateLastRpcSendTime(false);
-        sentSinceHeartbeat = true;
+        heartbeats.onEntriesSent();
         if (!context.wire().send(follower.getId(), Message.of(MessageType.APPEND, group, call, request))) {
             resendAll();
             pause();
         } else if (hasAppendEntries() && inFlightAppends.hasCapacity()) {
             serialTask.schedule(); // at the end of the queue, for fairness
-        }
-    }
-
-    private Optional<AppendEntriesRequestProto> heartbeat() {
-        try {
-            HardStateCheck.requireDurable(getServer());
-            long call = context.callIds().next();
-            heartbeats.add(call, Timestamp.currentTime());
-            // Entries in flight may arrive after the heartbeat, so it must not check for them.
-            TermIndex previous =
-                    inFlightAppends.isEmpty() ? getPrevious(getFollower().getNextIndex()) : null;
-            AppendEntriesRequestProto request =
-                    getLeaderState().newAppendEntriesRequestProto(getFollower(), List.of(), previous, call);
-            getFollower().updateLastRpcSendTime(true);
-            sentSinceHeartbeat = false;
-            heartbeatUnansweredSince = Timestamp.currentTime();
-            return Optional.of(request);
-        } catch (IOException | RuntimeException failure) {
-            if (isRunning()) {
-                LOG.warn("{} could not make a heartbeat", this, failure);
-            }
-            return Optional.empty();
         }
     }
 
@@ -404,6 +358,12 @@ public final class PipelinedAppender extends LogAppenderBase implements Monitore
         });
     }
 
+    /** Returns the entry that a heartbeat checks for. Entries in flight may arrive after it, so then there is none. */
+    @Nullable
+    TermIndex previousForHeartbeat() {
+        return inFlightAppends.isEmpty() ? getPrevious(getFollower().getNextIndex()) : null;
+    }
+
     long nextCallId() {
         return context.callIds().next();
     }
@@ -416,10 +376,7 @@ public final class PipelinedAppender extends LogAppenderBase implements Monitore
 
     private void onReply(AppendEntriesReplyProto reply) {
         long call = reply.getServerReply().getCallId();
-        Timestamp heartbeatSentAt = heartbeats.remove(call);
-        if (heartbeatSentAt != null) {
-            heartbeatUnansweredSince = null;
-        }
+        Timestamp heartbeatSentAt = heartbeats.onReply(call);
         Sent sent = inFlightAppends.remove(call);
         if (!isRunning()) {
             return;
@@ -440,6 +397,7 @@ public final class PipelinedAppender extends LogAppenderBase implements Monitore
             default -> LOG.warn("{} cannot make sense of {}", this, reply.getResult());
         }
         getLeaderState().onAppendEntriesReply(this, reply);
+        heartbeats.onCounted(call);
     }
 
     /**
@@ -499,7 +457,7 @@ public final class PipelinedAppender extends LogAppenderBase implements Monitore
     }
 
     private void onFailure(long call, String why) {
-        heartbeats.remove(call);
+        heartbeats.onFailure(call);
         installSnapshots.onFailure(call);
         if (inFlightAppends.remove(call) == null) {
             return;
