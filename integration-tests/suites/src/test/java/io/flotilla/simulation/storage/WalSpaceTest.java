@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Test;
 class WalSpaceTest {
     private static final Duration STALL = Duration.ofSeconds(3);
 
+    private static final Duration COMMIT_WAIT = Duration.ofSeconds(11);
+
     private final SteppedWal stepped = new SteppedWal(new SimulatedDisk(SyncRule.HONEST));
     private final Member busy = stepped.create(0);
 
@@ -126,11 +128,48 @@ class WalSpaceTest {
         assertThat(stalled.log.refusesProposals()).isFalse();
     }
 
+    /** Appends entries without committing them, and returns the first one that has to wait. */
+    private CompletableFuture<Long> fill() {
+        CompletableFuture<Long> last = busy.append();
+        for (int i = 0; i < 10 * ENTRIES_PER_CYCLE && last.isDone(); i++) {
+            last = busy.append();
+        }
+        return last;
+    }
+
+    @Test
+    void shouldGoOnWhenTheEntriesThatFillItAreCommittedLate() throws IOException {
+        CompletableFuture<Long> waiting = fill();
+        stepped.idle(STALL);
+        assertThat(waiting).isNotDone();
+
+        busy.log.committed(busy.log.durableIndex());
+        stepped.idle(STALL);
+
+        assertThat(waiting).isCompleted();
+        assertThat(busy.failure).isNull();
+    }
+
+    @Test
+    void shouldLetTheTruncationThatFreesItPassTheEntriesThatWait() throws IOException {
+        Member deposed = stepped.create(1);
+        for (int i = 0; i < ENTRIES_PER_CYCLE / 2; i++) {
+            assertThat(deposed.append()).isCompleted();
+        }
+        CompletableFuture<Long> waiting = fill();
+
+        deposed.log.truncate(0);
+
+        assertThat(waiting).isCompleted();
+        assertThat(new SteppedWal(stepped.image()).open(1, -1).log.durableIndex())
+                .isEqualTo(-1);
+    }
+
     @Test
     void shouldFailLoudlyWhenItIsFullAndStillAllowTheTruncationThatFreesIt() throws IOException {
-        for (int i = 0; i < 10 * ENTRIES_PER_CYCLE && busy.failure == null; i++) {
-            var unused = busy.append();
-        }
+        CompletableFuture<Long> waiting = fill();
+        stepped.idle(COMMIT_WAIT);
+        assertThat(waiting).isCompletedExceptionally();
         assertThat(busy.failure).isInstanceOf(StoppedMember.class).hasMessageContaining("raft.log.shared.bytes");
 
         SteppedWal restarted = new SteppedWal(stepped.image());

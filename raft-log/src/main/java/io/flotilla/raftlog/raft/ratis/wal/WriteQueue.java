@@ -7,7 +7,10 @@ import io.flotilla.raftlog.raft.StoppedMember;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -31,6 +34,9 @@ final class WriteQueue {
 
     /** Only rounds after the manifest can be lost without a trace of whose they were. */
     private static final Duration MANIFEST_INTERVAL = Duration.ofSeconds(10);
+
+    /** How long writes wait for a commit when the log is full. A follower learns of commits later than its leader. */
+    private static final Duration COMMIT_WAIT_MAX = Duration.ofSeconds(10);
 
     private final WalFiles files;
     private final Members members;
@@ -62,6 +68,7 @@ final class WriteQueue {
 
     private volatile boolean maintenanceDue;
     private volatile boolean waitsForSpace;
+    private volatile boolean committedSincePass;
 
     // Confined to the task.
     private boolean idle = true;
@@ -72,6 +79,7 @@ final class WriteQueue {
     private int futilePasses;
 
     private long fewestFiles;
+    private long passNanos;
     private long savedNanos;
 
     WriteQueue(
@@ -110,6 +118,7 @@ final class WriteQueue {
     /** Logs a member's commit index with the next round, so that a restart can apply and free its entries. */
     void committed(MemberState member) {
         newlyCommitted.add(member);
+        committedSincePass = true;
     }
 
     /** Reports a checkpoint, for which writes may be waiting. */
@@ -229,7 +238,7 @@ final class WriteQueue {
         (first.log == null ? hardStates : entries).remove();
     }
 
-    /** Starts a new file or frees old ones, and returns false if that has to wait for checkpoints. */
+    /** Starts a new file or frees old ones, and returns false if that has to wait for checkpoints or commits. */
     private boolean makeSpaceFor(Write write) throws IOException {
         if (files.count() < geometry.filesFor(write.isProposal())) {
             rounds.roll();
@@ -242,7 +251,12 @@ final class WriteQueue {
         if (!reclaimer.isReady() && !reclaimer.isStalled() && !isClosed()) {
             return false;
         }
-        if ((long) futilePasses * geometry.filesPerReclaim() > geometry.files()) {
+        boolean full = (long) futilePasses * geometry.filesPerReclaim() > geometry.files();
+        if (full && committedSincePass) {
+            futilePasses = 0;
+        } else if (full && !isClosed() && nanoTime.getAsLong() - passNanos < COMMIT_WAIT_MAX.toNanos()) {
+            return write.isProposal() && letTruncationsPass();
+        } else if (full) {
             throw new StoppedMember("the write-ahead log is full of entries that are not committed, or whose replicas"
                     + " are closed; reopen or delete those replicas, or raise raft.log.shared.bytes");
         }
@@ -253,14 +267,37 @@ final class WriteQueue {
         return true;
     }
 
+    /**
+     * Moves truncations and configurations ahead of the proposals of other members, and returns whether there were any.
+     * They have a file of their own, and the entries that fill the log may need them to be removed or committed.
+     */
+    private synchronized boolean letTruncationsPass() {
+        Set<MemberLog> blocked = new HashSet<>();
+        List<Write> waiting = new ArrayList<>();
+        int count = entries.size();
+        for (int i = 0; i < count; i++) {
+            Write write = entries.remove();
+            if (write.isProposal() || blocked.contains(write.log)) {
+                blocked.add(write.log);
+                waiting.add(write);
+            } else {
+                entries.add(write);
+            }
+        }
+        entries.addAll(waiting);
+        return waiting.size() < count;
+    }
+
     private synchronized boolean isClosed() {
         return closed;
     }
 
     private void reclaim() throws IOException {
         reclaimWanted = false;
+        committedSincePass = false;
         reclaimer.run();
         savedNanos = nanoTime.getAsLong();
+        passNanos = savedNanos;
     }
 
     private void writeRound() throws IOException {
