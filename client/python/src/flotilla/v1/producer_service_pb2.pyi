@@ -1,9 +1,10 @@
 from flotilla.v1 import common_pb2 as _common_pb2
 from google.protobuf import timestamp_pb2 as _timestamp_pb2
 from flotilla._rpc import status_pb2 as _status_pb2
+from google.protobuf.internal import containers as _containers
 from google.protobuf import descriptor as _descriptor
 from google.protobuf import message as _message
-from typing import ClassVar as _ClassVar, Mapping as _Mapping, Optional as _Optional, Union as _Union
+from typing import ClassVar as _ClassVar, Iterable as _Iterable, Mapping as _Mapping, Optional as _Optional, Union as _Union
 
 DESCRIPTOR: _descriptor.FileDescriptor
 
@@ -39,6 +40,12 @@ class AppendBatch(_message.Message):
     transactional_id: str
     def __init__(self, correlation_id: _Optional[int] = ..., records: _Optional[_Union[_common_pb2.RecordList, _Mapping]] = ..., record_batch: _Optional[bytes] = ..., transactional_id: _Optional[str] = ...) -> None: ...
 
+class AppendBatches(_message.Message):
+    __slots__ = ["batches"]
+    BATCHES_FIELD_NUMBER: _ClassVar[int]
+    batches: _containers.RepeatedCompositeFieldContainer[LaneBatch]
+    def __init__(self, batches: _Optional[_Iterable[_Union[LaneBatch, _Mapping]]] = ...) -> None: ...
+
 class AppendClose(_message.Message):
     __slots__ = []
     def __init__(self) -> None: ...
@@ -56,14 +63,16 @@ class AppendOpen(_message.Message):
     def __init__(self, partition: _Optional[_Union[_common_pb2.TopicPartition, _Mapping]] = ...) -> None: ...
 
 class AppendOpened(_message.Message):
-    __slots__ = ["leader_epoch", "max_batch_bytes", "max_in_flight_bytes"]
+    __slots__ = ["leader_epoch", "max_batch_bytes", "max_batches", "max_in_flight_bytes"]
     LEADER_EPOCH_FIELD_NUMBER: _ClassVar[int]
+    MAX_BATCHES_FIELD_NUMBER: _ClassVar[int]
     MAX_BATCH_BYTES_FIELD_NUMBER: _ClassVar[int]
     MAX_IN_FLIGHT_BYTES_FIELD_NUMBER: _ClassVar[int]
     leader_epoch: int
     max_batch_bytes: int
+    max_batches: int
     max_in_flight_bytes: int
-    def __init__(self, leader_epoch: _Optional[int] = ..., max_batch_bytes: _Optional[int] = ..., max_in_flight_bytes: _Optional[int] = ...) -> None: ...
+    def __init__(self, leader_epoch: _Optional[int] = ..., max_batch_bytes: _Optional[int] = ..., max_in_flight_bytes: _Optional[int] = ..., max_batches: _Optional[int] = ...) -> None: ...
 
 class AppendReject(_message.Message):
     __slots__ = ["correlation_id", "status"]
@@ -92,16 +101,18 @@ class AppendResponse(_message.Message):
     def __init__(self, ack: _Optional[_Union[AppendAck, _Mapping]] = ...) -> None: ...
 
 class AppendStreamRequest(_message.Message):
-    __slots__ = ["batch", "close", "lane", "open"]
+    __slots__ = ["batch", "batches", "close", "lane", "open"]
+    BATCHES_FIELD_NUMBER: _ClassVar[int]
     BATCH_FIELD_NUMBER: _ClassVar[int]
     CLOSE_FIELD_NUMBER: _ClassVar[int]
     LANE_FIELD_NUMBER: _ClassVar[int]
     OPEN_FIELD_NUMBER: _ClassVar[int]
     batch: AppendBatch
+    batches: AppendBatches
     close: AppendClose
     lane: int
     open: AppendOpen
-    def __init__(self, open: _Optional[_Union[AppendOpen, _Mapping]] = ..., batch: _Optional[_Union[AppendBatch, _Mapping]] = ..., close: _Optional[_Union[AppendClose, _Mapping]] = ..., lane: _Optional[int] = ...) -> None: ...
+    def __init__(self, open: _Optional[_Union[AppendOpen, _Mapping]] = ..., batch: _Optional[_Union[AppendBatch, _Mapping]] = ..., close: _Optional[_Union[AppendClose, _Mapping]] = ..., batches: _Optional[_Union[AppendBatches, _Mapping]] = ..., lane: _Optional[int] = ...) -> None: ...
 
 class AppendStreamResponse(_message.Message):
     __slots__ = ["ack", "end", "go_away", "lane", "opened", "reject"]
@@ -130,3 +141,11 @@ class InitProducerResponse(_message.Message):
     producer_epoch: int
     producer_id: int
     def __init__(self, producer_id: _Optional[int] = ..., producer_epoch: _Optional[int] = ...) -> None: ...
+
+class LaneBatch(_message.Message):
+    __slots__ = ["batch", "lane"]
+    BATCH_FIELD_NUMBER: _ClassVar[int]
+    LANE_FIELD_NUMBER: _ClassVar[int]
+    batch: AppendBatch
+    lane: int
+    def __init__(self, lane: _Optional[int] = ..., batch: _Optional[_Union[AppendBatch, _Mapping]] = ...) -> None: ...

@@ -116,7 +116,8 @@ public final class FlotillaProducer implements Producer {
                 settings,
                 new AppendStreams(
                         channels,
-                        transactions.map(TransactionSource::transactionalId).orElse("")),
+                        transactions.map(TransactionSource::transactionalId).orElse(""),
+                        loop),
                 metadata,
                 producerIds,
                 transactions,

@@ -18,6 +18,7 @@ import io.grpc.stub.StreamObserver;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,7 @@ final class AppendStream {
     private final String transactionalId;
     private final ClientCall<AppendStreamRequest, AppendStreamResponse> call;
     private final StreamObserver<AppendStreamRequest> requests;
+    private final OutgoingBatches outgoing;
     private final Map<Integer, AppendLane> lanes = new ConcurrentHashMap<>();
     private int lastLane = ONLY_LANE;
     private boolean cancelled;
@@ -42,7 +44,8 @@ final class AppendStream {
     private volatile @Nullable Failure end;
     private volatile long lastResponseNanos = System.nanoTime();
 
-    AppendStream(BrokerAddress broker, Channel channel, String transactionalId) {
+    AppendStream(BrokerAddress broker, Channel channel, String transactionalId, Executor senderThread) {
+        this.outgoing = new OutgoingBatches(senderThread, this::write);
         this.transactionalId = transactionalId;
         this.broker = broker;
         this.call = channel.newCall(ProducerServiceGrpc.getAppendStreamMethod(), CallOptions.DEFAULT);
@@ -89,18 +92,27 @@ final class AppendStream {
     }
 
     void send(AppendLane lane, long correlationId, ByteBuffer batch) {
-        send(
-                lane,
-                AppendStreamRequest.newBuilder()
-                        .setBatch(AppendBatch.newBuilder()
-                                .setTransactionalId(transactionalId)
-                                .setCorrelationId(correlationId)
-                                .setRecordBatch(UnsafeByteOperations.unsafeWrap(batch))));
+        if (lanes.containsKey(lane.number())) {
+            outgoing.add(
+                    lane.number(),
+                    AppendBatch.newBuilder()
+                            .setTransactionalId(transactionalId)
+                            .setCorrelationId(correlationId)
+                            .setRecordBatch(UnsafeByteOperations.unsafeWrap(batch))
+                            .build());
+        }
     }
 
     private void send(AppendLane lane, AppendStreamRequest.Builder request) {
-        if (!cancelled && lanes.containsKey(lane.number())) {
-            requests.onNext(request.setLane(lane.number()).build());
+        if (lanes.containsKey(lane.number())) {
+            outgoing.flush();
+            write(request.setLane(lane.number()).build());
+        }
+    }
+
+    private void write(AppendStreamRequest message) {
+        if (!cancelled && end == null) {
+            requests.onNext(message);
         }
     }
 
@@ -168,6 +180,7 @@ final class AppendStream {
         private void dispatch(AppendLane lane, AppendStreamResponse response) {
             switch (response.getResponseCase()) {
                 case OPENED -> {
+                    outgoing.limit(response.getOpened().getMaxBatches());
                     lane.inFlight().limit(response.getOpened().getMaxInFlightBytes());
                     lane.listener().opened(response.getOpened());
                 }

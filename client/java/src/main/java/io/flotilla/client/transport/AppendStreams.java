@@ -21,10 +21,12 @@ public final class AppendStreams {
 
     private final Channels channels;
     private final String transactionalId;
+    private final EventLoop senderThread;
     private final List<AppendStream> streams = new ArrayList<>();
 
     /** @param transactionalId empty for a producer without one */
-    public AppendStreams(Channels channels, String transactionalId) {
+    public AppendStreams(Channels channels, String transactionalId, EventLoop senderThread) {
+        this.senderThread = senderThread;
         this.transactionalId = transactionalId;
         this.channels = channels;
     }
@@ -47,7 +49,8 @@ public final class AppendStreams {
                 return stream;
             }
         }
-        AppendStream further = new AppendStream(broker, channels.forStream(broker), transactionalId);
+        AppendStream further =
+                new AppendStream(broker, channels.forStream(broker), transactionalId, senderThread::execute);
         streams.add(further);
         return further;
     }

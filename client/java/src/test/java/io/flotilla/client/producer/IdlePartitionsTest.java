@@ -63,7 +63,7 @@ class IdlePartitionsTest {
             PartitionSender.Context around = new PartitionSender.Context(
                     cluster.settings(),
                     ProducerSettings.DEFAULT,
-                    new AppendStreams(channels, ""),
+                    new AppendStreams(channels, "", loop),
                     metadata,
                     new ProducerIdSource(calls, Duration.ofSeconds(5)),
                     Optional.empty(),

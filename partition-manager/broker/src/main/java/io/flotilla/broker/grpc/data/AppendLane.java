@@ -183,6 +183,7 @@ final class AppendLane {
                 .setLeaderEpoch(Math.toIntExact(partition.leadership().term()))
                 .setMaxBatchBytes(partition.settings().batchBytesMax())
                 .setMaxInFlightBytes(bytesInFlightMax)
+                .setMaxBatches(AppendSession.BATCHES_PER_MESSAGE_MAX)
                 .build();
     }
 

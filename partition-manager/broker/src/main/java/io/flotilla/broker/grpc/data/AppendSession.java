@@ -17,11 +17,14 @@ import io.flotilla.protocol.v1.AppendStreamRequest;
 import io.flotilla.protocol.v1.AppendStreamResponse;
 import io.flotilla.protocol.v1.GoAway;
 import io.flotilla.protocol.v1.GoAwayReason;
+import io.flotilla.protocol.v1.LaneBatch;
 import io.flotilla.protocol.v1.TopicPartition;
+import io.flotilla.raftlog.background.DeferredTask;
 import io.flotilla.raftlog.partition.Partition;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -43,6 +46,9 @@ import org.jspecify.annotations.Nullable;
 final class AppendSession implements StreamObserver<AppendStreamRequest>, OpenStreams.Stream {
     /** Messages requested ahead while the budget lasts: the second is decoded while the first is being appended. */
     private static final int REQUESTED_AHEAD = 2;
+
+    /** The most batches in one message. */
+    static final int BATCHES_PER_MESSAGE_MAX = 256;
 
     /** Responses sent in one run, before the task yields to other streams. */
     private static final int RESPONSES_PER_RUN_MAX = 256;
@@ -67,7 +73,7 @@ final class AppendSession implements StreamObserver<AppendStreamRequest>, OpenSt
     /** Lanes that were full after a batch; the next message waits for all of them. */
     private final Queue<AppendLane> full = new ConcurrentLinkedQueue<>();
 
-    /** Errors of lanes that never opened. Nothing is read while there are any, so {@link #REQUESTED_AHEAD} bounds them. */
+    /** Errors of lanes that never opened. Nothing is read while there are any, so the messages requested ahead bound them. */
     private final Queue<AppendStreamResponse> refusals = new ConcurrentLinkedQueue<>();
 
     private final AtomicLong received = new AtomicLong();
@@ -134,6 +140,7 @@ final class AppendSession implements StreamObserver<AppendStreamRequest>, OpenSt
             switch (request.getRequestCase()) {
                 case OPEN -> open(request.getLane(), request.getOpen().getPartition());
                 case BATCH -> append(request.getLane(), request.getBatch());
+                case BATCHES -> appendAll(request.getBatches().getBatchesList());
                 case CLOSE -> close(request.getLane());
                 case REQUEST_NOT_SET ->
                     refuse(
@@ -176,6 +183,23 @@ final class AppendSession implements StreamObserver<AppendStreamRequest>, OpenSt
             throw invalid("the stream has " + lanesMax
                     + " lanes already (append.stream.partitions.max); close some, or open another stream");
         }
+    }
+
+    private void appendAll(List<LaneBatch> batches) {
+        if (batches.size() > BATCHES_PER_MESSAGE_MAX) {
+            broken = errors.exception(
+                    invalid("a message has " + batches.size() + " batches; send at most " + BATCHES_PER_MESSAGE_MAX
+                            + " in one"),
+                    null);
+            return;
+        }
+        DeferredTask.batch(() -> {
+            for (LaneBatch batch : batches) {
+                if (!leaving && broken == null) {
+                    append(batch.getLane(), batch.getBatch());
+                }
+            }
+        });
     }
 
     private void append(int number, AppendBatch batch) {

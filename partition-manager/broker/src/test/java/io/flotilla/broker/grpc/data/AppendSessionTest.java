@@ -20,13 +20,16 @@ import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.record.BatchBuilder;
 import io.flotilla.protocol.record.Compression;
 import io.flotilla.protocol.v1.AppendBatch;
+import io.flotilla.protocol.v1.AppendBatches;
 import io.flotilla.protocol.v1.AppendClose;
 import io.flotilla.protocol.v1.AppendOpen;
 import io.flotilla.protocol.v1.AppendStreamRequest;
 import io.flotilla.protocol.v1.AppendStreamResponse;
 import io.flotilla.protocol.v1.BrokerEndpoint;
 import io.flotilla.protocol.v1.GoAwayReason;
+import io.flotilla.protocol.v1.LaneBatch;
 import java.time.Clock;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -102,6 +105,19 @@ class AppendSessionTest {
                 .build());
     }
 
+    /** Sends one message with a batch for each of the lanes, numbered from 10. */
+    private void sendTogether(List<Integer> lanes) {
+        AppendBatches.Builder batches = AppendBatches.newBuilder();
+        for (int lane : lanes) {
+            batches.addBatches(LaneBatch.newBuilder()
+                    .setLane(lane)
+                    .setBatch(AppendBatch.newBuilder()
+                            .setCorrelationId(10L + batches.getBatchesCount())
+                            .setRecordBatch(ByteString.copyFrom(WireClient.batch("v")))));
+        }
+        tell(AppendStreamRequest.newBuilder().setBatches(batches).build());
+    }
+
     private void close(int lane) {
         tell(AppendStreamRequest.newBuilder()
                 .setLane(lane)
@@ -149,6 +165,30 @@ class AppendSessionTest {
         assertThat(said()).isEmpty();
         a.appended(0);
         assertThat(said()).containsExactly("1:ack 10", "1:ack 11");
+    }
+
+    @Test
+    void shouldAppendTheBatchesOfOneMessageAsIfEachHadItsOwn() {
+        open(1, "a");
+        open(2, "b");
+        sendTogether(List.of(1, 2, 9, 1));
+        assertThat(said()).containsExactly("1:opened", "2:opened", "9:end INVALID_REQUEST");
+
+        b.appended(0);
+        a.appended(0);
+        a.appended(1);
+
+        assertThat(said()).containsExactly("2:ack 11", "1:ack 10", "1:ack 13");
+    }
+
+    @Test
+    void shouldRefuseAMessageWithTenTimesTheBatches() {
+        open(1, "a");
+
+        sendTogether(Collections.nCopies(10 * AppendSession.BATCHES_PER_MESSAGE_MAX, 1));
+
+        assertThatThrownBy(call::isCompleted).cause().hasMessageContaining("2560 batches; send at most 256");
+        assertThat(said()).containsExactly("1:opened");
     }
 
     @Test
