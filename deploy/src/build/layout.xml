@@ -136,7 +136,7 @@
     <uncompressed jar="kafka-clients" in="tools"/>
     <uncompressed jar="flotilla-kafka-protocol"/>
     <uncompressed jar="rocksdbjni" foreign="*.dll *.jnilib *-musl.so *linux32* *ppc64* *riscv* *s390*"/>
-    <uncompressed jar="ratis-thirdparty-misc" foreign="**/*.dll **/*.jnilib"/>
+    <uncompressed jar="ratis-thirdparty-misc" foreign="**/*.dll **/*.jnilib **/*tcnative*.so"/>
     <uncompressed jar="snappy-java"
                   foreign="**/AIX/** **/FreeBSD/** **/Mac/** **/SunOS/** **/Windows/** **/android*/** **/arm*/** **/loong*/** **/ppc*/** **/riscv*/** **/s390*/** **/x86/**"/>
     <uncompressed jar="zstd-jni"

@@ -127,9 +127,10 @@ record BrokerHome(
 
     private boolean encrypts() {
         try {
-            return Files.exists(configFile())
-                    && Files.readAllLines(configFile(), StandardCharsets.UTF_8).stream()
-                            .anyMatch(line -> line.matches("security=(optional|required)"));
+            List<String> lines =
+                    Files.exists(configFile()) ? Files.readAllLines(configFile(), StandardCharsets.UTF_8) : List.of();
+            return lines.stream().anyMatch(line -> line.matches("security=(optional|required)"))
+                    && !lines.contains("tls.provider=boringssl");
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }

@@ -147,6 +147,7 @@ final class ArchitectureTest {
                         "io.flotilla.simulation.storage..",
                         "io.flotilla.simulation.network.."),
                 Fence.around("org.rocksdb..", "io.flotilla.raftlog.index.."),
+                Fence.around("org.pcollections..", "io.flotilla.metadata"),
                 Fence.around("io.micrometer..", "io.flotilla.broker.metrics..", "io.flotilla.client.metrics.."),
                 Fence.around("io.prometheus..", "io.flotilla.broker.metrics.."),
                 Fence.around("com.fasterxml..", "io.flotilla.client.typed.."),
@@ -159,6 +160,7 @@ final class ArchitectureTest {
                         "io.netty..",
                         "io.flotilla.raftlog.raft.ratis.net..",
                         "io.flotilla.raftlog.link..",
+                        "io.flotilla.raftlog.tls..",
                         "io.flotilla.broker.network..",
                         // These two create the TLS contexts and install them on the gRPC listener.
                         "io.flotilla.broker.access..",

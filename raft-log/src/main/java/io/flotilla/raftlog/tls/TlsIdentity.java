@@ -51,6 +51,7 @@ public record TlsIdentity(PrivateKey key, List<X509Certificate> chain, List<X509
         List<X509Certificate> caCertificates = loadCaCertificates(files.caCertificates());
         List<X509Certificate> chain = certificates(Part.CERTIFICATE, files.certificate());
         PrivateKey key = key(files, chain.get(0).getPublicKey());
+        files.provider().requireSupported(chain.get(0).getPublicKey());
         TlsIdentity identity = new TlsIdentity(key, chain, caCertificates);
         identity.requireTrusted();
         return identity;

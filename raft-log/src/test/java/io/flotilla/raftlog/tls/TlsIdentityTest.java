@@ -41,6 +41,17 @@ class TlsIdentityTest {
     }
 
     @Test
+    void shouldNameTheKeysThatBoringSslCanUse() throws IOException {
+        TlsFiles files = authority.files(
+                directory, authority.sign(NAME, builder -> builder.algorithm(CertificateBuilder.Algorithm.ed25519)));
+        TlsFiles boring = new TlsFiles(files.certificate(), files.key(), files.caCertificates(), TlsProvider.BORINGSSL);
+
+        assertThatThrownBy(() -> TlsIdentity.load(boring))
+                .isInstanceOf(UnusableTlsFile.class)
+                .hasMessageContainingAll("EdDSA", "P-256", "tls.provider=jdk");
+    }
+
+    @Test
     void shouldTakeSeveralAuthorities() throws IOException {
         TestCa next = new TestCa("next");
         TlsFiles files = authority.files(directory, next.sign(NAME));

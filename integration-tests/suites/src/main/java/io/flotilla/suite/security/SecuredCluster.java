@@ -54,8 +54,9 @@ final class SecuredCluster implements AutoCloseable {
         this.commands = new CommandRunner(Files.createDirectory(directory.resolve("seen")));
     }
 
-    static SecuredCluster start(Path directory, int brokers, Mode mode) throws IOException {
-        Map<String, String> more = Map.of("auto.create.topics.enable", "true", "topic.delete.grace.ms", "0");
+    static SecuredCluster start(Path directory, int brokers, Mode mode, String tlsProvider) throws IOException {
+        Map<String, String> more =
+                Map.of("auto.create.topics.enable", "true", "topic.delete.grace.ms", "0", "tls.provider", tlsProvider);
         SecuredCluster securedCluster = new SecuredCluster(
                 directory, ProcessCluster.prepare(new ClusterSettings(brokers, directory, HEAP_MIB, more, true)));
         try {

@@ -58,6 +58,12 @@ public final class SecuritySuite implements Callable<Integer> {
             description = "Directory with the client programs for the part CLIENTS.")
     private Path scripts = Path.of("deploy/test/kafka");
 
+    @Option(
+            names = "--tls-provider",
+            paramLabel = "NAME",
+            description = "The brokers' tls.provider; default ${DEFAULT-VALUE}.")
+    private String tlsProvider = "jdk";
+
     private SecuritySuite() {}
 
     public static void main(String[] arguments) {
@@ -102,14 +108,15 @@ public final class SecuritySuite implements Callable<Integer> {
     private String run(Part part, Path directory) throws IOException {
         int brokers = part == Part.QUOTA || part == Part.CROWD ? 1 : 3;
         try (SecuredCluster securedCluster =
-                SecuredCluster.start(directory, brokers, part == Part.ROLL ? Mode.OFF : Mode.REQUIRED)) {
+                SecuredCluster.start(directory, brokers, part == Part.ROLL ? Mode.OFF : Mode.REQUIRED, tlsProvider)) {
             return switch (part) {
                 case ROLL -> new RollingSecurityChange(securedCluster).run();
                 case CLIENTS -> new KafkaClientChecks(securedCluster, scripts).run();
                 case QUOTA -> ThroughputChecks.underQuota(securedCluster);
                 case CROWD -> new ReconnectStorm(securedCluster).run(crowd);
                 case SPEED -> {
-                    try (SecuredCluster open = SecuredCluster.start(directory.resolve("open"), brokers, Mode.OFF)) {
+                    try (SecuredCluster open =
+                            SecuredCluster.start(directory.resolve("open"), brokers, Mode.OFF, tlsProvider)) {
                         yield ThroughputChecks.compared(open, securedCluster, Duration.ofSeconds(seconds));
                     }
                 }

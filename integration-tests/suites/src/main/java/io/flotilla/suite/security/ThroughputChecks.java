@@ -64,12 +64,12 @@ final class ThroughputChecks {
             figures.add(row(kind, "write", sorted(plain, Speeds::write), sorted(tls, Speeds::write)));
             figures.add(row(kind, "read", sorted(plain, Speeds::read), sorted(tls, Speeds::read)));
         }
-        System.out.println(
-                "3 brokers and replicas, " + PARTITIONS + " partitions, records of 1 KiB in batches of 64 KiB;"
-                        + " median (min-max) of " + REPETITIONS + " turns of " + writing.toSeconds()
-                        + " s after a longer one that warms up; "
-                        + Runtime.getRuntime().availableProcessors() + " cores; brokers' JVM flags: "
-                        + System.getProperty("flotilla.broker.jvm.flags", "none") + ", and with TLS both compilers");
+        System.out.println("3 brokers and replicas, " + PARTITIONS
+                + " partitions, records of 1 KiB in batches of 64 KiB;"
+                + " median (min-max) of " + REPETITIONS + " turns of " + writing.toSeconds()
+                + " s after a longer one that warms up; "
+                + Runtime.getRuntime().availableProcessors() + " cores; brokers' JVM flags: "
+                + System.getProperty("flotilla.broker.jvm.flags", "none") + ", and with the JDK's TLS both compilers");
         return String.join(" ", figures);
     }
 

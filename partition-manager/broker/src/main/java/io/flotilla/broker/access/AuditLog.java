@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.flotilla.broker.metrics.Metric;
 import io.flotilla.broker.metrics.Samples;
 import io.flotilla.protocol.error.LogException;
+import io.flotilla.raftlog.tls.HandshakeFailures;
 import io.netty.handler.ssl.NotSslRecordException;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -71,7 +72,7 @@ public final class AuditLog {
         if (cause instanceof NotSslRecordException) {
             refused(Reason.TLS, other + " does not speak TLS; give it security=optional or required");
         } else if (cause instanceof SSLException) {
-            refused(Reason.TLS, "no TLS with " + other + ": " + sanitize(String.valueOf(cause.getMessage())));
+            refused(Reason.TLS, "no TLS with " + other + ": " + sanitize(HandshakeFailures.reasonOf(cause)));
         }
     }
 

@@ -6,6 +6,7 @@ import io.flotilla.raftlog.tls.CaTrustManager;
 import io.flotilla.raftlog.tls.Reloadable;
 import io.flotilla.raftlog.tls.TlsFiles;
 import io.flotilla.raftlog.tls.TlsIdentity;
+import io.flotilla.raftlog.tls.TlsProvider;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.codec.http2.Http2SecurityUtil;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
@@ -38,7 +39,12 @@ public final class BrokerTls {
 
     /** The contexts built from one version of the files. */
     private record Loaded(
-            SslContext serving, SslContext servingGrpc, SslContext dialing, CertificatePrincipals names, Instant end) {}
+            SslContext serving,
+            SslContext servingHttp,
+            SslContext servingGrpc,
+            SslContext dialing,
+            CertificatePrincipals names,
+            Instant end) {}
 
     private final Reloadable<Loaded> loaded;
 
@@ -62,11 +68,15 @@ public final class BrokerTls {
         List<X509Certificate> all = Stream.concat(own.caCertificates().stream(), ofUsers.stream())
                 .distinct()
                 .toList();
+        TlsProvider provider = settings.own().provider();
         SslContextBuilder serving = modern(SslContextBuilder.forServer(own.key(), own.chain()))
                 .trustManager(new CaTrustManager(all))
                 .clientAuth(ClientAuth.OPTIONAL);
-        SslContext plainServing = serving.build();
+        // The JDK's HTTP server releases no native memory.
+        SslContext servingHttp = serving.sslProvider(SslProvider.JDK).build();
+        SslContext plainServing = serving.sslProvider(provider.inNetty()).build();
         SslContext dialing = modern(SslContextBuilder.forClient())
+                .sslProvider(provider.inNetty())
                 .keyManager(own.key(), own.chain())
                 .trustManager(new BrokerTrustManager(new CaTrustManager(own.caCertificates())))
                 .applicationProtocolConfig(HTTP_2)
@@ -77,6 +87,7 @@ public final class BrokerTls {
                 .orElseThrow();
         return new Loaded(
                 plainServing,
+                servingHttp,
                 serving.applicationProtocolConfig(HTTP_2).build(),
                 dialing,
                 new CertificatePrincipals(own.caCertificates(), ofUsers, settings.mappingRules()),
@@ -85,9 +96,7 @@ public final class BrokerTls {
 
     /** Allows only the ciphers of HTTP/2, which all have forward secrecy and authenticated encryption. */
     private static SslContextBuilder modern(SslContextBuilder builder) {
-        return builder.sslProvider(SslProvider.JDK)
-                .protocols(PROTOCOLS)
-                .ciphers(Http2SecurityUtil.CIPHERS, SupportedCipherSuiteFilter.INSTANCE);
+        return builder.protocols(PROTOCOLS).ciphers(Http2SecurityUtil.CIPHERS, SupportedCipherSuiteFilter.INSTANCE);
     }
 
     /** Returns a server context that requests a client certificate but does not require one. */
@@ -95,9 +104,9 @@ public final class BrokerTls {
         return loaded.current().serving();
     }
 
-    /** Returns an engine of {@link #forKafka}, for one connection of a server that does not use Netty. */
+    /** Returns an engine like those of {@link #forKafka}, for one connection of a server that does not use Netty. */
     public SSLEngine newEngine() {
-        return forKafka().newEngine(ByteBufAllocator.DEFAULT);
+        return loaded.current().servingHttp().newEngine(ByteBufAllocator.DEFAULT);
     }
 
     /** Like {@link #forKafka}, and negotiates HTTP/2 by ALPN. */

@@ -35,7 +35,8 @@ public final class RaftTls {
                 new TlsFiles(
                         required(settings, given, Part.CERTIFICATE),
                         required(settings, given, Part.KEY),
-                        required(settings, given, Part.AUTHORITIES))));
+                        required(settings, given, Part.AUTHORITIES),
+                        SecurityKeys.provider(settings))));
     }
 
     private static Path required(Settings settings, Map<Part, Path> given, Part part) {

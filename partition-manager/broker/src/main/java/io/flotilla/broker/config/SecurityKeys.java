@@ -13,6 +13,7 @@ import io.flotilla.protocol.address.HostPort;
 import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.tls.TlsFiles;
 import io.flotilla.raftlog.tls.TlsIdentity;
+import io.flotilla.raftlog.tls.TlsProvider;
 import io.flotilla.raftlog.tls.UnusableTlsFile;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,6 +45,10 @@ final class SecurityKeys {
             "tls.clients.ca.file",
             "The PEM file with the CAs that sign user certificates. Without it, no user can log in by"
                     + " certificate.");
+    private static final ConfigKey PROVIDER = ConfigKey.text(
+            "tls.provider",
+            "jdk",
+            "The implementation of TLS: jdk, or boringssl, which is faster but accepts only keys of RSA, P-256 and P-384, also from clients and other brokers.");
     static final ConfigKey MAPPING_RULES = ConfigKey.text(
             "ssl.principal.mapping.rules",
             "DEFAULT",
@@ -62,14 +67,15 @@ final class SecurityKeys {
             "The time in milliseconds within which a Kafka client that logged in with SASL must log in again on the"
                     + " same connection, or be disconnected. 0 means never.");
 
-    static final List<ConfigKey> ALL =
-            List.of(SECURITY, CERTIFICATE, KEY, BROKERS_CA, USERS_CA, MAPPING_RULES, MECHANISMS, SESSION_LIFETIME);
+    static final List<ConfigKey> ALL = List.of(
+            SECURITY, CERTIFICATE, KEY, BROKERS_CA, USERS_CA, PROVIDER, MAPPING_RULES, MECHANISMS, SESSION_LIFETIME);
 
     private SecurityKeys() {}
 
     /** Validates everything that does not depend on the cluster id. */
     static SecuritySettings of(
             Settings settings, Listeners bound, Listeners advertised, RaftSettings.Transport.Kind transport) {
+        TlsProvider unusedWithoutTls = provider(settings);
         Optional<SecurityMode> configured = settings.parsed(SECURITY, SecurityKeys::mode);
         if (configured.isEmpty()) {
             Stream.of(CERTIFICATE, KEY, BROKERS_CA, USERS_CA)
@@ -103,6 +109,10 @@ final class SecurityKeys {
         return new SecuritySettings(configured.get(), true, Optional.of(certificates(settings, advertised)));
     }
 
+    static TlsProvider provider(Settings settings) {
+        return settings.parsed(PROVIDER, TlsProvider::named);
+    }
+
     private static Optional<SecurityMode> mode(String text) {
         return text.isEmpty()
                 ? Optional.empty()
@@ -115,7 +125,11 @@ final class SecurityKeys {
 
     private static Certificates certificates(Settings settings, Listeners advertised) {
         Certificates certificates = new Certificates(
-                new TlsFiles(required(settings, CERTIFICATE), required(settings, KEY), required(settings, BROKERS_CA)),
+                new TlsFiles(
+                        required(settings, CERTIFICATE),
+                        required(settings, KEY),
+                        required(settings, BROKERS_CA),
+                        provider(settings)),
                 path(settings, USERS_CA),
                 settings.parsed(MAPPING_RULES, CertificatePrincipals::checkedRules),
                 settings.integer(BrokerKeys.NODE_ID),

@@ -7,6 +7,7 @@ import io.flotilla.broker.kafka.Handlers;
 import io.flotilla.broker.kafka.RefusalLog;
 import io.flotilla.metadata.access.Principal;
 import io.flotilla.protocol.error.LogException;
+import io.flotilla.raftlog.tls.HandshakeFailures;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -111,7 +112,7 @@ final class AuthenticationHandler extends ChannelInboundHandlerAdapter {
     }
 
     private static String whyFailed(Throwable failure) {
-        return "the handshake of TLS has failed: " + failure.getMessage()
+        return "the handshake of TLS has failed: " + HandshakeFailures.reasonOf(failure)
                 + "; see that the client trusts tls.ca.file and"
                 + " dials a host that tls.certificate.file names, and that tls.clients.ca.file has signed its"
                 + " certificate, if it has one";

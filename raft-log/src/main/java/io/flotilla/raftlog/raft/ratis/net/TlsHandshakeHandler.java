@@ -1,6 +1,7 @@
 package io.flotilla.raftlog.raft.ratis.net;
 
 import io.flotilla.raftlog.raft.ratis.net.RejectionCounter.Reason;
+import io.flotilla.raftlog.tls.HandshakeFailures;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.DecoderException;
@@ -73,7 +74,7 @@ final class TlsHandshakeHandler extends ChannelInboundHandlerAdapter {
         if (failure instanceof NotSslRecordException) {
             rejectionCounter.record(Reason.OTHER_ENCRYPTION, from, "it does not speak TLS, which this server does");
         } else {
-            rejectionCounter.record(Reason.TLS_FAILED, from, String.valueOf(failure.getMessage()));
+            rejectionCounter.record(Reason.TLS_FAILED, from, HandshakeFailures.reasonOf(failure));
         }
     }
 }

@@ -5,13 +5,13 @@ import io.flotilla.raftlog.tls.PeerCertificate;
 import io.flotilla.raftlog.tls.Reloadable;
 import io.flotilla.raftlog.tls.TlsFiles;
 import io.flotilla.raftlog.tls.TlsIdentity;
+import io.flotilla.raftlog.tls.TlsProvider;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
@@ -52,30 +52,30 @@ public final class WireTls {
                 Reloadable.open(List.of(files.certificate(), files.key(), files.caCertificates()), () -> {
                     TlsIdentity identity = TlsIdentity.load(files);
                     identity.requirePeer(realm, self.toString());
-                    return contextsOf(identity);
+                    return contextsOf(identity, files.provider());
                 });
         return new WireTls(reloadable::current);
     }
 
-    static WireTls of(TlsIdentity identity) throws SSLException {
-        Contexts fixed = contextsOf(identity);
+    static WireTls of(TlsIdentity identity, TlsProvider provider) throws SSLException {
+        Contexts fixed = contextsOf(identity, provider);
         return new WireTls(() -> fixed);
     }
 
-    private static Contexts contextsOf(TlsIdentity identity) throws SSLException {
+    private static Contexts contextsOf(TlsIdentity identity, TlsProvider provider) throws SSLException {
         X509Certificate[] chain = identity.chain().toArray(X509Certificate[]::new);
         CaTrustManager caTrustManager = new CaTrustManager(identity.caCertificates());
         SslContext dialing = SslContextBuilder.forClient()
                 .keyManager(identity.key(), chain)
                 .trustManager(caTrustManager)
-                .sslProvider(SslProvider.JDK)
+                .sslProvider(provider.inNetty())
                 .protocols(PROTOCOL)
                 .endpointIdentificationAlgorithm(null)
                 .build();
         SslContext accepting = SslContextBuilder.forServer(identity.key(), chain)
                 .trustManager(caTrustManager)
                 .clientAuth(ClientAuth.REQUIRE)
-                .sslProvider(SslProvider.JDK)
+                .sslProvider(provider.inNetty())
                 .protocols(PROTOCOL)
                 .build();
         return new Contexts(dialing, accepting);

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.flotilla.raftlog.raft.ratis.net.RejectionCounter.Reason;
 import io.flotilla.raftlog.tls.PeerCertificate;
 import io.flotilla.raftlog.tls.TestCa;
+import io.flotilla.raftlog.tls.TlsProvider;
 import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -111,12 +112,16 @@ class NettyWireTlsTest {
         }
     }
 
+    TlsProvider provider() {
+        return TlsProvider.JDK;
+    }
+
     private static String nameOf(String realm, RaftPeerId peer) {
         return PeerCertificate.nameOf(realm, peer.toString());
     }
 
     private RecordingWire good(RaftPeerId self) throws IOException {
-        return end(self, WireTls.of(CA.identity(CA.sign(nameOf(REALM, self)))));
+        return end(self, WireTls.of(CA.identity(CA.sign(nameOf(REALM, self))), provider()));
     }
 
     private RecordingWire end(RaftPeerId self, @Nullable WireTls tls) throws IOException {
@@ -176,7 +181,7 @@ class NettyWireTlsTest {
     @ParameterizedTest
     @EnumSource
     void shouldRefuseAPeerWithAWrongCertificate(Wrong wrong) throws IOException {
-        RecordingWire stranger = end(STRANGER, WireTls.of(CA.identity(wrong.certificate())));
+        RecordingWire stranger = end(STRANGER, WireTls.of(CA.identity(wrong.certificate()), provider()));
         stranger.wire().addPeer(TWO, two.address());
 
         assertThat(stranger.wire().send(TWO, vote(1))).isTrue();
@@ -190,7 +195,7 @@ class NettyWireTlsTest {
     @ParameterizedTest
     @EnumSource
     void shouldRefuseToTalkToAServerWithAWrongCertificate(Wrong wrong) throws IOException {
-        RecordingWire stranger = end(STRANGER, WireTls.of(CA.identity(wrong.certificate())));
+        RecordingWire stranger = end(STRANGER, WireTls.of(CA.identity(wrong.certificate()), provider()));
         two.wire().addPeer(STRANGER, stranger.address());
 
         assertThat(two.wire().send(STRANGER, vote(1))).isTrue();
