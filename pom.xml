@@ -60,6 +60,7 @@
     <nullaway.version>0.12.12</nullaway.version>
     <opentelemetry.version>1.66.0</opentelemetry.version>
     <palantir-java-format.version>2.81.0</palantir-java-format.version>
+    <pcollections.version>4.0.2</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <postgresql.version>42.7.13</postgresql.version>
     <protobuf.version>4.36.2</protobuf.version>

@@ -28,6 +28,12 @@
       <artifactId>flotilla-metadata-messages</artifactId>
     </dependency>
     <dependency>
+      <!-- Sorted maps that share their unchanged parts between the versions of the image. -->
+      <groupId>org.pcollections</groupId>
+      <artifactId>pcollections</artifactId>
+      <version>${pcollections.version}</version>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>

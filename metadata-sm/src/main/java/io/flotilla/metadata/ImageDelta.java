@@ -62,8 +62,8 @@ public record ImageDelta(
     }
 
     /**
-     * Returns the minimal delta between two images. Shared objects are skipped by identity, so the cost is one
-     * comparison per topic, plus one per partition of the topics that differ.
+     * Returns the minimal delta between two images. Shared parts are skipped, so the cost is one comparison per partition
+     * of the topics that differ.
      *
      * @param after of the same cluster, and not older
      */
@@ -71,6 +71,7 @@ public record ImageDelta(
         if (!before.clusterId().equals(after.clusterId()) || before.version() > after.version()) {
             throw new IllegalArgumentException("there is no delta from the " + before + " to the " + after);
         }
+        List<String> names = after.topicsChangedSince(before);
         return new ImageDelta(
                 after.clusterId(),
                 before.version(),
@@ -79,10 +80,12 @@ public record ImageDelta(
                 after.nextProducerId(),
                 changed(before.brokers(), after.brokers()),
                 removed(before.brokers(), after.brokers()),
-                changed(before.topics(), after.topics()).stream()
+                names.stream()
+                        .flatMap(name -> after.topic(name).stream())
+                        .filter(topic -> !before.topic(topic.name()).equals(Optional.of(topic)))
                         .map(topic -> TopicChange.between(before.keptTopic(topic.id()), topic))
                         .toList(),
-                removed(before.topics(), after.topics()),
+                names.stream().filter(name -> after.topic(name).isEmpty()).toList(),
                 changed(before.deletedTopics(), after.deletedTopics()).stream()
                         .map(deleted -> new DeletedTopicChange(
                                 TopicChange.between(
@@ -151,7 +154,8 @@ public record ImageDelta(
                 featureLevel,
                 nextProducerId,
                 merged(before.brokers(), brokersRemoved, brokersSet, BrokerRegistration::id),
-                merged(before.topics(), topicsRemoved, topics, Topic::name),
+                topicsRemoved,
+                topics,
                 merged(before.deletedTopics(), deletedRemoved, deleted, gone -> gone.topic()
                         .id()),
                 purged.isEmpty() ? before.usedIds() : before.usedIds().plus(purged),

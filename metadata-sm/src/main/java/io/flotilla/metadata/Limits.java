@@ -16,11 +16,11 @@ public final class Limits {
      */
     public static final int REPLICATION_FACTOR_MAX = 15;
 
-    /**
-     * Partitions of all topics, including deleted ones until they are purged. LimitsTest checks that an image with that
-     * many encodes to less than 8 MiB.
-     */
+    /** Partitions of all topics below feature level 5, including deleted ones until they are purged. */
     public static final int CLUSTER_PARTITIONS_MAX = 100_000;
+
+    /** The same from feature level 5. LimitsTest checks that an image with that many encodes to less than 16 MiB. */
+    public static final int LARGE_CLUSTER_PARTITIONS_MAX = 200_000;
 
     /** Characters of a topic's name, so that it fits in a file name together with a partition number. */
     public static final int TOPIC_NAME_LENGTH_MAX = 249;

@@ -8,7 +8,6 @@ import io.flotilla.raftlog.raft.PeerId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,8 +28,7 @@ public final class MetadataImage {
     private final int featureLevel;
     private final long nextProducerId;
     private final SortedMap<Integer, BrokerRegistration> brokers;
-    private final SortedMap<String, Topic> topics;
-    private final Map<UUID, Topic> topicsById;
+    private final Topics topics;
     private final List<Operation> operations;
     private final SortedMap<UUID, DeletedTopic> deletedTopics;
     private final UsedIds usedIds;
@@ -44,8 +42,7 @@ public final class MetadataImage {
         int featureLevel;
         long nextProducerId;
         SortedMap<Integer, BrokerRegistration> brokers = Collections.emptySortedMap();
-        SortedMap<String, Topic> topics = Collections.emptySortedMap();
-        Map<UUID, Topic> topicsById = Map.of();
+        Topics topics = Topics.NONE;
         List<Operation> operations = List.of();
         SortedMap<UUID, DeletedTopic> deletedTopics = Collections.emptySortedMap();
         UsedIds usedIds = UsedIds.NONE;
@@ -53,22 +50,16 @@ public final class MetadataImage {
         Access access = Access.NONE;
         RuntimeSettings settings = RuntimeSettings.NONE;
 
-        void setTopics(SortedMap<String, Topic> changed) {
-            if (changed != topics) {
-                topics = changed;
-                topicsById = byId(changed);
-            }
-        }
-
-        /** Gives every topic the cluster's current defaults. */
-        void inheritDefaults() {
+        /** Gives the cluster's current defaults to the topics that have changed since a version that had them. */
+        void inheritDefaults(Topics inheriting) {
             Map<String, String> defaults = settings.topicDefaults(SettingScope.CLUSTER);
-            if (topics.values().stream()
-                    .anyMatch(topic -> !topic.layers().clusterDefaults().equals(defaults))) {
-                SortedMap<String, Topic> inheriting = new TreeMap<>(topics);
-                inheriting.replaceAll((name, topic) -> topic.inheriting(defaults));
-                setTopics(inheriting);
-            }
+            topics = topics.with(
+                    List.of(),
+                    topics.changedSince(inheriting).stream()
+                            .flatMap(name -> topics.get(name).stream())
+                            .filter(topic -> !topic.layers().clusterDefaults().equals(defaults))
+                            .map(topic -> topic.inheriting(defaults))
+                            .toList());
         }
     }
 
@@ -78,8 +69,7 @@ public final class MetadataImage {
         this.featureLevel = builder.featureLevel;
         this.nextProducerId = builder.nextProducerId;
         this.brokers = Collections.unmodifiableSortedMap(builder.brokers);
-        this.topics = Collections.unmodifiableSortedMap(builder.topics);
-        this.topicsById = builder.topicsById;
+        this.topics = builder.topics;
         this.operations = List.copyOf(builder.operations);
         this.deletedTopics = Collections.unmodifiableSortedMap(builder.deletedTopics);
         this.usedIds = builder.usedIds;
@@ -127,8 +117,7 @@ public final class MetadataImage {
             MetadataVoters metadataVoters) {
         SortedMap<Integer, BrokerRegistration> brokersById = new TreeMap<>();
         brokers.forEach(broker -> brokersById.put(broker.id(), broker));
-        SortedMap<String, Topic> topicsByName = new TreeMap<>();
-        topics.forEach(topic -> topicsByName.put(topic.name(), topic));
+
         SortedMap<UUID, DeletedTopic> deletedById = new TreeMap<>();
         deletedTopics.forEach(deleted -> deletedById.put(deleted.topic().id(), deleted));
         Builder builder = new Builder();
@@ -136,19 +125,13 @@ public final class MetadataImage {
         builder.featureLevel = featureLevel;
         builder.nextProducerId = nextProducerId;
         builder.brokers = brokersById;
-        builder.setTopics(topicsByName);
+        builder.topics = Topics.NONE.with(List.of(), topics);
         builder.operations = operations;
         builder.deletedTopics = deletedById;
         builder.usedIds = usedIds;
         builder.metadataVoters = metadataVoters;
-        builder.inheritDefaults();
+        builder.inheritDefaults(Topics.NONE);
         return new MetadataImage(clusterId, builder);
-    }
-
-    private static Map<UUID, Topic> byId(SortedMap<String, Topic> topics) {
-        Map<UUID, Topic> byId = new HashMap<>();
-        topics.values().forEach(topic -> byId.put(topic.id(), topic));
-        return byId;
     }
 
     public String clusterId() {
@@ -185,7 +168,19 @@ public final class MetadataImage {
 
     /** By name; without those that were deleted. */
     public SortedMap<String, Topic> topics() {
-        return topics;
+        return topics.sorted();
+    }
+
+    /**
+     * Returns the sorted names of the topics that were created, changed or deleted since another image. Among images
+     * that derive from each other, the time depends only on their number. Otherwise equal topics may be listed too.
+     */
+    public List<String> topicsChangedSince(MetadataImage earlier) {
+        return topics.changedSince(earlier.topics).stream().sorted().toList();
+    }
+
+    public BrokerLoad loadOf(PeerId peer) {
+        return topics.loadOf(peer);
     }
 
     /** All running operations and the last few that have ended, in the order in which they started. */
@@ -230,7 +225,7 @@ public final class MetadataImage {
     /** Every topic that has replicas on disks, whether or not it was deleted. */
     public Stream<Topic> keptTopics() {
         return Stream.concat(
-                topics.values().stream(), deletedTopics.values().stream().map(DeletedTopic::topic));
+                topics().values().stream(), deletedTopics.values().stream().map(DeletedTopic::topic));
     }
 
     public Optional<BrokerRegistration> broker(int id) {
@@ -238,11 +233,11 @@ public final class MetadataImage {
     }
 
     public Optional<Topic> topic(String name) {
-        return Optional.ofNullable(topics.get(name));
+        return topics.get(name);
     }
 
     public Optional<Topic> topic(UUID id) {
-        return Optional.ofNullable(topicsById.get(id));
+        return topics.get(id);
     }
 
     /** Finds a partition of a topic that has not been purged, even if it was deleted. */
@@ -256,9 +251,7 @@ public final class MetadataImage {
 
     /** Partitions of all topics, without those that were deleted. */
     public int partitionCount() {
-        return topics.values().stream()
-                .mapToInt(topic -> topic.partitions().size())
-                .sum();
+        return topics.partitionCount();
     }
 
     /** Partitions of the topics that can still be undeleted. */
@@ -299,7 +292,8 @@ public final class MetadataImage {
             int newFeatureLevel,
             long newNextProducerId,
             SortedMap<Integer, BrokerRegistration> newBrokers,
-            SortedMap<String, Topic> newTopics,
+            Collection<String> topicsRemoved,
+            Collection<Topic> topicsSet,
             SortedMap<UUID, DeletedTopic> newDeletedTopics,
             UsedIds newUsedIds,
             List<Operation> newOperations,
@@ -310,7 +304,7 @@ public final class MetadataImage {
             builder.featureLevel = newFeatureLevel;
             builder.nextProducerId = newNextProducerId;
             builder.brokers = newBrokers;
-            builder.setTopics(newTopics);
+            builder.topics = topics.with(topicsRemoved, topicsSet);
             builder.deletedTopics = newDeletedTopics;
             builder.usedIds = newUsedIds;
             builder.operations = newOperations;
@@ -332,7 +326,7 @@ public final class MetadataImage {
         builder.nextProducerId = nextProducerId;
         builder.brokers = brokers;
         builder.topics = topics;
-        builder.topicsById = topicsById;
+
         builder.operations = operations;
         builder.deletedTopics = deletedTopics;
         builder.usedIds = usedIds;
@@ -340,9 +334,7 @@ public final class MetadataImage {
         builder.access = access;
         builder.settings = settings;
         change.accept(builder);
-        if (builder.topicsById != topicsById || !builder.settings.equals(settings)) {
-            builder.inheritDefaults();
-        }
+        builder.inheritDefaults(builder.settings.equals(settings) ? topics : Topics.NONE);
         return new MetadataImage(clusterId, builder);
     }
 
@@ -380,22 +372,18 @@ public final class MetadataImage {
 
     /** The next version, with these topics in place of any others of their names. */
     public MetadataImage with(Collection<Topic> added) {
-        SortedMap<String, Topic> changed = new TreeMap<>(topics);
-        added.forEach(topic -> changed.put(topic.name(), topic));
-        return withTopics(changed, deletedTopics, usedIds);
+        return withTopics(topics.with(List.of(), added), deletedTopics, usedIds);
     }
 
     /** The next version, without this topic, which was not deleted before. */
     public MetadataImage withPurged(Topic topic) {
-        SortedMap<String, Topic> changed = new TreeMap<>(topics);
-        changed.remove(topic.name());
-        return withTopics(changed, deletedTopics, usedIds.plus(List.of(topic.id())));
+        return withTopics(
+                topics.with(List.of(topic.name()), List.of()), deletedTopics, usedIds.plus(List.of(topic.id())));
     }
 
     /** The next version, in which this topic is deleted. */
     public MetadataImage withDeleted(DeletedTopic deleted) {
-        SortedMap<String, Topic> changed = new TreeMap<>(topics);
-        changed.remove(deleted.topic().name());
+        Topics changed = topics.with(List.of(deleted.topic().name()), List.of());
         SortedMap<UUID, DeletedTopic> grown = new TreeMap<>(deletedTopics);
         grown.put(deleted.topic().id(), deleted);
         return withTopics(changed, grown, usedIds);
@@ -403,8 +391,7 @@ public final class MetadataImage {
 
     /** The next version, in which this deleted topic is restored. */
     public MetadataImage withUndeleted(DeletedTopic deleted) {
-        SortedMap<String, Topic> changed = new TreeMap<>(topics);
-        changed.put(deleted.topic().name(), deleted.topic());
+        Topics changed = topics.with(List.of(), List.of(deleted.topic()));
         SortedMap<UUID, DeletedTopic> shrunk = new TreeMap<>(deletedTopics);
         shrunk.remove(deleted.topic().id());
         return withTopics(changed, shrunk, usedIds);
@@ -417,10 +404,9 @@ public final class MetadataImage {
         return withTopics(topics, shrunk, usedIds.plus(List.of(deleted.topic().id())));
     }
 
-    private MetadataImage withTopics(
-            SortedMap<String, Topic> changed, SortedMap<UUID, DeletedTopic> deleted, UsedIds purged) {
+    private MetadataImage withTopics(Topics changed, SortedMap<UUID, DeletedTopic> deleted, UsedIds purged) {
         return next(builder -> {
-            builder.setTopics(changed);
+            builder.topics = changed;
             builder.deletedTopics = deleted;
             builder.usedIds = purged;
         });
@@ -469,7 +455,7 @@ public final class MetadataImage {
                 && featureLevel == that.featureLevel
                 && nextProducerId == that.nextProducerId
                 && brokers.equals(that.brokers)
-                && topics.equals(that.topics)
+                && topics().equals(that.topics())
                 && deletedTopics.equals(that.deletedTopics)
                 && usedIds.equals(that.usedIds)
                 && operations.equals(that.operations)
@@ -487,6 +473,6 @@ public final class MetadataImage {
     @Override
     public String toString() {
         return "metadata of " + clusterId + " version=" + version + " brokers=" + brokers.size() + " topics="
-                + topics.size();
+                + topics().size();
     }
 }

@@ -56,7 +56,7 @@ public record PartitionAssignment(
     }
 
     public static boolean sameMembers(List<PeerId> one, List<PeerId> other) {
-        return one.size() == other.size() && one.containsAll(other) && other.containsAll(one);
+        return one.equals(other) || (one.size() == other.size() && one.containsAll(other) && other.containsAll(one));
     }
 
     public PartitionAssignment ledBy(int brokerId, int epoch) {

@@ -1,5 +1,6 @@
 package io.flotilla.metadata.core;
 
+import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.Limits;
 import io.flotilla.metadata.MetadataCommand.AddPartitions;
 import io.flotilla.metadata.MetadataImage;
@@ -28,14 +29,17 @@ final class PartitionCountRules {
     static Optional<Rejected> validateClusterLimit(MetadataImage image, int added) {
         int deleted = image.deletedPartitionCount();
         int present = image.partitionCount() + deleted;
-        if (present + added <= Limits.CLUSTER_PARTITIONS_MAX) {
+        int limit = image.featureLevel() >= FeatureLevels.FIFTH
+                ? Limits.LARGE_CLUSTER_PARTITIONS_MAX
+                : Limits.CLUSTER_PARTITIONS_MAX;
+        if (present + added <= limit) {
             return Optional.empty();
         }
         String ofDeleted = deleted == 0 ? "" : ", " + deleted + " of them of deleted topics not purged yet,";
         return Optional.of(new Rejected(
                 ErrorCode.INVALID_PARTITION_COUNT,
                 "the cluster has " + present + " partitions" + ofDeleted + " and takes at most "
-                        + Limits.CLUSTER_PARTITIONS_MAX + ", so " + added
+                        + limit + ", so " + added
                         + " more do not fit; ask for fewer or delete topics",
                 Map.of(
                         "partition_count", Integer.toString(added),

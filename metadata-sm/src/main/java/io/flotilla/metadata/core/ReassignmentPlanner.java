@@ -1,5 +1,6 @@
 package io.flotilla.metadata.core;
 
+import io.flotilla.metadata.BrokerLoad;
 import io.flotilla.metadata.BrokerRegistration;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.PartitionAssignment;
@@ -40,6 +41,14 @@ public final class ReassignmentPlanner {
     /** The partitions that the rebalance has already moved. */
     private final Set<PartitionId> moved = new HashSet<>();
 
+    private final Map<PeerId, List<Placed>> settled = new HashMap<>();
+
+    private record Placed(Topic topic, PartitionAssignment partition) {
+        PartitionId id() {
+            return topic.partitionId(partition.partition());
+        }
+    }
+
     private ReassignmentPlanner(MetadataImage image) {
         this.image = image;
     }
@@ -47,15 +56,7 @@ public final class ReassignmentPlanner {
     public static ReassignmentPlanner in(MetadataImage image) {
         ReassignmentPlanner planner = new ReassignmentPlanner(image);
         for (BrokerRegistration broker : image.brokers().values()) {
-            planner.loads.put(broker.peerId(), new Load(broker));
-        }
-        for (Topic topic : image.topics().values()) {
-            for (PartitionAssignment partition : topic.partitions()) {
-                planner.count(partition.wanted(), 1);
-                if (topic.pinned()) { // its leaders are no reason to reorder the replicas of other topics
-                    planner.countLeader(partition.wanted(), -1);
-                }
-            }
+            planner.loads.put(broker.peerId(), new Load(broker, image.loadOf(broker.peerId())));
         }
         return planner;
     }
@@ -67,10 +68,7 @@ public final class ReassignmentPlanner {
                 load.replicas += change;
             }
         }
-        countLeader(replicas, change);
-    }
 
-    private void countLeader(List<PeerId> replicas, int change) {
         Load leader = replicas.isEmpty() ? null : loads.get(replicas.get(0));
         if (leader != null) {
             leader.preferred += change;
@@ -173,22 +171,40 @@ public final class ReassignmentPlanner {
         if (!to.hasCapacity()) {
             return Optional.empty();
         }
-        for (Topic topic : image.topics().values()) {
-            for (PartitionAssignment partition : topic.partitions()) {
-                List<PeerId> before = partition.replicas();
-                if (partition.isMoving()
-                        || moved.contains(topic.partitionId(partition.partition()))
-                        || !before.contains(source)
-                        || before.stream().anyMatch(peer -> peer.nodeId() == to.broker.id())
-                        || reducesRackDiversity(before, source, destination)) {
-                    continue;
-                }
+        for (Placed placed : settledOn(source)) {
+            List<PeerId> before = placed.partition().replicas();
+            if (!hasMoved(placed)
+                    && before.stream().noneMatch(peer -> peer.nodeId() == to.broker.id())
+                    && !reducesRackDiversity(before, source, destination)) {
                 List<PeerId> after = new ArrayList<>(before);
                 after.set(after.indexOf(source), destination);
-                return Optional.of(chosen(topic, partition, after));
+                return Optional.of(chosen(placed, after));
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns a peer's partitions that are not moving, in the image's order. The first call indexes those of all peers. */
+    private List<Placed> settledOn(PeerId peer) {
+        if (settled.isEmpty()) {
+
+            for (Topic topic : image.topics().values()) {
+                topic.partitions().stream()
+                        .filter(partition -> !partition.isMoving())
+                        .forEach(partition -> index(new Placed(topic, partition)));
+            }
+        }
+        return settled.getOrDefault(peer, List.of());
+    }
+
+    private void index(Placed placed) {
+        for (PeerId replica : placed.partition().replicas()) {
+            settled.computeIfAbsent(replica, first -> new ArrayList<>()).add(placed);
+        }
+    }
+
+    private boolean hasMoved(Placed placed) {
+        return moved.contains(placed.id());
     }
 
     private boolean reducesRackDiversity(List<PeerId> before, PeerId source, PeerId destination) {
@@ -220,20 +236,17 @@ public final class ReassignmentPlanner {
     private Optional<TargetReplicas> prefer(Load from, Load to) {
         PeerId source = from.broker.peerId();
         PeerId destination = to.broker.peerId();
-        for (Topic topic : image.topics().values()) {
-            for (PartitionAssignment partition : topic.partitions()) {
-                List<PeerId> before = partition.replicas();
-                if (topic.pinned()
-                        || partition.isMoving()
-                        || moved.contains(topic.partitionId(partition.partition()))
-                        || !before.get(0).equals(source)
-                        || !before.contains(destination)) {
-                    continue;
-                }
+        // An empty broker is the least loaded and can lead nothing, so it must be ruled out quickly.
+        if (image.loadOf(destination).replicas() == 0) {
+            return Optional.empty();
+        }
+        for (Placed placed : settledOn(destination)) {
+            List<PeerId> before = placed.partition().replicas();
+            if (before.get(0).equals(source) && !placed.topic().pinned() && !hasMoved(placed)) {
                 List<PeerId> after = new ArrayList<>(before);
                 after.set(after.indexOf(destination), source);
                 after.set(0, destination);
-                return Optional.of(chosen(topic, partition, after));
+                return Optional.of(chosen(placed, after));
             }
         }
         return Optional.empty();
@@ -247,10 +260,10 @@ public final class ReassignmentPlanner {
                 .toList();
     }
 
-    private TargetReplicas chosen(Topic topic, PartitionAssignment partition, List<PeerId> after) {
-        count(partition.replicas(), -1);
+    private TargetReplicas chosen(Placed placed, List<PeerId> after) {
+        count(placed.partition().replicas(), -1);
         count(after, 1);
-        TargetReplicas target = new TargetReplicas(topic.partitionId(partition.partition()), after);
+        TargetReplicas target = new TargetReplicas(placed.id(), after);
         moved.add(target.partition());
         return target;
     }
@@ -260,8 +273,10 @@ public final class ReassignmentPlanner {
         int replicas;
         int preferred;
 
-        Load(BrokerRegistration broker) {
+        Load(BrokerRegistration broker, BrokerLoad initial) {
             this.broker = broker;
+            this.replicas = initial.replicas();
+            this.preferred = initial.preferredLeaders();
         }
 
         boolean hasCapacity() {

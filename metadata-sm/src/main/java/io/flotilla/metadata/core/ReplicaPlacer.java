@@ -1,5 +1,6 @@
 package io.flotilla.metadata.core;
 
+import io.flotilla.metadata.BrokerLoad;
 import io.flotilla.metadata.BrokerRegistration;
 import io.flotilla.metadata.DeletedTopic;
 import io.flotilla.metadata.MetadataImage;
@@ -61,22 +62,11 @@ public final class ReplicaPlacer {
             // A broker without a rack shares no failure domain that we know of.
             Rack rack = broker.rack().isEmpty() ? new Rack() : racks.computeIfAbsent(broker.rack(), name -> new Rack());
             Candidate candidate = new Candidate(candidates.size(), broker, rack);
+            BrokerLoad load = image.loadOf(candidate.peer);
+            candidate.clusterReplicas = load.replicas();
+            candidate.clusterLeaders = load.preferredLeaders();
             candidates.add(candidate);
             byPeer.put(candidate.peer, candidate);
-        }
-        for (Topic topic : image.topics().values()) {
-            for (PartitionAssignment partition : topic.partitions()) {
-                for (PeerId replica : partition.wanted()) {
-                    Candidate holder = byPeer.get(replica);
-                    if (holder != null) { // null: a peer whose disk is gone adds no load
-                        holder.clusterReplicas++;
-                    }
-                }
-                Candidate leader = byPeer.get(partition.wanted().get(0));
-                if (leader != null && !topic.pinned()) { // as in leader balancing, which would otherwise reorder
-                    leader.clusterLeaders++;
-                }
-            }
         }
         for (DeletedTopic deleted : image.deletedTopics().values()) {
             for (PartitionAssignment partition : deleted.topic().partitions()) {

@@ -61,9 +61,7 @@ final class TopicRules {
                             + " with another request",
                     Map.of("topic", command.name(), "topic_id", command.id().toString()));
         }
-        return image.keptTopics()
-                .filter(kept -> kept.id().equals(command.id()))
-                .findFirst()
+        return image.keptTopic(command.id())
                 .flatMap(other -> refused(
                         ErrorCode.INVALID_REQUEST,
                         "topic id " + command.id() + " belongs to another topic; propose with a random id",

@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * The last few images of this replica, so that a reconnecting broker can get a delta instead of a full image. The
- * images share most of their content, so each costs only its maps of topics.
+ * images share most of their content, so each costs at most its maps.
  *
  * <p>Threading: thread-safe.
  */

@@ -2,12 +2,18 @@ package io.flotilla.metadata.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.metadata.BrokerLoad;
 import io.flotilla.metadata.Fixtures;
 import io.flotilla.metadata.ImageDelta;
 import io.flotilla.metadata.MetadataImage;
+import io.flotilla.metadata.PartitionAssignment;
+import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.store.DeltaFormat;
 import io.flotilla.metadata.store.ImageFormat;
+import io.flotilla.raftlog.raft.PeerId;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,9 +55,30 @@ class DeltaPropertyTest {
                 assertThat(followed).isEqualTo(image);
                 assertThat(ImageFormat.fingerprint(followed)).isEqualTo(ImageFormat.fingerprint(image));
                 assertFindsTopicsById(followed);
+                assertTotals(followed);
             }
+            assertTotals(image);
         }
         assertThat(image.version()).isEqualTo(CHANGES);
+    }
+
+    /** The totals are updated with each change, and must equal those of a full count. */
+    private static void assertTotals(MetadataImage image) {
+        Map<PeerId, Integer> replicas = new HashMap<>();
+        Map<PeerId, Integer> leaders = new HashMap<>();
+        image.brokers().values().forEach(broker -> replicas.put(broker.peerId(), 0));
+        int partitions = 0;
+        for (Topic topic : image.topics().values()) {
+            for (PartitionAssignment partition : topic.partitions()) {
+                partitions++;
+                partition.wanted().forEach(peer -> replicas.merge(peer, 1, Integer::sum));
+                leaders.merge(partition.wanted().get(0), topic.pinned() ? 0 : 1, Integer::sum);
+            }
+        }
+        assertThat(image.partitionCount()).isEqualTo(partitions);
+        replicas.forEach((peer, count) ->
+                assertThat(image.loadOf(peer)).isEqualTo(new BrokerLoad(count, leaders.getOrDefault(peer, 0))));
+        image.deletedTopics().keySet().forEach(id -> assertThat(image.topic(id)).isEmpty());
     }
 
     private static void assertFindsTopicsById(MetadataImage followed) {

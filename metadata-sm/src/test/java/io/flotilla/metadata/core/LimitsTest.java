@@ -54,20 +54,20 @@ class LimitsTest {
     }
 
     @Test
-    void shouldKeepTheLargestImageBelow8MiB() throws IOException {
+    void shouldKeepTheLargestImageBelow16MiB() throws IOException {
         List<PeerId> replicas = largestReplicas();
         List<PartitionAssignment> partitions = IntStream.range(0, Limits.TOPIC_PARTITIONS_MAX)
                 .mapToObj(partition -> PartitionAssignment.leaderless(partition, replicas)
                         .ledBy(replicas.get(0).nodeId(), Integer.MAX_VALUE))
                 .toList();
-        List<Topic> topics = IntStream.range(0, Limits.CLUSTER_PARTITIONS_MAX / Limits.TOPIC_PARTITIONS_MAX)
+        List<Topic> topics = IntStream.range(0, Limits.LARGE_CLUSTER_PARTITIONS_MAX / Limits.TOPIC_PARTITIONS_MAX)
                 .mapToObj(n -> new Topic(new UUID(0, n), "topic-" + n, replicas.size(), Map.of(), partitions))
                 .toList();
         MetadataImage image = MetadataImage.of(Fixtures.CLUSTER, 1, 0, List.of(), topics);
 
         byte[] encoded = ImageFormat.encode(image);
 
-        assertThat(encoded.length).isLessThan(8 << 20);
+        assertThat(encoded.length).isLessThan(16 << 20);
         assertThat(ImageFormat.decode(encoded)).isEqualTo(image);
     }
 

@@ -36,6 +36,8 @@ import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Offers each table of the metadata ten times what it holds. */
 class MetadataBoundsTest {
@@ -78,10 +80,11 @@ class MetadataBoundsTest {
         assertThat(image.brokers().keySet()).hasSize(Limits.BROKERS_MAX).allMatch(id -> id <= Limits.BROKERS_MAX);
     }
 
-    @Test
-    void shouldRefusePartitionsPastTheLimit() {
-        image = imageAfter(broker(1));
-        int topicsMax = Limits.CLUSTER_PARTITIONS_MAX / Limits.TOPIC_PARTITIONS_MAX;
+    @ParameterizedTest
+    @CsvSource({"4, 100000", "5, 200000"})
+    void shouldRefusePartitionsPastTheLimit(int featureLevel, int partitionsMax) {
+        image = imageAfter(broker(1)).withFeatureLevel(featureLevel);
+        int topicsMax = partitionsMax / Limits.TOPIC_PARTITIONS_MAX;
 
         assertThat(acceptedOf(10 * topicsMax, number -> topic("t" + number, Limits.TOPIC_PARTITIONS_MAX, 1)))
                 .isEqualTo(topicsMax);

@@ -85,7 +85,7 @@ record ReplicaPlan(
         for (Topic topic : image.topics().values()) {
             for (PartitionAssignment assignment : topic.partitions()) {
                 PartitionId id = topic.partitionId(assignment.partition());
-                if (present.containsKey(id) || !assignment.isHeldBy(self)) {
+                if (!assignment.isHeldBy(self) || present.containsKey(id)) {
                     continue;
                 }
                 if (assignment.survivor().equals(Optional.of(self))) { // there is no group to join

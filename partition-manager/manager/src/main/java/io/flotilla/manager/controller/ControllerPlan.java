@@ -18,7 +18,9 @@ import io.flotilla.raftlog.raft.PeerId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Computes the controller's next command from an image. It is a pure function, so a new controller continues where the
@@ -39,6 +41,7 @@ public final class ControllerPlan {
     private final long clusterMillis;
     private final ReassignmentPlanner planner;
     private final List<TargetReplicas> targets = new ArrayList<>();
+    private final Set<PeerId> usable;
     private int movesLeft;
 
     private ControllerPlan(MetadataImage image, ControllerSettings settings, long clusterMillis) {
@@ -47,6 +50,10 @@ public final class ControllerPlan {
         this.clusterMillis = clusterMillis;
         this.planner = ReassignmentPlanner.in(image);
         this.movesLeft = settings.movesMax();
+        this.usable = image.brokers().values().stream()
+                .filter(broker -> !isDueForReplacement(broker))
+                .map(BrokerRegistration::peerId)
+                .collect(Collectors.toSet());
     }
 
     /** @param clusterMillis the cluster time, in milliseconds since the epoch */
@@ -117,7 +124,7 @@ public final class ControllerPlan {
     }
 
     private void repair(Topic topic, PartitionAssignment partition) {
-        if (partition.isRecovering() || partition.wanted().stream().allMatch(this::isUsable)) {
+        if (movesLeft <= 0 || partition.isRecovering() || usable.containsAll(partition.wanted())) {
             return;
         }
         List<PeerId> renewed = new ArrayList<>(partition.wanted());
@@ -158,9 +165,7 @@ public final class ControllerPlan {
     }
 
     private boolean isUsable(PeerId peer) {
-        return image.brokerOf(peer)
-                .filter(broker -> !isDueForReplacement(broker))
-                .isPresent();
+        return usable.contains(peer);
     }
 
     private boolean isDueForReplacement(BrokerRegistration broker) {

@@ -1,11 +1,9 @@
 package io.flotilla.broker.group.upkeep;
 
 import io.flotilla.metadata.MetadataImage;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Map;
-import java.util.Set;
-import java.util.UUID;
+import io.flotilla.metadata.Topic;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Detects metadata changes that affect assignments: changes of topics, but not of their leaders.
@@ -13,32 +11,28 @@ import java.util.UUID;
  * <p>Threading: not thread-safe; its owner holds a lock.
  */
 public final class TopicChangeDetector {
-    private static final long NONE_SEEN = -1;
-
-    private long version = NONE_SEEN;
-    private Map<UUID, Integer> partitions = Map.of();
-    private Set<UUID> deleted = Set.of();
+    private @Nullable MetadataImage seen;
 
     /** Returns whether topics were created, deleted or extended since the last call; true at first and after a reset. */
     public boolean changed(MetadataImage image) {
-        if (image.version() == version) {
-            return false;
+        MetadataImage before = seen;
+        seen = image;
+        if (before == null || before.version() == image.version()) {
+            return before == null;
         }
-        boolean first = version == NONE_SEEN;
-        version = image.version();
-        Map<UUID, Integer> counts = new HashMap<>();
-        image.topics()
-                .values()
-                .forEach(topic -> counts.put(topic.id(), topic.partitions().size()));
-        Set<UUID> gone = new HashSet<>(image.deletedTopics().keySet());
-        boolean same = !first && counts.equals(partitions) && gone.equals(deleted);
-        partitions = counts;
-        deleted = gone;
-        return !same;
+        return !before.deletedTopics().keySet().equals(image.deletedTopics().keySet())
+                || image.topicsChangedSince(before).stream()
+                        .anyMatch(name -> !isSame(before.topic(name), image.topic(name)));
     }
 
     /** Makes the next call report a change. */
     public void reset() {
-        version = NONE_SEEN;
+        seen = null;
+    }
+
+    private static boolean isSame(Optional<Topic> before, Optional<Topic> after) {
+        return before.map(Topic::id).equals(after.map(Topic::id))
+                && before.map(topic -> topic.partitions().size())
+                        .equals(after.map(topic -> topic.partitions().size()));
     }
 }

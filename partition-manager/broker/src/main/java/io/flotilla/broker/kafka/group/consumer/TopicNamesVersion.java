@@ -2,9 +2,6 @@ package io.flotilla.broker.kafka.group.consumer;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.flotilla.metadata.MetadataImage;
-import io.flotilla.metadata.access.Access;
-import io.flotilla.metadata.access.AclAuthorizer;
-import java.util.Set;
 
 /**
  * Counts changes of topic names and ACLs, so that patterns are matched again only then, and not at every leader change.
@@ -12,31 +9,25 @@ import java.util.Set;
  * <p>Threading: safe.
  */
 final class TopicNamesVersion {
-    private static final long NONE_SEEN = -1;
-
     @GuardedBy("this")
-    private long imageVersion = NONE_SEEN;
-
-    @GuardedBy("this")
-    private Set<String> names = Set.of();
-
-    @GuardedBy("this")
-    private AclAuthorizer aclAuthorizer = Access.NONE.acls();
+    private MetadataImage seen = MetadataImage.empty("");
 
     @GuardedBy("this")
     private long changes;
 
     /** Returns a version that stays the same while consecutive calls see the same topic names and ACLs. */
     synchronized long versionIn(MetadataImage image) {
-        if (image.version() != imageVersion) {
-            imageVersion = image.version();
-            Set<String> now = image.topics().keySet();
-            if (!now.equals(names) || !image.access().acls().equals(aclAuthorizer)) {
-                names = now;
-                aclAuthorizer = image.access().acls();
-                changes++;
-            }
+        if (image.version() != seen.version()) {
+            changes += differ(seen, image) ? 1 : 0;
+            seen = image;
         }
         return changes;
+    }
+
+    private static boolean differ(MetadataImage before, MetadataImage after) {
+        return !after.access().acls().equals(before.access().acls())
+                || after.topicsChangedSince(before).stream()
+                        .anyMatch(name -> before.topic(name).isPresent()
+                                != after.topic(name).isPresent());
     }
 }
