@@ -78,6 +78,7 @@ final class ScriptedProducerService extends ProducerServiceGrpc.ProducerServiceI
                         answer(lane, AppendStreamResponse.newBuilder().setEnd(AppendEnd.getDefaultInstance()));
                     }
                 }
+                case BATCHES -> throw new IllegalArgumentException("this broker has not reported max_batches");
                 case REQUEST_NOT_SET -> throw new IllegalArgumentException("empty request");
             }
         }
