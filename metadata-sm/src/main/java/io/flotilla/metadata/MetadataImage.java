@@ -117,7 +117,6 @@ public final class MetadataImage {
             MetadataVoters metadataVoters) {
         SortedMap<Integer, BrokerRegistration> brokersById = new TreeMap<>();
         brokers.forEach(broker -> brokersById.put(broker.id(), broker));
-
         SortedMap<UUID, DeletedTopic> deletedById = new TreeMap<>();
         deletedTopics.forEach(deleted -> deletedById.put(deleted.topic().id(), deleted));
         Builder builder = new Builder();
@@ -326,7 +325,6 @@ public final class MetadataImage {
         builder.nextProducerId = nextProducerId;
         builder.brokers = brokers;
         builder.topics = topics;
-
         builder.operations = operations;
         builder.deletedTopics = deletedTopics;
         builder.usedIds = usedIds;

@@ -187,7 +187,6 @@ public final class ReassignmentPlanner {
     /** Returns a peer's partitions that are not moving, in the image's order. The first call indexes those of all peers. */
     private List<Placed> settledOn(PeerId peer) {
         if (settled.isEmpty()) {
-
             for (Topic topic : image.topics().values()) {
                 topic.partitions().stream()
                         .filter(partition -> !partition.isMoving())
@@ -236,7 +235,7 @@ public final class ReassignmentPlanner {
     private Optional<TargetReplicas> prefer(Load from, Load to) {
         PeerId source = from.broker.peerId();
         PeerId destination = to.broker.peerId();
-        // An empty broker is the least loaded and can lead nothing, so it must be ruled out quickly.
+        // Otherwise an empty broker, which is always the least loaded, would cost an index in every pass.
         if (image.loadOf(destination).replicas() == 0) {
             return Optional.empty();
         }

@@ -166,6 +166,18 @@ class WalSpaceTest {
     }
 
     @Test
+    void shouldNotLetATruncationPassTheEntriesOfItsOwnMember() throws IOException {
+        CompletableFuture<Long> waiting = fill();
+        long durable = busy.log.durableIndex();
+
+        busy.log.truncate(0);
+
+        assertThat(waiting).isNotDone();
+        assertThat(new SteppedWal(stepped.image()).open(0, -1).log.durableIndex())
+                .isEqualTo(durable);
+    }
+
+    @Test
     void shouldFailLoudlyWhenItIsFullAndStillAllowTheTruncationThatFreesIt() throws IOException {
         CompletableFuture<Long> waiting = fill();
         stepped.idle(COMMIT_WAIT);

@@ -182,6 +182,13 @@ class AppendSessionTest {
     }
 
     @Test
+    void shouldTellHowManyBatchesAMessageMayHave() {
+        open(1, "a");
+
+        assertThat(call.taken().get(0).getOpened().getMaxBatches()).isEqualTo(AppendSession.BATCHES_PER_MESSAGE_MAX);
+    }
+
+    @Test
     void shouldRefuseAMessageWithTenTimesTheBatches() {
         open(1, "a");
 

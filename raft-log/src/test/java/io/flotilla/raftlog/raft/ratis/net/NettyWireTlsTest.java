@@ -7,6 +7,7 @@ import io.flotilla.raftlog.raft.ratis.net.RejectionCounter.Reason;
 import io.flotilla.raftlog.tls.PeerCertificate;
 import io.flotilla.raftlog.tls.TestCa;
 import io.flotilla.raftlog.tls.TlsProvider;
+import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -203,6 +204,21 @@ class NettyWireTlsTest {
         await().atMost(PATIENCE).until(() -> two.refusals().count(wrong.reason) > 0);
         await().atMost(PATIENCE).until(() -> two.lost().contains(Lane.URGENT));
         assertThat(stranger.received()).isEmpty();
+    }
+
+    @Test
+    void shouldAcceptAPeerWithAnEd25519KeyOnlyWithTheJdk() throws IOException {
+        X509Bundle own =
+                CA.sign(nameOf(REALM, STRANGER), builder -> builder.algorithm(CertificateBuilder.Algorithm.ed25519));
+        RecordingWire server = good(TWO);
+        RecordingWire peer = end(STRANGER, WireTls.of(CA.identity(own), TlsProvider.JDK));
+        peer.wire().addPeer(TWO, server.address());
+
+        assertThat(peer.wire().send(TWO, vote(1))).isTrue();
+
+        await().atMost(PATIENCE)
+                .until(() -> server.received().size() == 1 || server.refusals().count(Reason.TLS_FAILED) > 0);
+        assertThat(server.received()).hasSize(provider() == TlsProvider.JDK ? 1 : 0);
     }
 
     @Test
