@@ -10,6 +10,7 @@ import io.flotilla.raftlog.raft.ratis.mapping.RatisErrors;
 import io.flotilla.raftlog.raft.ratis.replication.PendingProposals;
 import io.flotilla.raftlog.raft.ratis.storage.CheckpointSnapshotInfo;
 import io.flotilla.raftlog.raft.ratis.store.MemberStorage;
+import io.flotilla.raftlog.raft.ratis.transport.TransportType;
 import io.flotilla.raftlog.raft.ratis.wal.EntryLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -98,6 +99,7 @@ final class GroupStateMachine extends BaseStateMachine implements HostedStateMac
 
     private volatile @Nullable CheckpointSnapshotInfo checkpoint;
     private volatile @Nullable RaftStorage storage;
+    private volatile RaftServer.@Nullable Division division;
     private volatile LogPosition installing = LogPosition.NONE;
 
     /** Null for a state that cannot fetch a snapshot. */
@@ -139,6 +141,7 @@ final class GroupStateMachine extends BaseStateMachine implements HostedStateMac
         super.initialize(server, id, raftStorage);
         storage = raftStorage;
         RaftServer.Division opening = server.getDivision(id);
+        division = opening;
         RatisInternals.shareThreads(opening);
         memberStorage.initialize(raftStorage, opening, failure -> notifyLogFailed(failure, null));
         observer.opening(opening);
@@ -324,7 +327,20 @@ final class GroupStateMachine extends BaseStateMachine implements HostedStateMac
                     firstAvailable);
             return CompletableFuture.completedFuture(null);
         }
-        return notices.onInstallSnapshot(firstAvailable.getIndex(), applied);
+        return mustKeepLog(firstAvailable)
+                ? CompletableFuture.completedFuture(null)
+                : notices.onInstallSnapshot(firstAvailable.getIndex(), applied);
+    }
+
+    /**
+     * Returns whether Ratis's own log overlaps the leader's. After a snapshot that ends before such a log, Ratis would keep the later
+     * entries but expect them to be written again, and fail at the next one. Only Flotilla's transport goes back to the log by itself.
+     */
+    private boolean mustKeepLog(TermIndex firstAvailable) {
+        RaftServer.Division member = Objects.requireNonNull(division);
+        return memberStorage.externalLog().isEmpty()
+                && member.getRaftServer().getRpcType() instanceof TransportType
+                && member.getRaftLog().contains(firstAvailable);
     }
 
     /** Called before Ratis installs the snapshot that {@link #notifyInstallSnapshotFromLeader} returned. */
