@@ -32,7 +32,9 @@ public final class LeaderReconciler implements AutoCloseable {
                 "leader-work",
                 settings.interval().toMillis(),
                 (nowMillis, wake) -> steps.step(metadata.image(), nowMillis, wake));
-        Listening listening = metadata.listen(loop::wakeFor);
+        Listening listening = PlacementListener.listen(metadata, loop::wakeFor);
+        loop.wake(); // for an image that arrived between the first step and the listener's registration
+
         return new LeaderReconciler(loop, listening);
     }
 

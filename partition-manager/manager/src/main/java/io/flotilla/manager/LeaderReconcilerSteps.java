@@ -5,9 +5,11 @@ import io.flotilla.metadata.PartitionAssignment;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerId;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +37,11 @@ final class LeaderReconcilerSteps {
     private final ChangeTracker tracker = new ChangeTracker();
     private long examineAllAtMillis = Long.MIN_VALUE;
 
+    /** What the last pass over all partitions found, for the steps until the next one. */
+    private Iterator<PartitionId> remaining = Collections.emptyIterator();
+
+    private Map<PartitionId, Integer> incarnations = Map.of();
+
     private final Map<PartitionId, CompletableFuture<?>> inFlight = new HashMap<>();
 
     /** The leadership transfers among {@link #inFlight}. */
@@ -60,36 +67,47 @@ final class LeaderReconcilerSteps {
     long step(MetadataImage image, long nowMillis, Runnable done) {
         inFlight.values().removeIf(CompletableFuture::isDone);
         transfers.retainAll(inFlight.keySet());
-        if (!tracker.needsPass(image, replicas.changes())) {
-            return settings.interval().toMillis();
+        if (nowMillis >= examineAllAtMillis && tracker.needsPass(image, replicas.changes())) {
+            List<PartitionId> unsettled = findUnsettled(image, nowMillis);
+            for (PartitionId id : unsettled) {
+                if (inFlight.size() >= settings.changesMax()) {
+                    break;
+                }
+                examine(image, id, nowMillis, done);
+            }
+            examineAllAtMillis = nowMillis + StepLoop.passIntervalMillis(image.partitionCount());
+            remaining = examineAllAtMillis > nowMillis ? unsettled.iterator() : Collections.emptyIterator();
+        } else {
+            // Each finished transfer starts a step, which must not look at thousands of partitions again.
+            while (remaining.hasNext()
+                    && inFlight.size() < settings.changesMax()
+                    && transfers.size() < settings.transfersMax()) {
+                examine(image, remaining.next(), nowMillis, done);
+            }
         }
+        return settings.interval().toMillis();
+    }
+
+    /** Returns the partitions that this broker leads and that may need a change, the least recently tried first. */
+    private List<PartitionId> findUnsettled(MetadataImage image, long nowMillis) {
         Set<PartitionId> led = replicas.led().keySet();
         triedAtMillis.keySet().removeIf(id -> !led.contains(id) && !isPaused(id, nowMillis));
-
         List<PartitionId> unsettled = sorted(led.stream().filter(id -> image.partition(id)
                 .filter(assignment -> assignment.isMoving() || !leadsRightly(image, assignment))
                 .isPresent()));
         tracker.passed(unsettled.isEmpty());
         preferredAbleSince.keySet().retainAll(Set.copyOf(unsettled));
-        Map<PartitionId, Integer> incarnations = unsettled.isEmpty() ? Map.of() : replicas.incarnations();
-        // Each finished transfer starts a step, so with thousands to transfer only some steps look at all of them.
-        boolean examinesAll = nowMillis >= examineAllAtMillis;
-        if (examinesAll) {
-            examineAllAtMillis = nowMillis + StepLoop.debounceMillis(image.partitionCount());
+        incarnations = unsettled.isEmpty() ? Map.of() : replicas.incarnations();
+        return unsettled;
+    }
+
+    private void examine(MetadataImage image, PartitionId id, long nowMillis, Runnable done) {
+        if (!inFlight.containsKey(id) && !isPaused(id, nowMillis)) {
+            // The group of an abandoned incarnation must not be changed.
+            image.partition(id)
+                    .filter(assignment -> assignment.incarnation() == incarnations.getOrDefault(id, 0))
+                    .ifPresent(assignment -> reconcile(image, id, assignment, nowMillis, done));
         }
-        for (PartitionId id : unsettled) {
-            if (inFlight.size() >= settings.changesMax()
-                    || (!examinesAll && transfers.size() >= settings.transfersMax())) {
-                break;
-            }
-            if (!inFlight.containsKey(id) && !isPaused(id, nowMillis)) {
-                // The group of an abandoned incarnation must not be changed.
-                image.partition(id)
-                        .filter(assignment -> assignment.incarnation() == incarnations.getOrDefault(id, 0))
-                        .ifPresent(assignment -> reconcile(image, id, assignment, nowMillis, done));
-            }
-        }
-        return settings.interval().toMillis();
     }
 
     private boolean leadsRightly(MetadataImage image, PartitionAssignment assignment) {

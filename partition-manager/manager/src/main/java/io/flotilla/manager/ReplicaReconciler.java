@@ -82,7 +82,7 @@ public final class ReplicaReconciler implements AutoCloseable {
                 (nowMillis, wake) -> mayDecide(metadata.image(), clusterId, registrationVersion)
                         ? deletions.step(metadata::image, nowMillis)
                         : intervalMillis);
-        Listening listening = metadata.listen(image -> {
+        Listening listening = PlacementListener.listen(metadata, image -> {
             loop.wake();
             cleanup.wakeFor(image);
         });

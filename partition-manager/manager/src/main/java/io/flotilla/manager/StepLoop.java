@@ -20,6 +20,7 @@ public final class StepLoop implements AutoCloseable {
     private static final int DEBOUNCE_PARTITIONS_MIN = 200;
     private static final int PARTITIONS_PER_MILLI = 2;
     private static final long DEBOUNCE_MILLIS_MAX = 1_000;
+    private static final long PASS_INTERVAL_MILLIS_MAX = 5_000;
 
     private final Step step;
     private final long pauseAfterBugMillis;
@@ -80,14 +81,16 @@ public final class StepLoop implements AutoCloseable {
         schedule(debounceMillis(image.partitionCount()));
     }
 
-    /**
-     * Returns how long images are debounced: not at all in small clusters, and in large ones long enough to keep a loop
-     * at 1 or 2 % of a core.
-     */
+    /** Returns how long images are debounced: as {@link #passIntervalMillis}, but for a second at most. */
     static long debounceMillis(int partitions) {
+        return Math.min(DEBOUNCE_MILLIS_MAX, passIntervalMillis(partitions));
+    }
+
+    /** Returns the time between passes over all partitions: none in small clusters, and in large ones enough to keep a loop at 1 or 2 % of a core. */
+    static long passIntervalMillis(int partitions) {
         return partitions < DEBOUNCE_PARTITIONS_MIN
                 ? 0
-                : Math.min(DEBOUNCE_MILLIS_MAX, partitions / PARTITIONS_PER_MILLI);
+                : Math.min(PASS_INTERVAL_MILLIS_MAX, partitions / PARTITIONS_PER_MILLI);
     }
 
     private synchronized void schedule(long delayMillis) {

@@ -109,6 +109,24 @@ class LeaderReconcilerStepsTest {
     }
 
     @Test
+    void shouldTransferThousandsOfLeadershipsAfterOnePassOverThem() {
+        Topic large = metadata.create("large", 4_000, 3);
+        PartitionId ledSince = metadata.create("later", 1, 3).partitionId(0);
+        IntStream.range(0, 4_000).forEach(partition -> replicas.led.put(large.partitionId(partition), 1));
+        metadata.submit(new MetadataCommand.DrainBroker(1, true)).join();
+        replicas.inStep.add(SECOND);
+        step(0);
+
+        replicas.led.put(ledSince, 1);
+
+        IntStream.range(0, 4_000).forEach(unused -> step(1));
+        assertThat(replicas.led).containsOnlyKeys(ledSince);
+
+        step(StepLoop.passIntervalMillis(metadata.image().partitionCount()));
+        assertThat(replicas.led).isEmpty();
+    }
+
+    @Test
     void shouldKeepLeadershipsThatNobodyCouldTakeOver() {
         metadata.submit(new MetadataCommand.DrainBroker(1, true)).join();
 
