@@ -123,6 +123,18 @@ class HibernationTest {
     }
 
     @Test
+    void shouldSendWhatAFollowerMissedWhenItsHostIsConnectedAgain() throws IOException {
+        cluster.stop(follower);
+        assertThat(member(leader).propose(ByteBuffer.allocate(16))).succeedsWithin(PATIENCE);
+        int stopped = follower;
+        awaitHibernation();
+
+        cluster.restart(stopped);
+
+        await().atMost(PATIENCE).until(() -> group.journal(stopped).entries().size() == 1);
+    }
+
+    @Test
     void shouldNoticeAStoppedFollowerAndCatchItUpWithoutAWrite() throws IOException {
         assertThat(member(leader).propose(ByteBuffer.allocate(16))).succeedsWithin(PATIENCE);
         awaitHibernation();

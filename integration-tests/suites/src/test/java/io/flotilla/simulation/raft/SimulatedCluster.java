@@ -48,36 +48,41 @@ public final class SimulatedCluster implements AutoCloseable {
             RaftServerConfigKeys.STAGING_TIMEOUT_KEY,
             TIMEOUT_MAX.toMillis() * 5 + "ms");
 
+    private final long seed;
+    private final Path directory;
     private final Router router;
     private final List<RatisHost> hosts = new ArrayList<>();
     private final Map<GroupId, SimulatedGroup> groups = new ConcurrentHashMap<>();
 
-    private SimulatedCluster(long seed) {
+    private SimulatedCluster(long seed, Path directory) {
+        this.seed = seed;
+        this.directory = directory;
         this.router = new Router(seed);
     }
 
     /** Starts the hosts over a directory. */
     static SimulatedCluster start(long seed, Path directory) throws IOException {
-        SimulatedCluster simulatedCluster = new SimulatedCluster(seed);
+        SimulatedCluster simulatedCluster = new SimulatedCluster(seed, directory);
         try {
             for (int node = 1; node <= NODES; node++) {
-                int number = node;
-                RaftSettings settings = RaftSettings.in(directory.resolve("node-" + node))
-                        .withElections(new RaftSettings.Elections(TIMEOUT_MIN, TIMEOUT_MAX, TIMEOUT_MIN, TIMEOUT_MAX))
-                        // Both kinds of log meet in each group; the shared one is as small as can be, so that it laps.
-                        .withLog((seed + node) % 2 == 0 ? LOG : LOG.withSharing(LogSharing.ofAll(1)))
-                        .withProposals(PROPOSALS)
-                        .withLibraryProperties(LIBRARY);
-                RatisHost host = simulatedCluster.router.open(
-                        settings, peerId(node), id -> simulatedCluster.stateOf(number, id));
-                simulatedCluster.hosts.add(host);
-                host.start();
+                simulatedCluster.hosts.add(simulatedCluster.open(node));
+                simulatedCluster.host(node).start();
             }
             return simulatedCluster;
         } catch (Throwable failure) {
             simulatedCluster.close();
             throw failure;
         }
+    }
+
+    private RatisHost open(int node) throws IOException {
+        RaftSettings settings = RaftSettings.in(directory.resolve("node-" + node))
+                .withElections(new RaftSettings.Elections(TIMEOUT_MIN, TIMEOUT_MAX, TIMEOUT_MIN, TIMEOUT_MAX))
+                // Both kinds of log meet in each group; the shared one is as small as can be, so that it laps.
+                .withLog((seed + node) % 2 == 0 ? LOG : LOG.withSharing(LogSharing.ofAll(1)))
+                .withProposals(PROPOSALS)
+                .withLibraryProperties(LIBRARY);
+        return router.open(settings, peerId(node), id -> stateOf(node, id));
     }
 
     private Optional<ReplicatedState> stateOf(int node, GroupId id) {
@@ -100,6 +105,17 @@ public final class SimulatedCluster implements AutoCloseable {
             host(node).remove(id);
         }
         groups.remove(id);
+    }
+
+    /** Closes a node's host, as if its process had ended. */
+    void stop(int node) throws IOException {
+        host(node).close();
+    }
+
+    /** Starts a stopped node's host again over its directory. */
+    void restart(int node) throws IOException {
+        hosts.set(node - 1, open(node));
+        host(node).start();
     }
 
     Router router() {

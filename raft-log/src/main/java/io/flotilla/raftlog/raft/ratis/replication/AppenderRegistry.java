@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -20,8 +21,15 @@ public final class AppenderRegistry {
     private final Map<RaftPeerId, OfPeer> peers = new ConcurrentHashMap<>();
     private final CallIds ids;
 
-    /** @param awake the appenders that do not hibernate */
-    record OfPeer(FollowerHost host, Map<UUID, PipelinedAppender> all, Set<PipelinedAppender> awake) {}
+    /**
+     * @param awake the appenders that do not hibernate
+     * @param disconnected whether the appenders wait for the heartbeats between the hosts to open a connection
+     */
+    record OfPeer(
+            FollowerHost host,
+            Map<UUID, PipelinedAppender> all,
+            Set<PipelinedAppender> awake,
+            AtomicBoolean disconnected) {}
 
     public AppenderRegistry(CallIds ids) {
         this.ids = ids;
@@ -31,7 +39,10 @@ public final class AppenderRegistry {
         return peers.computeIfAbsent(
                 follower,
                 first -> new OfPeer(
-                        new FollowerHost(ids.next()), new ConcurrentHashMap<>(), ConcurrentHashMap.newKeySet()));
+                        new FollowerHost(ids.next()),
+                        new ConcurrentHashMap<>(),
+                        ConcurrentHashMap.newKeySet(),
+                        new AtomicBoolean()));
     }
 
     public FollowerHost hostOf(RaftPeerId follower) {
@@ -59,8 +70,20 @@ public final class AppenderRegistry {
         return Optional.ofNullable(of(follower).all().get(group));
     }
 
-    public void forEachOf(RaftPeerId follower, Consumer<PipelinedAppender> action) {
-        of(follower).all().values().forEach(action);
+    /** Visits the appenders of a follower that do not hibernate. The others have no request in flight. */
+    public void forEachAwake(RaftPeerId follower, Consumer<PipelinedAppender> action) {
+        of(follower).awake().forEach(action);
+    }
+
+    /** Records whether a peer has a connection. Its appenders send nothing without one, and wake when it has one again. */
+    public void setConnected(RaftPeerId follower, boolean connected) {
+        if (of(follower).disconnected().getAndSet(!connected) && connected) {
+            of(follower).all().values().forEach(PipelinedAppender::connected);
+        }
+    }
+
+    boolean isDisconnected(RaftPeerId follower) {
+        return of(follower).disconnected().get();
     }
 
     /** Visits the peers that follow this server in any group. */

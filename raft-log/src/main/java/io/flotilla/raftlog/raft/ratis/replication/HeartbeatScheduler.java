@@ -7,9 +7,7 @@ import io.flotilla.raftlog.raft.ratis.liveness.LeaderHosts;
 import io.flotilla.raftlog.raft.ratis.net.Message;
 import io.flotilla.raftlog.raft.ratis.net.MessageType;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -32,7 +30,7 @@ public final class HeartbeatScheduler implements AutoCloseable {
     private final AppenderContext context;
     private final long tickMillis;
     private final int ticksPerHeartbeat;
-    private final Set<RaftPeerId> disconnected = new HashSet<>();
+
     private long count;
 
     public HeartbeatScheduler(LeaderHosts leaders, AppenderContext context, long beatMillis, String name) {
@@ -71,14 +69,10 @@ public final class HeartbeatScheduler implements AutoCloseable {
         });
         leaders.checkSilence(silenceMillis);
         appenders.forEachPeer((follower, of) -> {
-            boolean connected = context.wire().silentMillis(follower).isPresent();
-            if (!connected) {
-                disconnected.add(follower);
-            } else if (disconnected.remove(follower)) {
-                of.all().values().forEach(PipelinedAppender::notifyLogAppender);
-            }
+            appenders.setConnected(
+                    follower, context.wire().silentMillis(follower).isPresent());
             List<AppendEntriesRequestProto> due = new ArrayList<>();
-            of.awake().forEach(appender -> appender.tick(heartbeats, connected, due));
+            of.awake().forEach(appender -> appender.tick(heartbeats, due));
             send(follower, due);
         });
     }

@@ -196,18 +196,17 @@ public final class PipelinedAppender extends LogAppenderBase implements Monitore
      * If the serial task is running, it sends its own heartbeat afterward.
      *
      * @param periodic whether the periodic heartbeats are due on this tick
-     * @param connected whether the follower's host has a connection; the heartbeats between hosts open one, and the scheduler then wakes the appender
      */
-    void tick(boolean periodic, boolean connected, List<AppendEntriesRequestProto> due) {
-        if (!serialTask.tryRunInline(() -> tickInline(periodic, connected, due)) && periodic) {
+    void tick(boolean periodic, List<AppendEntriesRequestProto> due) {
+        if (!serialTask.tryRunInline(() -> tickInline(periodic, due)) && periodic) {
             triggerHeartbeat();
         }
     }
 
-    private void tickInline(boolean periodic, boolean connected, List<AppendEntriesRequestProto> due) {
+    private void tickInline(boolean periodic, List<AppendEntriesRequestProto> due) {
         try {
             if (isRunning()) {
-                tickRunning(periodic, connected, due);
+                tickRunning(periodic, due);
             } else {
                 clearPending();
             }
@@ -218,13 +217,12 @@ public final class PipelinedAppender extends LogAppenderBase implements Monitore
         }
     }
 
-    private void tickRunning(boolean periodic, boolean connected, List<AppendEntriesRequestProto> due) {
+    private void tickRunning(boolean periodic, List<AppendEntriesRequestProto> due) {
         expire();
         if (periodic) {
             checkLearner();
         }
-        if (!connected) {
-            setAwake(!inFlightAppends.isEmpty() || getLeaderState().isFollowerBootstrapping(getFollower()));
+        if (waitsForConnection()) {
             return;
         }
         boolean idle = listing.confirm() && listing.isUpToDate() && inFlightAppends.isEmpty() && heartbeats.mayStop();
@@ -234,6 +232,15 @@ public final class PipelinedAppender extends LogAppenderBase implements Monitore
         } else if (idle) {
             setAwake(false);
         }
+    }
+
+    /** Returns whether the follower's host has no connection. The appender then hibernates, unless a timeout needs its ticks. */
+    private boolean waitsForConnection() {
+        if (!context.appenders().isDisconnected(getFollowerId())) {
+            return false;
+        }
+        setAwake(!inFlightAppends.isEmpty() || getLeaderState().isFollowerBootstrapping(getFollower()));
+        return true;
     }
 
     /**
@@ -254,6 +261,9 @@ public final class PipelinedAppender extends LogAppenderBase implements Monitore
         processEvents();
         if (!isRunning()) {
             clearPending();
+            return;
+        }
+        if (waitsForConnection()) {
             return;
         }
         try {

@@ -309,8 +309,9 @@ final class TransportRpc
     @Override
     public void connected(RaftPeerId peer, Lane lane) {
         fastFailover.onConnected(peer);
+        appenderRegistry.setConnected(peer, true);
         if (lane == Lane.BULK) {
-            appenderRegistry.forEachOf(peer, PipelinedAppender::connected);
+            appenderRegistry.forEachAwake(peer, PipelinedAppender::connected);
         } else {
             appenderRegistry.hostOf(peer).connected();
         }
@@ -319,7 +320,7 @@ final class TransportRpc
     @Override
     public void lost(RaftPeerId peer, Lane lane) {
         if (lane == Lane.BULK) {
-            appenderRegistry.forEachOf(peer, PipelinedAppender::connectionLost);
+            appenderRegistry.forEachAwake(peer, PipelinedAppender::connectionLost);
         } else {
             callIds.onConnectionLost(peer);
             leaders.disconnected(peer);
