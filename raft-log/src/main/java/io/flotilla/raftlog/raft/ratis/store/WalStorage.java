@@ -14,8 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.ExternalHardState;
@@ -103,11 +105,25 @@ final class WalStorage implements MemberStorage, ExternalHardState {
                 state -> state.withVote(newVote.getTerm(), newVote.getVotedFor().toString()));
     }
 
+    /** Each new leader repeats the configuration. That is not stored again, which saves every voter a sync per election. */
     @Override
     public synchronized void writeConfiguration(LogEntryProto configuration) throws IOException {
         if (!closed) {
-            wal.update(group, state -> state.withConfiguration(configuration));
+            wal.update(
+                    group,
+                    state ->
+                            isSame(state.configuration().getConfigurationEntry(), configuration.getConfigurationEntry())
+                                    ? state
+                                    : state.withConfiguration(configuration));
         }
+    }
+
+    private static boolean isSame(RaftConfigurationProto one, RaftConfigurationProto other) {
+        return Set.copyOf(one.getPeersList()).equals(Set.copyOf(other.getPeersList()))
+                && one.toBuilder()
+                        .clearPeers()
+                        .build()
+                        .equals(other.toBuilder().clearPeers().build());
     }
 
     @Override
