@@ -180,6 +180,12 @@ final class MetadataStateMachine implements ReplicatedState, MetadataCatchUp.Ins
         return durable;
     }
 
+    /** Brokers cannot start, and clients cannot commit offsets, while thousands of partitions hold their elections first. */
+    @Override
+    public boolean electsFirst() {
+        return true;
+    }
+
     @Override
     public void leadershipChanged(Leadership changed) {
         Leadership before = leadership;

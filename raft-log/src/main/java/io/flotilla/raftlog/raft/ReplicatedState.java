@@ -56,6 +56,11 @@ public interface ReplicatedState extends AutoCloseable {
         return Optional.empty();
     }
 
+    /** Returns whether this group's elections go before those of all groups that are waiting for one. */
+    default boolean electsFirst() {
+        return false;
+    }
+
     /** The member's view of leadership changed. */
     void leadershipChanged(Leadership leadership);
 

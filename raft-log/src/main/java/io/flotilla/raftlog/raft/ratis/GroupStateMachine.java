@@ -233,6 +233,11 @@ final class GroupStateMachine extends BaseStateMachine implements HostedStateMac
     }
 
     @Override
+    public boolean electsFirst() {
+        return state.electsFirst();
+    }
+
+    @Override
     public void followerEnded() {
         observer.needsPolling();
     }

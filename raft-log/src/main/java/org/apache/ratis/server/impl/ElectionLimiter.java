@@ -1,15 +1,17 @@
 package org.apache.ratis.server.impl;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
+import org.apache.ratis.server.RaftServer;
 
 /**
- * Limits how many members of a host run an election at a time, and admits the preferred ones and then the others, each in the order of their timeouts. An
+ * Limits how many members of a host run an election at a time, and admits them by priority, and then in the order of their timeouts. An
  * election costs threads and syncs on every voter. Hundreds at once would make each other fail and make other groups
  * miss heartbeats.
  *
@@ -30,9 +32,27 @@ public final class ElectionLimiter {
         /** Makes it a follower again if it is still a candidate, which would otherwise repeat its rounds forever. */
         void abandon();
 
-        /** Returns whether it goes before the others, because the group's other voters are expected to wait for it. */
-        boolean isPreferred();
+        Priority priority();
     }
+
+    /** The order in which candidates are admitted. */
+    public enum Priority {
+        /** The other groups depend on this one. */
+        FIRST,
+        /** The group's other voters are expected to wait for this one. */
+        PREFERRED,
+        NORMAL;
+
+        /** Returns the priority of a member's election. */
+        public static Priority of(RaftServer.Division member, boolean preferred) {
+            if (member.getStateMachine() instanceof HostedStateMachine machine && machine.electsFirst()) {
+                return FIRST;
+            }
+            return preferred ? PREFERRED : NORMAL;
+        }
+    }
+
+    private record Waiting(Candidate candidate, Priority priority, long number) {}
 
     private record Admitted(Candidate candidate, long atNanos) {}
 
@@ -41,10 +61,11 @@ public final class ElectionLimiter {
     private final ObjLongConsumer<Runnable> later;
 
     @GuardedBy("this")
-    private final Queue<Candidate> preferred = new ArrayDeque<>();
+    private final Queue<Waiting> waiting =
+            new PriorityQueue<>(Comparator.comparing(Waiting::priority).thenComparingLong(Waiting::number));
 
     @GuardedBy("this")
-    private final Queue<Candidate> others = new ArrayDeque<>();
+    private long entered;
 
     @GuardedBy("this")
     private boolean paused;
@@ -67,7 +88,7 @@ public final class ElectionLimiter {
 
     /** Admits the candidate once, now or later. */
     public synchronized void enter(Candidate candidate) {
-        (candidate.isPreferred() ? preferred : others).add(candidate);
+        waiting.add(new Waiting(candidate, candidate.priority(), entered++));
         if (!pollScheduled) {
             admitSome();
         }
@@ -88,12 +109,12 @@ public final class ElectionLimiter {
     private void admitSome() {
         long now = nanoTime.getAsLong();
         running.removeIf(one -> !one.candidate().isCampaigning());
-        while (!paused && !(preferred.isEmpty() && others.isEmpty()) && freeSlot(now)) {
-            Candidate next = (preferred.isEmpty() ? others : preferred).remove();
+        while (!paused && !waiting.isEmpty() && freeSlot(now)) {
+            Candidate next = waiting.remove().candidate();
             running.add(new Admitted(next, now));
             next.admit();
         }
-        if (!(preferred.isEmpty() && others.isEmpty()) && !paused && !pollScheduled) {
+        if (!waiting.isEmpty() && !paused && !pollScheduled) {
             pollScheduled = true;
             later.accept(this::poll, POLL_MILLIS);
         }

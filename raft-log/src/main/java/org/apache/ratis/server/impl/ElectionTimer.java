@@ -201,9 +201,13 @@ final class ElectionTimer implements ElectionLimiter.Candidate, LeaderHosts.Foll
         serialTask.schedule();
     }
 
-    /** The preferred leader of a new group goes first, and the former leader of one that restarts. */
     @Override
-    public boolean isPreferred() {
+    public ElectionLimiter.Priority priority() {
+        return ElectionLimiter.Priority.of(member, isPreferred());
+    }
+
+    /** The preferred leader of a new group goes first, and the former leader of one that restarts. */
+    private boolean isPreferred() {
         if (member.getState().getLastEntry() == null) {
             return !yieldsFirstTerm();
         }

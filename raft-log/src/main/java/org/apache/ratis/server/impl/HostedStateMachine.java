@@ -21,6 +21,9 @@ public interface HostedStateMachine {
     /** Returns whether the group is new and another member is its preferred first leader. */
     boolean yieldsFirstTerm();
 
+    /** Returns whether the group's elections go before those of other groups. */
+    boolean electsFirst();
+
     /** Returns the member's hard state, unless it is in a directory that Ratis reads. */
     Optional<ExternalHardState> externalHardState();
 }

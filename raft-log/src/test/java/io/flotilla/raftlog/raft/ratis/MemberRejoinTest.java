@@ -232,6 +232,9 @@ class MemberRejoinTest {
                             LogException.class,
                             error -> assertThat(error.code().retriable()).isTrue());
 
+            // Otherwise the old leader could be found first, and step down when the other member asks for its vote.
+            await().atMost(PATIENCE)
+                    .until(() -> !hosts.group(leader, GROUP).leadership().isLeader());
             hosts.start(dead);
             int next = hosts.awaitLeader(GROUP);
             propose(hosts, next, "b");

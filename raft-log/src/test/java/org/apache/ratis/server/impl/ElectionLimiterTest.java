@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class ElectionLimiterTest {
     private static final long PATIENCE_NANOS = 1_000;
+    private static final int FIRST = -100;
 
     private final AtomicLong now = new AtomicLong();
     private final Queue<Runnable> looks = new ArrayDeque<>();
@@ -55,14 +56,14 @@ class ElectionLimiterTest {
     }
 
     @Test
-    void shouldAdmitThePreferredFirstAfterAPause() {
+    void shouldAdmitByPriorityAfterAPause() {
         gate.setPaused(true);
-        List.of(1, 2, -1, -2).forEach(this::enter);
+        List.of(1, 2, -1, -2, FIRST).forEach(this::enter);
         assertThat(admitted).isEmpty();
 
         gate.setPaused(false);
 
-        assertThat(admitted).containsExactly(-1, -2, 1, 2);
+        assertThat(admitted).containsExactly(FIRST, -1, -2, 1, 2);
     }
 
     /** Negative members are preferred. */
@@ -79,8 +80,11 @@ class ElectionLimiterTest {
             }
 
             @Override
-            public boolean isPreferred() {
-                return member < 0;
+            public ElectionLimiter.Priority priority() {
+                if (member == FIRST) {
+                    return ElectionLimiter.Priority.FIRST;
+                }
+                return member < 0 ? ElectionLimiter.Priority.PREFERRED : ElectionLimiter.Priority.NORMAL;
             }
 
             @Override

@@ -264,8 +264,8 @@ public final class FastFailover implements AutoCloseable {
         }
 
         @Override
-        public boolean isPreferred() {
-            return round == 1;
+        public ElectionLimiter.Priority priority() {
+            return ElectionLimiter.Priority.of(member, round == 1);
         }
 
         @Override
