@@ -14,7 +14,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
  * components, in the encodings of Protocol Buffers.
  *
  * @param votedFor empty if the member has not voted in this term
- * @param configuration the entry of the latest committed configuration; the default instance if there is none
+ * @param configuration the entry of the latest committed configuration, or an earlier one with the same peers; the default instance if there is none
  */
 public record HardState(GroupId group, long term, String votedFor, LogEntryProto configuration, Set<Mark> marks) {
     /** A reason why the member does not simply open at startup. Each is stored as the bit of its ordinal. */
