@@ -34,7 +34,6 @@ public final class LeaderReconciler implements AutoCloseable {
                 (nowMillis, wake) -> steps.step(metadata.image(), nowMillis, wake));
         Listening listening = PlacementListener.listen(metadata, loop::wakeFor);
         loop.wake(); // for an image that arrived between the first step and the listener's registration
-
         return new LeaderReconciler(loop, listening);
     }
 

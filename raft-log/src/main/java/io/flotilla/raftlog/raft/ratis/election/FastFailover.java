@@ -49,9 +49,8 @@ import org.slf4j.LoggerFactory;
  * Starts elections in the groups of a failed leader without waiting for the followers' election timeouts. It uses a
  * variant of Pre-Vote (Raft dissertation, §9.6) in which a lost connection replaces the timeout.
  *
- * <p>A peer is lost when no connection to it has been open for about a third of an election timeout, because the
- * connections of a dead process close at once. A server that loses its last connection probes the peer once, which
- * reconnects if the peer is alive. A peer is also lost when nothing has been received from it for the mean election timeout, or longer if it leads many groups. A member's own timer sleeps a whole timeout between checks, so it can take twice the maximum timeout.
+ * <p>The {@link FailureDetector} decides which peers are lost. A server that loses its last connection to a peer probes it once, which
+ * reconnects if the peer is alive.
  *
  * <p>In each group that the lost peer led, the remaining voters try one after another. A voter asks the others whether
  * they have also lost the leader and have no newer entry, and starts an election if a majority agrees. This replaces
@@ -79,33 +78,21 @@ public final class FastFailover implements AutoCloseable {
     /** After this many attempts the normal election timeouts are about to expire. */
     private static final int ATTEMPTS_MAX = 5;
 
-    /** The number of checks for silent peers per silence timeout. */
-    private static final int CHECKS_PER_SILENCE = 15;
-
-    /** A check that is this many intervals late means that this process was paused, not that its peers were silent. */
-    private static final int LATE_TIMES = 3;
-
     private static final long CLOSE_SECONDS = 2;
 
     private final RaftServer server;
     private final RaftPeerId self;
-    private final Wire wire;
+    private final FailureDetector detector;
     private final PendingCalls pendingCalls;
     private final Timeouts timeouts;
     private final Consumer<Runnable> blocking;
     private final ElectionLimiter limiter;
     private final ScheduledThreadPoolExecutor timer;
-    private final Map<RaftPeerId, Long> brokenSinceNanos = new ConcurrentHashMap<>();
-    /** The peers that have been connected, and whether each is silent. */
-    private final Map<RaftPeerId, Boolean> silent = new ConcurrentHashMap<>();
 
     /** By group, when this member last requested and last granted a pre-vote. */
     private final Map<UUID, Long> requestedNanos = new ConcurrentHashMap<>();
 
     private final Map<UUID, Long> promisedNanos = new ConcurrentHashMap<>();
-
-    private long checkedNanos = System.nanoTime();
-    private volatile long awakeSinceNanos = System.nanoTime();
 
     /** @param blocking runs tasks that may block on a member's lock or the disk */
     public FastFailover(
@@ -117,7 +104,7 @@ public final class FastFailover implements AutoCloseable {
             Consumer<Runnable> blocking) {
         this.server = server;
         this.self = self;
-        this.wire = wire;
+        this.detector = new FailureDetector(wire, HostProperties.of(server).leaders(), timeouts);
         this.pendingCalls = pendingCalls;
         this.timeouts = timeouts;
         this.blocking = blocking;
@@ -128,16 +115,16 @@ public final class FastFailover implements AutoCloseable {
 
     @SuppressWarnings("FutureReturnValueIgnored") // ends with the timer
     public void start() {
-        long millis = Math.max(1, timeouts.silenceMillis() / CHECKS_PER_SILENCE);
-        BackgroundTask look = new BackgroundTask("looking for silent leaders", () -> checkSilentPeers(millis));
+        long millis = detector.checkIntervalMillis();
+        BackgroundTask look = new BackgroundTask(
+                "looking for silent leaders",
+                () -> detector.checkSilentPeers(peer -> blocking.accept(() -> scheduleElections(peer))));
         timer.scheduleWithFixedDelay(look, millis, millis, TimeUnit.MILLISECONDS);
     }
 
     /** Reports a broken lane. A lane from this server to itself, which a request to the leader can open, is ignored. */
     public void onConnectionLost(RaftPeerId peer) {
-        if (!peer.equals(self)
-                && wire.silentMillis(peer).isEmpty()
-                && brokenSinceNanos.putIfAbsent(peer, System.nanoTime()) == null) {
+        if (!peer.equals(self) && detector.onConnectionLost(peer)) {
             blocking.accept(() -> probe(peer));
             schedule(timeouts.leaseMillis() + GRACE_MILLIS, () -> blocking.accept(() -> scheduleElections(peer)));
         }
@@ -146,43 +133,8 @@ public final class FastFailover implements AutoCloseable {
     /** Reports a connected lane. */
     public void onConnected(RaftPeerId peer) {
         if (!peer.equals(self)) {
-            brokenSinceNanos.remove(peer);
-            silent.putIfAbsent(peer, false);
+            detector.onConnected(peer);
         }
-    }
-
-    /** Finds the peers that have become silent. After a pause of this process, all peers get the full timeout again. */
-    private void checkSilentPeers(long everyMillis) {
-        long now = System.nanoTime();
-        if (now - checkedNanos > TimeUnit.MILLISECONDS.toNanos(LATE_TIMES * everyMillis)) {
-            awakeSinceNanos = now;
-        }
-        checkedNanos = now;
-        silent.replaceAll((peer, before) -> {
-            boolean is = isSilent(peer);
-            if (is && !before) {
-                blocking.accept(() -> scheduleElections(peer));
-            }
-            return is;
-        });
-    }
-
-    private boolean isSilent(RaftPeerId peer) {
-        long silenceMillis =
-                timeouts.silenceMillis() + HostProperties.of(server).leaders().graceMillis(peer);
-        return FastFailoverRules.isSilent(
-                wire.silentMillis(peer),
-                millisSince(awakeSinceNanos),
-                new Timeouts(timeouts.leaseMillis(), silenceMillis));
-    }
-
-    private boolean isLost(RaftPeerId peer) {
-        Long since = brokenSinceNanos.get(peer);
-        return since != null ? millisSince(since) >= timeouts.leaseMillis() : isSilent(peer);
-    }
-
-    private static long millisSince(long nanos) {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanos);
     }
 
     /**
@@ -200,7 +152,7 @@ public final class FastFailover implements AutoCloseable {
     }
 
     private void scheduleElections(RaftPeerId peer) {
-        List<RaftServer.Division> members = isLost(peer) ? membersLedBy(peer) : List.of();
+        List<RaftServer.Division> members = detector.isLost(peer) ? membersLedBy(peer) : List.of();
         Map<Integer, List<Attempt>> byRank = new TreeMap<>();
         for (RaftServer.Division member : members) {
             List<RaftPeerId> left = remainingVoters(member, peer);
@@ -280,7 +232,7 @@ public final class FastFailover implements AutoCloseable {
 
         private void run() {
             View view = viewOf(member);
-            if (!isLost(lost) || !FastFailoverRules.mayStartElection(view, lost)) {
+            if (!detector.isLost(lost) || !FastFailoverRules.mayStartElection(view, lost)) {
                 asking = false;
             } else if (isRecent(promisedNanos, groupOf(member))) {
                 retry(PROMISE_MILLIS);
@@ -332,7 +284,7 @@ public final class FastFailover implements AutoCloseable {
 
     private static boolean isRecent(Map<UUID, Long> times, UUID group) {
         Long nanos = times.get(group);
-        boolean is = nanos != null && millisSince(nanos) < PROMISE_MILLIS;
+        boolean is = nanos != null && System.nanoTime() - nanos < TimeUnit.MILLISECONDS.toNanos(PROMISE_MILLIS);
         if (nanos != null && !is) {
             times.remove(group, nanos);
         }
@@ -397,7 +349,7 @@ public final class FastFailover implements AutoCloseable {
         RaftPeerId leader = view.leader();
         boolean supports = FastFailoverRules.grantsPreVote(
                 view,
-                leader != null && isLost(leader),
+                leader != null && detector.isLost(leader),
                 request.getCandidateTerm(),
                 TermIndex.valueOf(request.getCandidateLastEntry()));
         RaftRpcRequestProto asked = request.getServerRequest();

@@ -30,7 +30,6 @@ public final class HeartbeatScheduler implements AutoCloseable {
     private final AppenderContext context;
     private final long tickMillis;
     private final int ticksPerHeartbeat;
-
     private long count;
 
     public HeartbeatScheduler(LeaderHosts leaders, AppenderContext context, long beatMillis, String name) {

@@ -1,13 +1,11 @@
 package io.flotilla.raftlog.raft.ratis.replication;
 
-import io.flotilla.raftlog.background.Backoff;
 import io.flotilla.raftlog.background.SerialTaskExecutor.SerialTask;
 import io.flotilla.raftlog.raft.ratis.net.Message;
 import io.flotilla.raftlog.raft.ratis.net.MessageType;
 import io.flotilla.raftlog.raft.ratis.replication.InFlightAppends.Sent;
 import io.flotilla.raftlog.raft.ratis.storage.HardStateCheck;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
@@ -15,7 +13,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -55,8 +52,6 @@ public final class PipelinedAppender extends LogAppenderBase implements Monitore
     /** The most entries in one request. */
     static final int ENTRIES_PER_REQUEST_MAX = 1024;
 
-    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(20), Duration.ofMinutes(1));
-
     /** An event from another thread, handled in the task's next run. */
     interface Event {
         void happened();
@@ -71,10 +66,9 @@ public final class PipelinedAppender extends LogAppenderBase implements Monitore
     private final InstallSnapshotSender installSnapshots;
     private final AppendEntriesRequestFactory requests;
     private final FollowerListing listing;
+    private final AppendResponseHandler responses;
     private final Queue<Event> events = new ConcurrentLinkedQueue<>();
-    private int failures;
-    private long pausedUntilNanos;
-    private boolean paused;
+
     private boolean awake;
 
     public PipelinedAppender(
@@ -89,6 +83,8 @@ public final class PipelinedAppender extends LogAppenderBase implements Monitore
         this.installSnapshots = new InstallSnapshotSender(this);
         this.listing = new FollowerListing(this, context.appenders().hostOf(follower.getId()));
         this.heartbeats = new HeartbeatSender(this, context, listing);
+        this.responses =
+                new AppendResponseHandler(this, context, inFlightAppends, heartbeats, installSnapshots, listing);
     }
 
     UUID group() {
@@ -165,7 +161,7 @@ public final class PipelinedAppender extends LogAppenderBase implements Monitore
     // Events from other threads.
 
     public void onAppendEntriesReply(AppendEntriesReplyProto reply) {
-        enqueue(() -> onReply(reply));
+        enqueue(() -> responses.onReply(reply));
     }
 
     public void onInstallSnapshotReply(long call, InstallSnapshotReplyProto reply) {
@@ -174,16 +170,16 @@ public final class PipelinedAppender extends LogAppenderBase implements Monitore
 
     /** Reports that the follower responded to a request with an error. */
     public void onRequestFailed(long call, String why) {
-        enqueue(() -> onFailure(call, why));
+        enqueue(() -> responses.onFailure(call, why));
     }
 
     /** Reports that requests sent over the bulk lane may have been lost. */
     public void connectionLost() {
-        enqueue(this::resendAll);
+        enqueue(responses::resendAll);
     }
 
     public void connected() {
-        enqueue(() -> paused = false);
+        enqueue(responses::resume);
     }
 
     void enqueue(Event event) {
@@ -218,7 +214,7 @@ public final class PipelinedAppender extends LogAppenderBase implements Monitore
     }
 
     private void tickRunning(boolean periodic, List<AppendEntriesRequestProto> due) {
-        expire();
+        responses.expire();
         if (periodic) {
             checkLearner();
         }
@@ -268,7 +264,7 @@ public final class PipelinedAppender extends LogAppenderBase implements Monitore
         }
         try {
             heartbeats.sendIfUrgent();
-            if (isPaused()) {
+            if (responses.isPaused()) {
                 return;
             }
             TermIndex firstAvailable = continuesAtLogStart() ? null : shouldNotifyToInstallSnapshot();
@@ -280,7 +276,7 @@ public final class PipelinedAppender extends LogAppenderBase implements Monitore
         } catch (IOException | RuntimeException failure) {
             if (isRunning()) {
                 LOG.warn("{} could not send", this, failure);
-                pause();
+                responses.pause();
             }
         }
     }
@@ -341,8 +337,8 @@ public final class PipelinedAppender extends LogAppenderBase implements Monitore
         follower.updateLastRpcSendTime(false);
         heartbeats.onEntriesSent();
         if (!context.wire().send(follower.getId(), Message.of(MessageType.APPEND, group, call, request))) {
-            resendAll();
-            pause();
+            responses.resendAll();
+            responses.pause();
         } else if (hasAppendEntries() && inFlightAppends.hasCapacity()) {
             serialTask.schedule(); // at the end of the queue, for fairness
         }
@@ -380,137 +376,5 @@ public final class PipelinedAppender extends LogAppenderBase implements Monitore
 
     long tickMillis() {
         return context.tickMillis();
-    }
-
-    // Responses.
-
-    private void onReply(AppendEntriesReplyProto reply) {
-        long call = reply.getServerReply().getCallId();
-        Timestamp heartbeatSentAt = heartbeats.onReply(call);
-        Sent sent = inFlightAppends.remove(call);
-        if (!isRunning()) {
-            return;
-        }
-        Timestamp sentAt = sent != null ? sent.sentAt() : heartbeatSentAt;
-        if (reply.getResult() == AppendResult.NOT_LEADER) {
-            LOG.info("{} is told of term {}", this, reply.getTerm());
-            stepDownIfStale(reply.getTerm());
-            return;
-        }
-        if (sentAt == null && !isLateSuccess(reply)) {
-            return;
-        }
-        recordResponse(sentAt);
-        switch (reply.getResult()) {
-            case SUCCESS -> onSuccess(reply);
-            case INCONSISTENCY -> onRejection(sent, reply);
-            default -> LOG.warn("{} cannot make sense of {}", this, reply.getResult());
-        }
-        getLeaderState().onAppendEntriesReply(this, reply);
-        heartbeats.onCounted(call);
-    }
-
-    /**
-     * Returns whether the response to an abandoned request still counts. A success does, because the follower has those
-     * entries; a rejected request was already resent. The response must have the current term, because it may belong to
-     * an earlier leadership. Expected responses are not checked this way: a follower's first response to a new leader
-     * has the previous term.
-     */
-    private boolean isLateSuccess(AppendEntriesReplyProto reply) {
-        return reply.getResult() == AppendResult.SUCCESS
-                && reply.getTerm() == getServer().getInfo().getCurrentTerm();
-    }
-
-    /** Records that the follower is alive, and extends the lease from the time at which the request was sent. */
-    private void recordResponse(@Nullable Timestamp sentAt) {
-        failures = 0;
-        paused = false;
-        if (!listing.sharesResponseTime()) {
-            getFollower().updateLastRpcResponseTime();
-        }
-        if (sentAt != null && sentAt.compareTo(getFollower().getLastRespondedAppendEntriesSendTime()) > 0) {
-            getFollower().updateLastRespondedAppendEntriesSendTime(sentAt);
-        }
-    }
-
-    private void onSuccess(AppendEntriesReplyProto reply) {
-        FollowerInfo follower = getFollower();
-        follower.updateCommitIndex(reply.getFollowerCommit());
-        listing.onSuccess(reply);
-        if (reply.getIsHearbeat()) {
-            return; // it says nothing about entries
-        }
-        inFlightAppends.acknowledged();
-        if (follower.updateMatchIndex(reply.getMatchIndex())) {
-            follower.updateNextIndex(reply.getMatchIndex() + 1);
-            getLeaderState().onFollowerSuccessAppendEntries(follower);
-        }
-    }
-
-    private void onRejection(@Nullable Sent refused, AppendEntriesReplyProto reply) {
-        FollowerInfo follower = getFollower();
-        long next = NextIndexRules.nextAfterRejection(
-                refused == null ? follower.getNextIndex() : refused.firstIndex(),
-                reply.getNextIndex(),
-                reply.getFollowerCommit(),
-                follower.getMatchIndex(),
-                refused == null);
-        LOG.info(
-                "{} goes from {} to {}, the follower asks for {}",
-                this,
-                follower.getNextIndex(),
-                next,
-                reply.getNextIndex());
-        inFlightAppends.clear();
-        follower.setNextIndex(next);
-        listing.remove();
-    }
-
-    private void onFailure(long call, String why) {
-        heartbeats.onFailure(call);
-        installSnapshots.onFailure(call);
-        if (inFlightAppends.remove(call) == null) {
-            return;
-        }
-        LOG.info("{} failed: {}", this, why);
-        listing.remove();
-        resendAll();
-        pause();
-    }
-
-    private void resendAll() {
-        long oldestLost = inFlightAppends.oldest().map(Sent::firstIndex).orElse(Long.MAX_VALUE);
-        inFlightAppends.clear();
-        installSnapshots.reset();
-        FollowerInfo follower = getFollower();
-        if (oldestLost != Long.MAX_VALUE) {
-            follower.computeNextIndex(next -> NextIndexRules.nextAfterLoss(oldestLost, next, follower.getMatchIndex()));
-        }
-    }
-
-    private void expire() {
-        inFlightAppends
-                .oldest()
-                .filter(oldest -> oldest.sentAt().elapsedTimeMs() > context.requestTimeoutMillis())
-                .ifPresent(oldest -> {
-                    LOG.warn("{} got no answer to entries from {}", this, oldest.firstIndex());
-                    listing.remove();
-                    resendAll();
-                    pause();
-                });
-    }
-
-    private void pause() {
-        failures++;
-        paused = true;
-        pausedUntilNanos =
-                System.nanoTime() + 1_000_000L * Math.min(BACKOFF.pauseMillis(failures), context.heartbeatMillis());
-    }
-
-    private boolean isPaused() {
-        if (paused && System.nanoTime() - pausedUntilNanos >= 0) {
-            paused = false;
-        }
-        return paused;
     }
 }

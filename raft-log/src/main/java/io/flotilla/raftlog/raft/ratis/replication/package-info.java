@@ -4,7 +4,8 @@
  *
  * <p>Each follower of each group has a {@link io.flotilla.raftlog.raft.ratis.replication.PipelinedAppender}. It reads
  * entries with {@code AppendEntriesReader}, bounds them with {@code InFlightAppends} and the
- * {@link io.flotilla.raftlog.raft.ratis.replication.PeerBudget}, and corrects {@code nextIndex} by the
+ * {@link io.flotilla.raftlog.raft.ratis.replication.PeerBudget}, and its {@code AppendResponseHandler}
+ * corrects {@code nextIndex} by the
  * {@code NextIndexRules}. If the entries are purged, its {@code InstallSnapshotSender} takes over. The
  * {@link io.flotilla.raftlog.raft.ratis.replication.HeartbeatScheduler} batches the heartbeats of all groups. A lost
  * connection, an error and a timeout have the same effect: the appender backs off and resends from the oldest
