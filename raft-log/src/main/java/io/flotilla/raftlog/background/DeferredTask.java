@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * requests until then. It is meant for waking another thread, which then finds the whole batch instead of its first item.
  * A thread outside a batch runs it at once.
  *
- * <p>A batch is a call of {@link #batch}, or the tasks that are queued in the {@link WorkerPool} whose worker calls.
+ * <p>A batch is a call of {@link #batch}, or the tasks that were queued in a {@link WorkerPool} when the calling task started. The
+ * tasks that those schedule come later, so a follower's acknowledgment does not wait until it has applied entries.
  *
  * <p>Threading: thread-safe.
  */
@@ -103,7 +104,7 @@ public final class DeferredTask {
         }
     }
 
-    /** Makes the calling thread queue its requests behind the other tasks of its pool. */
+    /** Makes the calling thread pass its requests to its pool. */
     static void deferTo(Executor pool) {
         AFTER_BATCH.set(pool);
     }

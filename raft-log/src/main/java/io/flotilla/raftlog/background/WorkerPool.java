@@ -30,6 +30,7 @@ public final class WorkerPool implements Executor, AutoCloseable {
     private static final long MONITOR_INTERVAL_MILLIS = 2;
     private static final long IDLE_SECONDS = 30;
     private static final long CLOSE_SECONDS = 5;
+    private static final long NOT_DEFERRED = -1;
 
     /** Queued tasks per running worker above which another worker starts on a free processor. */
     private static final int WAITING_PER_THREAD = 4;
@@ -41,6 +42,14 @@ public final class WorkerPool implements Executor, AutoCloseable {
     @GuardedBy("this")
     private final Queue<Runnable> queue = new ArrayDeque<>();
 
+    @GuardedBy("this")
+    private final Queue<Deferred> deferred = new ArrayDeque<>();
+
+    /** The tasks that were taken from {@link #queue}. */
+    @GuardedBy("this")
+    private long dequeued;
+
+    /** The tasks that were taken from both queues. */
     @GuardedBy("this")
     private long taken;
 
@@ -62,18 +71,29 @@ public final class WorkerPool implements Executor, AutoCloseable {
                 0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), factory);
     }
 
+    /** The action of a {@link DeferredTask}, which runs when {@link #dequeued} has reached the end of its batch. */
+    private record Deferred(Runnable task, long batchEnd) {}
+
     /** Queues a task. If no thread can be created, the task stays queued until the next one is submitted. */
     @Override
     public void execute(Runnable task) {
+        submit(task, NOT_DEFERRED);
+    }
+
+    private void submit(Runnable task, long batchEnd) {
         if (threads.isShutdown()) {
             throw new RejectedExecutionException("the pool is closed");
         }
         boolean needsWorker;
         boolean needsWatcher;
         synchronized (this) {
-            queue.add(task);
-            needsWorker = working == 0 || (working < processors / 2 && queue.size() > working * WAITING_PER_THREAD);
-            needsWatcher = !monitored && (!needsWorker || queue.size() > 1);
+            if (batchEnd == NOT_DEFERRED) {
+                queue.add(task);
+            } else {
+                deferred.add(new Deferred(task, batchEnd));
+            }
+            needsWorker = working == 0 || (working < processors / 2 && waiting() > working * WAITING_PER_THREAD);
+            needsWatcher = !monitored && (!needsWorker || waiting() > 1);
             working += needsWorker ? 1 : 0;
             monitored |= needsWatcher;
         }
@@ -85,6 +105,11 @@ public final class WorkerPool implements Executor, AutoCloseable {
                 monitored = false;
             }
         }
+    }
+
+    @GuardedBy("this")
+    private int waiting() {
+        return queue.size() + deferred.size();
     }
 
     private void startWorker() {
@@ -107,9 +132,15 @@ public final class WorkerPool implements Executor, AutoCloseable {
         }
     }
 
+    /** A worker's batch: the tasks that were queued when its current task started. Confined to that worker. */
+    private static final class Batch {
+        private long end;
+    }
+
     private void work() {
-        DeferredTask.deferTo(this);
-        for (Runnable task = next(); task != null; task = next()) {
+        Batch batch = new Batch();
+        DeferredTask.deferTo(task -> submit(task, batch.end));
+        for (Runnable task = next(batch); task != null; task = next(batch)) {
             try {
                 task.run();
             } catch (RuntimeException | Error failure) {
@@ -119,14 +150,18 @@ public final class WorkerPool implements Executor, AutoCloseable {
         }
     }
 
-    private synchronized @Nullable Runnable next() {
-        Runnable task = queue.poll();
-        if (task == null) {
+    private synchronized @Nullable Runnable next(Batch batch) {
+        if (waiting() == 0) {
             working--;
-        } else {
-            taken++;
+            return null;
         }
-        return task;
+        taken++;
+        batch.end = dequeued + queue.size();
+        if (!deferred.isEmpty() && deferred.element().batchEnd() <= dequeued) {
+            return deferred.remove().task();
+        }
+        dequeued++;
+        return queue.remove();
     }
 
     private void monitor() {
@@ -135,12 +170,12 @@ public final class WorkerPool implements Executor, AutoCloseable {
             int waitingBefore;
             synchronized (this) {
                 takenBefore = taken;
-                waitingBefore = queue.size();
+                waitingBefore = waiting();
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(MONITOR_INTERVAL_MILLIS));
             synchronized (this) {
                 long moved = taken - takenBefore;
-                if (moved == 0 && queue.isEmpty()) {
+                if (moved == 0 && waiting() == 0) {
                     monitored = false;
                     return;
                 }

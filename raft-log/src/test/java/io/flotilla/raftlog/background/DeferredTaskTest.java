@@ -68,4 +68,32 @@ class DeferredTaskTest {
 
         assertThat(events).containsExactly("first", "second", "task");
     }
+
+    @Test
+    void shouldRunBeforeTheTasksThatItsBatchSchedulesInAPool() {
+        CompletableFuture<Boolean> done = new CompletableFuture<>();
+        try (WorkerPool pool = new WorkerPool(1, 1, DaemonThreads.named("deferring"))) {
+            pool.execute(() -> {
+                pool.execute(() -> done.complete(events.add("scheduled")));
+                requestAs("first");
+            });
+
+            assertThat(done).succeedsWithin(Duration.ofSeconds(20));
+        }
+
+        assertThat(events).containsExactly("first", "task", "scheduled");
+    }
+
+    @Test
+    void shouldRunOnAnotherWorkerIfItsOwnBlocks() {
+        CompletableFuture<Boolean> ran = new CompletableFuture<>();
+        try (WorkerPool pool = new WorkerPool(1, 2, DaemonThreads.named("deferring"))) {
+            pool.execute(() -> {
+                new DeferredTask(() -> ran.complete(true)).request();
+                ran.join();
+            });
+
+            assertThat(ran).succeedsWithin(Duration.ofSeconds(20));
+        }
+    }
 }
