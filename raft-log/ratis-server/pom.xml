@@ -136,6 +136,10 @@
                   <shadedPattern>java.util.zip.CRC32C</shadedPattern>
                 </relocation>
                 <relocation>
+                  <pattern>org.apache.ratis.util.Daemon</pattern>
+                  <shadedPattern>org.apache.ratis.server.impl.PooledDaemon</shadedPattern>
+                </relocation>
+                <relocation>
                   <pattern>org.apache.ratis.server.impl.StateMachineUpdater</pattern>
                   <shadedPattern>org.apache.ratis.server.impl.Applier</shadedPattern>
                 </relocation>

@@ -1,13 +1,10 @@
 package org.apache.ratis.server.impl;
 
-import io.flotilla.raftlog.background.DaemonThreads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionService;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorCompletionService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.util.TimeDuration;
@@ -20,10 +17,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: confined to the candidate's thread.
  */
 final class VoteRequests {
-    /** One thread for each call in progress, which the {@link ElectionLimiter} bounds. */
-    private static final Executor THREADS = Executors.newCachedThreadPool(DaemonThreads.named("raft-vote-requests"));
-
-    private final CompletionService<RequestVoteReplyProto> responses = new ExecutorCompletionService<>(THREADS);
+    private final CompletionService<RequestVoteReplyProto> responses =
+            new ExecutorCompletionService<>(ElectionThreads.POOL);
     private final List<Future<?>> calls;
 
     /** Ratis calls this with the election and the number of other voters. */

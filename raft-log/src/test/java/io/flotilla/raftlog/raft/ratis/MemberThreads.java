@@ -6,7 +6,7 @@ import io.flotilla.raftlog.raft.ratis.mapping.RatisPeers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Finds a member's thread group, in which its elections run. */
+/** Finds a member's thread group, which receives the failures of its elections. */
 public final class MemberThreads {
     private MemberThreads() {}
 
