@@ -1,7 +1,6 @@
 package io.flotilla.broker.kafka.data;
 
 import io.flotilla.broker.health.PartitionStatus;
-import io.flotilla.broker.health.ReplicaReports;
 import io.flotilla.broker.kafka.ListenerName;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.PartitionAssignment;
@@ -45,11 +44,10 @@ record PartitionMetadata(
                 .collect(Collectors.toUnmodifiableSet());
         List<Topic> topics =
                 names.stream().map(name -> image.topic(name).orElseThrow()).toList();
-        return recent.of(image, topics).thenApply(reports -> (name, number) -> {
+        return recent.byPartition(image, topics).thenApply(reports -> (name, number) -> {
             Topic topic = image.topic(name).orElseThrow();
             PartitionAssignment partition = topic.partitions().get(number);
-            PartitionStatus status =
-                    PartitionStatus.of(image, topic, partition, reports.getOrDefault(name, ReplicaReports.NONE));
+            PartitionStatus status = PartitionStatus.of(image, topic, partition, reports.of(name, partition));
             return of(image, partition, status, reachable);
         });
     }

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class ReplicaReportCacheTest {
     private static final MetadataImage IMAGE = MetadataImage.empty("c");
+    private static final ReplicaReports REPORTED = new ReplicaReports(Map.of(2, Map.of()), Set.of());
     private static final PartitionAssignment UNLED = PartitionAssignment.leaderless(0, List.of(PeerId.of(1, "d")));
 
     private final List<Topic> asked = new ArrayList<>();
@@ -24,7 +25,7 @@ class ReplicaReportCacheTest {
     private final ReplicaReportCache recent = new ReplicaReportCache(
             (image, topics, timeout) -> {
                 asked.addAll(topics);
-                return CompletableFuture.completedFuture(new ReplicaReports(Map.of(), Set.of(1)));
+                return CompletableFuture.completedFuture(new ReplicaReports(REPORTED.byBroker(), Set.of(1)));
             },
             () -> nowNanos);
 
@@ -52,7 +53,7 @@ class ReplicaReportCacheTest {
 
     @Test
     void shouldNotTakeASlowBrokerForDead() {
-        assertThat(reportsOf(topic(1, UNLED))).containsEntry("t1", ReplicaReports.NONE);
+        assertThat(reportsOf(topic(1, UNLED))).containsEntry("t1", REPORTED);
     }
 
     @Test
@@ -63,5 +64,64 @@ class ReplicaReportCacheTest {
         }
 
         assertThat(recent.size()).isEqualTo(10);
+    }
+
+    private static Topic wideTopic(int partitions, PartitionAssignment first) {
+        List<PartitionAssignment> all = new ArrayList<>(List.of(first));
+        for (int number = 1; number < partitions; number++) {
+            all.add(PartitionAssignment.leaderless(number, UNLED.replicas()));
+        }
+        return new Topic(new UUID(0, 1), "wide", 1, Map.of(), all);
+    }
+
+    private ReplicaReports reportsOfPartition(Topic topic, int partition) {
+        return recent.byPartition(IMAGE, List.of(topic))
+                .join()
+                .of(topic.name(), topic.partitions().get(partition));
+    }
+
+    @Test
+    void shouldReuseALargeSurveyOnlyForUnchangedPartitions() {
+        int count = ReplicaReportCache.LARGE_SURVEY_PARTITIONS;
+        reportsOfPartition(wideTopic(count, UNLED), 0);
+
+        Topic changed = wideTopic(count + 1, UNLED.ledBy(1, 1));
+
+        assertThat(reportsOfPartition(changed, 0)).isEqualTo(ReplicaReports.NONE);
+        assertThat(reportsOfPartition(changed, 1)).isEqualTo(REPORTED);
+        assertThat(reportsOfPartition(changed, count)).isEqualTo(ReplicaReports.NONE);
+        assertThat(asked).hasSize(1);
+    }
+
+    @Test
+    void shouldRepeatASmallSurveyAfterAChange() {
+        reportsOfPartition(topic(1, UNLED), 0);
+
+        assertThat(reportsOfPartition(topic(1, UNLED.ledBy(1, 1)), 0)).isEqualTo(REPORTED);
+    }
+
+    @Test
+    void shouldLimitTheReuseOfASurveyOfAnySize() {
+        Topic topic = wideTopic(100_000, UNLED);
+        reportsOfPartition(topic, 0);
+
+        nowNanos += ReplicaReportCache.REUSE_MAX.toNanos() - 1;
+        reportsOfPartition(topic, 0);
+        assertThat(asked).hasSize(1);
+
+        nowNanos++;
+        reportsOfPartition(topic, 0);
+        assertThat(asked).hasSize(2);
+    }
+
+    @Test
+    void shouldNotReuseALargeSurveyForWholeTopics() {
+        Topic topic = wideTopic(10_000, UNLED);
+        reportsOf(topic);
+
+        nowNanos += ReplicaReportCache.AGE_MAX.toNanos();
+        reportsOf(topic);
+
+        assertThat(asked).hasSize(2);
     }
 }
