@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.flotilla.raftlog.catchup.ReplicaFetcher;
 import io.flotilla.raftlog.clock.SteadyClock;
 import io.flotilla.raftlog.index.IndexStore;
+import io.flotilla.raftlog.index.LogIndex;
 import io.flotilla.raftlog.partition.Partition;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.PartitionSettings;
@@ -248,11 +249,19 @@ final class ReplicaLifecycle implements AutoCloseable {
     }
 
     private PartitionReplica createFiles(PartitionId id, PartitionSettings partitionSettings) throws IOException {
-        index.of(id.groupId()).clear();
+        invalidateIndex(id);
         directories.create(id, 0, partitionSettings);
         log.info("created replica partition={}", id);
         synchronized (lock) {
             return add(id, 0, partitionSettings);
+        }
+    }
+
+    /** Removes the index of an earlier replica. An index without a mark is cleared when its log is opened. */
+    private void invalidateIndex(PartitionId id) throws IOException {
+        LogIndex earlier = index.of(id.groupId());
+        if (earlier.marked().isPresent()) {
+            earlier.clear();
         }
     }
 
@@ -279,7 +288,7 @@ final class ReplicaLifecycle implements AutoCloseable {
             if (replicas.get(id) != null) {
                 return;
             }
-            index.of(id.groupId()).clear();
+            invalidateIndex(id);
             directories.create(id, incarnation, partitionSettings);
             directories.markJoined(id); // after a crash from here on, the replica must not bootstrap the group
             PartitionReplica replica = add(id, incarnation, partitionSettings);

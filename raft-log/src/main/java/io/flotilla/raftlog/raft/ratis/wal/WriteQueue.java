@@ -316,7 +316,7 @@ final class WriteQueue {
 
     private void maintain() throws IOException {
         futilePasses = waitsForSpace && peek() != null ? futilePasses : 0;
-        if (!idle || waitsForSpace) { // it looks at all members
+        if (waitsForSpace || (!idle && !reclaimer.isReady())) { // it examines all members, as each new file does
             reclaimer.requestCheckpoints();
         }
         if (overBudget) {
