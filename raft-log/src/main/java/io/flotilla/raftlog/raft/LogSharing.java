@@ -12,7 +12,7 @@ import java.util.function.Predicate;
  */
 public record LogSharing(long bytes, Predicate<GroupId> groups, int sideloadedBytesMin) {
     /** From this size on, a second write of an entry costs more than a sync of its segment. */
-    public static final int SIDELOADED_BYTES_MIN = 256 << 10;
+    public static final int SIDELOADED_BYTES_MIN = 384 << 10;
 
     public static final LogSharing NONE = ofAll(0);
 
