@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  */
 final class SecuredCluster implements AutoCloseable {
     static final Duration TIMEOUT = Duration.ofMinutes(2);
-    private static final int HEAP_MIB = 1024;
+    static final int HEAP_MIB = 1024;
 
     /** The values of the {@code security} setting. */
     enum Mode {

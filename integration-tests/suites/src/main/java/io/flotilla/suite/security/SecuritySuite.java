@@ -116,8 +116,9 @@ public final class SecuritySuite implements Callable<Integer> {
                 case CROWD -> new ReconnectStorm(securedCluster).run(crowd);
                 case SPEED -> {
                     try (SecuredCluster open =
-                            SecuredCluster.start(directory.resolve("open"), brokers, Mode.OFF, tlsProvider)) {
-                        yield ThroughputChecks.compared(open, securedCluster, Duration.ofSeconds(seconds));
+                                    SecuredCluster.start(directory.resolve("open"), brokers, Mode.OFF, tlsProvider);
+                            KafkaWithTls kafka = KafkaWithTls.start(directory.resolve("kafka"), securedCluster)) {
+                        yield ThroughputChecks.compared(open, securedCluster, kafka, Duration.ofSeconds(seconds));
                     }
                 }
             };

@@ -3,6 +3,7 @@ package io.flotilla.suite.security;
 import io.flotilla.chaos.port.ClientKind;
 import io.flotilla.chaos.workload.Topic;
 import io.flotilla.client.ClientSecurity;
+import io.flotilla.cluster.SystemCommand;
 import io.flotilla.suite.security.ThroughputProbe.Speeds;
 import java.io.IOException;
 import java.time.Duration;
@@ -12,7 +13,7 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.function.ToDoubleFunction;
 
-/** The parts {@code quota} and {@code speed}: measures throughput under a quota, and with TLS compared to plaintext. */
+/** The parts {@code quota} and {@code speed}: measures throughput under a quota, and with TLS compared to plaintext and to Kafka. */
 final class ThroughputChecks {
     private static final int QUOTA_BYTES = 2 << 20;
     private static final double DEVIATION_MAX = 0.1;
@@ -21,7 +22,7 @@ final class ThroughputChecks {
     private static final int PARTITIONS = 6;
     private static final int REPETITIONS = 3;
     /** The first run is this many times as long as the others, because AES is slow until C2 has compiled it. */
-    private static final int WARM_UP_TURNS = 4;
+    private static final int WARM_UP_TURNS = 10;
 
     private ThroughputChecks() {}
 
@@ -50,26 +51,43 @@ final class ThroughputChecks {
         return String.format(Locale.ROOT, "quota_%s=%.2f", what, share);
     }
 
-    static String compared(SecuredCluster open, SecuredCluster closed, Duration writing) throws IOException {
+    static String compared(SecuredCluster open, SecuredCluster closed, KafkaWithTls kafka, Duration writing)
+            throws IOException {
         ClientSecurity login = closed.user("app");
         List<String> figures = new ArrayList<>();
-        System.out.println("| Client | Load | Plain text, MB/s | TLS, MB/s | Ratio |\n|---|---|--:|--:|--:|");
+        System.out.println(
+                "| Client | Load | Plain text, MB/s | TLS, MB/s | Ratio | Kafka with TLS, MB/s | Ratio to Kafka |");
+        System.out.println("|---|---|--:|--:|--:|--:|--:|");
         for (ClientKind kind : ClientKind.values()) {
             List<Speeds> plain = new ArrayList<>();
             List<Speeds> tls = new ArrayList<>();
+            List<Speeds> ofKafka = new ArrayList<>();
             for (int run = 0; run <= REPETITIONS; run++) {
-                plain.add(once(new ClientIdentity(open, kind, ClientSecurity.NONE), run, writing));
-                tls.add(once(new ClientIdentity(closed, kind, login), run, writing));
+                Duration time = run == 0 ? writing.multipliedBy(WARM_UP_TURNS) : writing;
+                plain.add(once(new ClientIdentity(open, kind, ClientSecurity.NONE), run, time));
+                tls.add(once(new ClientIdentity(closed, kind, login), run, time));
+                ofKafka.add(kafka.measure(PARTITIONS, time));
+                SystemCommand.run("sync"); // otherwise the next run would wait for Kafka's data
             }
-            figures.add(row(kind, "write", sorted(plain, Speeds::write), sorted(tls, Speeds::write)));
-            figures.add(row(kind, "read", sorted(plain, Speeds::read), sorted(tls, Speeds::read)));
+            figures.add(row(
+                    kind,
+                    "write",
+                    sorted(plain, Speeds::write),
+                    sorted(tls, Speeds::write),
+                    sorted(ofKafka, Speeds::write)));
+            figures.add(row(
+                    kind,
+                    "read",
+                    sorted(plain, Speeds::read),
+                    sorted(tls, Speeds::read),
+                    sorted(ofKafka, Speeds::read)));
         }
         System.out.println("3 brokers and replicas, " + PARTITIONS
                 + " partitions, records of 1 KiB in batches of 64 KiB;"
                 + " median (min-max) of " + REPETITIONS + " turns of " + writing.toSeconds()
                 + " s after a longer one that warms up; "
                 + Runtime.getRuntime().availableProcessors() + " cores; brokers' JVM flags: "
-                + System.getProperty("flotilla.broker.jvm.flags", "none") + ", and with the JDK's TLS both compilers");
+                + System.getProperty("flotilla.broker.jvm.flags", "none"));
         return String.join(" ", figures);
     }
 
@@ -77,8 +95,7 @@ final class ThroughputChecks {
         Topic topic = clientIdentity
                 .securedCluster()
                 .topic("app-" + ClientIdentity.nameOf(clientIdentity.kind()) + "-" + run, PARTITIONS);
-        Speeds speeds = ThroughputProbe.measure(
-                clientIdentity, topic, writing.multipliedBy(run == 0 ? WARM_UP_TURNS : 1), Duration.ZERO);
+        Speeds speeds = ThroughputProbe.measure(clientIdentity, topic, writing, Duration.ZERO);
         clientIdentity.securedCluster().runAsAdmin("topic delete %s --yes", topic.name());
         return speeds;
     }
@@ -93,11 +110,17 @@ final class ThroughputChecks {
                 .toArray();
     }
 
-    private static String row(ClientKind kind, String load, double[] plain, double[] tls) {
+    private static String row(ClientKind kind, String load, double[] plain, double[] tls, double[] kafka) {
         String client = ClientIdentity.nameOf(kind);
-        String ratio = String.format(Locale.ROOT, "%.2f", tls[REPETITIONS / 2] / plain[REPETITIONS / 2]);
-        System.out.println("| " + String.join(" | ", client, load, spread(plain), spread(tls), ratio) + " |");
+        String ratio = ratio(tls, plain);
+        System.out.println("| "
+                + String.join(" | ", client, load, spread(plain), spread(tls), ratio, spread(kafka), ratio(tls, kafka))
+                + " |");
         return "tls_" + client + "_" + load + "=" + ratio;
+    }
+
+    private static String ratio(double[] sorted, double[] reference) {
+        return String.format(Locale.ROOT, "%.2f", sorted[REPETITIONS / 2] / reference[REPETITIONS / 2]);
     }
 
     private static String spread(double[] sorted) {

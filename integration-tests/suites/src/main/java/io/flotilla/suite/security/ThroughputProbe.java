@@ -59,32 +59,35 @@ final class ThroughputProbe {
     /** @param skipped the initial period of writing, and of reading, that is not measured */
     static Speeds measure(ClientIdentity clientIdentity, Topic topic, Duration writing, Duration skipped)
             throws IOException {
+        try (ClientPort client = clientIdentity.connect()) {
+            return measure(client, topic, writing, skipped);
+        }
+    }
+
+    static Speeds measure(ClientPort client, Topic topic, Duration writing, Duration skipped) {
         List<PartitionName> places = topic.partitionNames();
         byte[] value = new byte[RECORD_BYTES];
         new Random(1).nextBytes(value);
         Semaphore inFlight = new Semaphore(IN_FLIGHT_MAX);
         Set<String> errors = ConcurrentHashMap.newKeySet();
-        try (ClientPort client = clientIdentity.connect()) {
-            ProducerPort producer = client.producer(PRODUCER);
-            places.forEach(
-                    place -> producer.send(place, new byte[0], value).join().get()); // connects
-            int sent = 0;
-            Meter written = new Meter(skipped);
-            for (long end = System.nanoTime() + writing.toNanos(); System.nanoTime() - end < 0; sent++) {
-                inFlight.acquireUninterruptibly(); // every send completes within its delivery timeout
-                PartitionName place = places.get(sent / BATCH_RECORDS % places.size());
-                var unused = producer.send(place, new byte[0], value).thenAccept(callResult -> {
-                    if (!callResult.isOk()) {
-                        errors.add(callResult.error());
-                    }
-                    written.add(1);
-                    inFlight.release();
-                });
-            }
-            inFlight.acquireUninterruptibly(IN_FLIGHT_MAX);
-            SecuredCluster.require(errors.isEmpty(), "writes to " + topic.name() + " have failed: " + errors);
-            return new Speeds(written.bytesPerSecond(), read(client, places, sent + places.size(), skipped));
+        ProducerPort producer = client.producer(PRODUCER);
+        places.forEach(place -> producer.send(place, new byte[0], value).join().get()); // connects
+        int sent = 0;
+        Meter written = new Meter(skipped);
+        for (long end = System.nanoTime() + writing.toNanos(); System.nanoTime() - end < 0; sent++) {
+            inFlight.acquireUninterruptibly(); // every send completes within its delivery timeout
+            PartitionName place = places.get(sent / BATCH_RECORDS % places.size());
+            var unused = producer.send(place, new byte[0], value).thenAccept(callResult -> {
+                if (!callResult.isOk()) {
+                    errors.add(callResult.error());
+                }
+                written.add(1);
+                inFlight.release();
+            });
         }
+        inFlight.acquireUninterruptibly(IN_FLIGHT_MAX);
+        SecuredCluster.require(errors.isEmpty(), "writes to " + topic.name() + " have failed: " + errors);
+        return new Speeds(written.bytesPerSecond(), read(client, places, sent + places.size(), skipped));
     }
 
     private static double read(ClientPort client, List<PartitionName> places, int records, Duration skipped) {
