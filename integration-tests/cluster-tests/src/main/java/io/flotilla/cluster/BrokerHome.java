@@ -104,7 +104,7 @@ record BrokerHome(
             command.addAll(classArchive());
         }
         command.addAll(words(JVM_FLAGS));
-        if (encrypts()) { // as in the flotilla script: only C2 uses the processor's AES instructions
+        if (encrypts()) { // only C2 uses the processor's AES instructions
             command.add("-XX:TieredStopAtLevel=4");
         }
         command.addAll(List.of(
