@@ -17,6 +17,8 @@ from flotilla import (
 )
 from flotilla._consumer.credit import CreditAccount
 from flotilla._metadata.topic_view import PartitionLeader, TopicView
+from flotilla._producer.accumulator import Accumulator
+from flotilla._producer.batch_limit import BatchLimit
 from flotilla._producer.budget import BufferBudget
 from flotilla._producer.partitioner import Partitioner
 from flotilla._record.key_hash import partition_of
@@ -122,12 +124,26 @@ def test_a_key_decides_and_a_named_partition_beats_it() -> None:
         partitioner.partition_of(ProducerRecord("orders", partition=6), topic, 10)
 
 
-def test_records_without_key_stay_for_a_batch_and_avoid_partitions_without_leader() -> None:
+async def test_a_flushed_batch_takes_records_until_it_is_sent() -> None:
+    accumulator = Accumulator(ProducerSettings(linger=1.0), BatchLimit(view()), lambda batch: None)
+    for _ in range(10):
+        accumulator.add(ProducerRecord("orders", b"v"), 0, 100, Future(), 0.0)
+        accumulator.flush()
+
+    batch = accumulator.poll_ready(0.0)
+    accumulator.add(ProducerRecord("orders", b"v"), 0, 100, Future(), 0.0)
+
+    assert batch is not None and batch.record_count == 10
+    assert accumulator.poll_ready(0.0) is None
+
+
+@pytest.mark.parametrize("size", [40, 50])
+def test_records_without_key_stay_for_a_batch_and_avoid_partitions_without_leader(size: int) -> None:
     topic = view(PartitionLeader(1, None), *(PartitionLeader(1, A) for _ in range(20)))
     partitioner = Partitioner(100, random.Random(1))
     record = ProducerRecord("orders", b"v")
 
-    chosen = [partitioner.partition_of(record, topic, 50) for _ in range(200)]
+    chosen = [partitioner.partition_of(record, topic, size) for _ in range(200)]
 
     assert all(chosen[at] == chosen[at + 1] for at in range(0, 200, 2))
     assert len(set(chosen)) > 10

@@ -49,7 +49,7 @@ class Accumulator:
         Raises Refused RECORD_TOO_LARGE if the topic takes no batch that large.
         """
         batch_bytes = self._settings.batch_bytes
-        if len(self._batches) > self._flushed:
+        if self._batches:  # also a flushed one, or a full buffer would make the batches ever smaller
             last = self._batches[-1]
             if last.estimated_bytes < batch_bytes and last.try_append(record, timestamp_millis, size, delivery):
                 return last.estimated_bytes >= batch_bytes

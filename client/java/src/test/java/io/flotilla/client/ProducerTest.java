@@ -440,6 +440,30 @@ class ProducerTest {
     }
 
     @Test
+    void shouldKeepFillingItsBatchesWhileTheBufferIsFull() {
+        cluster.script.rejectEverything(ErrorCode.OVERLOADED);
+        ProducerRecord large = ProducerRecord.of(P0, null, new byte[900_000]);
+        ProducerSettings small = ProducerSettings.DEFAULT.withBufferBytes(1 << 20);
+        try (Producer producer = client.producer(small)) {
+            var unused = producer.send(large);
+            for (int number = 0; number < 200; number++) {
+                unused = producer.send(record(P0, number));
+                Thread.currentThread().interrupt(); // ends the wait for space at once
+                CompletableFuture<RecordMetadata> refused = producer.send(large);
+                assertThat(Thread.interrupted()).isTrue();
+                assertThat(refused).isCompletedExceptionally();
+            }
+            int rejected = cluster.script.batchesArrived();
+
+            cluster.script.serveAgain();
+            producer.flush();
+
+            assertThat(cluster.records(P0)).hasSize(201);
+            assertThat(cluster.script.batchesArrived() - rejected).isLessThan(100);
+        }
+    }
+
+    @Test
     void shouldFailWhatIsLeftWhenClosedInAHurry() {
         cluster.script.rejectEverything(ErrorCode.OVERLOADED);
         Producer producer = client.producer();

@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -108,7 +109,8 @@ public final class FlotillaProducer implements Producer {
         this.interceptors = new SendInterceptors(settings.interceptors());
         this.budget = new BufferBudget(settings.bufferBytes());
         this.tracker = new BatchTracker(budget, client.metrics());
-        this.partitioner = new Partitioner(settings.batchBytes(), RandomGenerator.getDefault());
+        this.partitioner =
+                new Partitioner(settings.batchBytes() - RecordBatch.HEADER_BYTES, RandomGenerator.getDefault());
         this.loop = new EventLoop("flotilla-producer");
         ProducerIdSource producerIds = new ProducerIdSource(calls, client.requestTimeout());
         PartitionSender.Context surroundings = new PartitionSender.Context(
@@ -276,7 +278,8 @@ public final class FlotillaProducer implements Producer {
         if (budget.tryAcquire(size)) {
             return;
         }
-        flushAccumulators(); // lingering batches would otherwise hold on to their space
+        // Lingering batches hold space. A flush would also close them, and so make the batches ever smaller.
+        wakeSendersIf(RecordAccumulator::stopLingering);
         boolean canWait = !loop.isCurrent(); // a blocked callback would prevent the space from being released
         if (!budget.acquire(size, canWait ? blockNanosLeft(startNanos) : 0)) {
             throw SendOutcome.NOT_APPENDED.error(
@@ -332,8 +335,12 @@ public final class FlotillaProducer implements Producer {
 
     /** Sends all buffered records without lingering. */
     public void flushAccumulators() {
+        wakeSendersIf(RecordAccumulator::flush);
+    }
+
+    private void wakeSendersIf(Predicate<RecordAccumulator> madeReady) {
         for (PartitionSender sender : senders.all()) {
-            if (sender.accumulator().flush()) {
+            if (madeReady.test(sender.accumulator())) {
                 sender.wake();
             }
         }

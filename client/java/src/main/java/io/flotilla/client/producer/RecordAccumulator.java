@@ -38,9 +38,12 @@ final class RecordAccumulator {
     @GuardedBy("this")
     private final ArrayDeque<ProducerBatch> batches = new ArrayDeque<>();
 
-    /** The number of batches at the front that were flushed, and so do not linger. */
+    /** The number of batches at the front that were flushed, and so take no more records. */
     @GuardedBy("this")
     private int flushed;
+
+    @GuardedBy("this")
+    private boolean lastLingers;
 
     @GuardedBy("this")
     private boolean closed;
@@ -96,6 +99,7 @@ final class RecordAccumulator {
                 Objects.requireNonNull(fresh.tryAppend(record, timestampMillis, bytesOfBudget));
         onBatchCreated.accept(fresh);
         batches.add(fresh);
+        lastLingers = true;
         return new Added(future, true);
     }
 
@@ -154,17 +158,23 @@ final class RecordAccumulator {
     @GuardedBy("this")
     private long readyAt(ProducerBatch first) {
         boolean waitsForNothing =
-                batches.size() > 1 || flushed > 0 || closed || first.estimatedBytes() >= settings.batchBytes();
+                batches.size() > 1 || !lastLingers || closed || first.estimatedBytes() >= settings.batchBytes();
         return waitsForNothing
                 ? first.createdNanos()
                 : first.createdNanos() + settings.linger().toNanos();
     }
 
-    /** Makes all current batches ready without lingering, and returns whether the first one may not have been ready. */
-    synchronized boolean flush() {
-        boolean lingered = batches.size() == 1 && flushed == 0;
-        flushed = batches.size();
+    /** Makes all current batches ready, and returns whether the first one may not have been. The last one takes records until it is sent. */
+    synchronized boolean stopLingering() {
+        boolean lingered = batches.size() == 1 && lastLingers;
+        lastLingers = false;
         return lingered;
+    }
+
+    /** As {@link #stopLingering}, but later records go into a new batch. */
+    synchronized boolean flush() {
+        flushed = batches.size();
+        return stopLingering();
     }
 
     /** Removes the first batch if it was created at or before {@code latestNanos}. */

@@ -62,6 +62,18 @@ class RecordAccumulatorTest {
     }
 
     @Test
+    void shouldAddToABatchThatHasStoppedLingeringAndLetTheNextOneLinger() {
+        add(100, 0);
+        assertThat(recordAccumulator.stopLingering()).isTrue();
+        add(100, 0);
+
+        assertThat(recordAccumulator.pollReady(0).map(ProducerBatch::recordCount))
+                .contains(2);
+        add(100, 0);
+        assertThat(recordAccumulator.pollReady(0)).isEmpty();
+    }
+
+    @Test
     void shouldGiveALargeRecordABatchOfItsOwn() {
         add(100, 0);
         add(5_000, 0);
