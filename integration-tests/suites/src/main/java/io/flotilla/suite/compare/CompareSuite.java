@@ -38,6 +38,9 @@ public final class CompareSuite implements Callable<Integer> {
     private static final int KAFKAS_BATCH_BYTES = 16 << 10;
     private static final int SMALL_RECORD_BYTES = 100;
 
+    /** The SDK needs a shorter warm-up, because most of the brokers' code is compiled by then. */
+    private static final int SDK_WARM_UP_DIVISOR = 3;
+
     /** With so many partitions, one request of a default producer carries dozens of batches. */
     private static final int WIDE_PARTITIONS = 200;
 
@@ -165,6 +168,10 @@ public final class CompareSuite implements Callable<Integer> {
         loadBenchmarks.warmUp(
                 most, new WriteLoad(records, recordBytes, 64 << 10, false), Duration.ofSeconds(warmUpSeconds));
         if (parts.contains(Part.WRITE)) {
+            loadBenchmarks.warmUpSdk(
+                    most,
+                    new WriteLoad(records, recordBytes, KAFKAS_BATCH_BYTES, false),
+                    Duration.ofSeconds(warmUpSeconds).dividedBy(SDK_WARM_UP_DIVISOR));
             for (int partitions : partitionCounts) {
                 for (int kib : batchKibs) {
                     String load = kib << 10 == KAFKAS_BATCH_BYTES ? "write" : "write, batches of " + kib + " KiB";

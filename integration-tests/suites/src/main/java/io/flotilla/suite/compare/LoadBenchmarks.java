@@ -1,6 +1,7 @@
 package io.flotilla.suite.compare;
 
 import io.flotilla.benchmarks.ResultTable;
+import io.flotilla.cluster.Brokers;
 import io.flotilla.cluster.SystemCommand;
 import io.flotilla.suite.benchmark.ResourceUsage;
 import io.flotilla.suite.compare.TransactionLoad.Periodic;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -50,13 +52,35 @@ final class LoadBenchmarks {
     void warmUp(int partitions, WriteLoad writeLoad, Duration time) throws IOException {
         for (Duration end = CURVE_STEP; end.compareTo(time) <= 0; end = end.plus(CURVE_STEP)) {
             for (BenchmarkTopic topic : topics(partitions, SystemUnderTest::isPlain)) {
-                long endNanos = System.nanoTime() + CURVE_STEP.toNanos();
-                while (System.nanoTime() - endNanos < 0) {
-                    addResult("warm up, to " + end.toSeconds() + " s", topic, write(topic, writeLoad));
-                }
-                topic.close();
+                String load = "warm up, to " + end.toSeconds() + " s";
+                writeOneStep(topic, writeLoad, measured -> addResult(load, topic, measured));
             }
         }
+    }
+
+    /** Warms up the SDK and the brokers' gRPC listener. Kafka gets the same time, so that neither cluster has had more. */
+    void warmUpSdk(int partitions, WriteLoad writeLoad, Duration time) throws IOException {
+        List<Brokers> withSdk = systems.stream()
+                .filter(system -> system.sdk().isPresent())
+                .map(SystemUnderTest::brokers)
+                .toList();
+        for (Duration end = CURVE_STEP; end.compareTo(time) <= 0; end = end.plus(CURVE_STEP)) {
+            for (BenchmarkTopic topic : topics(
+                    partitions,
+                    system -> withSdk.contains(system.brokers()) ? system.sdk().isPresent() : system.isPlain())) {
+                writeOneStep(topic, writeLoad, measured -> {});
+            }
+        }
+    }
+
+    /** Deletes the topic afterward. */
+    private void writeOneStep(BenchmarkTopic topic, WriteLoad writeLoad, Consumer<Map<Metric, Double>> results)
+            throws IOException {
+        long endNanos = System.nanoTime() + CURVE_STEP.toNanos();
+        while (System.nanoTime() - endNanos < 0) {
+            results.accept(write(topic, writeLoad));
+        }
+        topic.close();
     }
 
     /** @param thenRead whether to read the records back afterward, from the page cache */

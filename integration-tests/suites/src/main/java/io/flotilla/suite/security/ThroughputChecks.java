@@ -24,6 +24,10 @@ final class ThroughputChecks {
     /** The first run is this many times as long as the others, because AES is slow until C2 has compiled it. */
     private static final int WARM_UP_TURNS = 10;
 
+    private interface Measurement {
+        void measure(int run, Duration writing) throws IOException;
+    }
+
     private ThroughputChecks() {}
 
     static String underQuota(SecuredCluster securedCluster) throws IOException {
@@ -62,13 +66,13 @@ final class ThroughputChecks {
             List<Speeds> plain = new ArrayList<>();
             List<Speeds> tls = new ArrayList<>();
             List<Speeds> ofKafka = new ArrayList<>();
-            for (int run = 0; run <= REPETITIONS; run++) {
-                Duration time = run == 0 ? writing.multipliedBy(WARM_UP_TURNS) : writing;
-                plain.add(once(new ClientIdentity(open, kind, ClientSecurity.NONE), run, time));
-                tls.add(once(new ClientIdentity(closed, kind, login), run, time));
-                ofKafka.add(kafka.measure(PARTITIONS, time));
-                SystemCommand.run("sync"); // otherwise the next run would wait for Kafka's data
-            }
+            interleave(
+                    writing,
+                    List.of(
+                            (run, time) ->
+                                    plain.add(once(new ClientIdentity(open, kind, ClientSecurity.NONE), run, time)),
+                            (run, time) -> tls.add(once(new ClientIdentity(closed, kind, login), run, time)),
+                            (run, time) -> ofKafka.add(kafka.measure(PARTITIONS, time))));
             figures.add(row(
                     kind,
                     "write",
@@ -89,6 +93,17 @@ final class ThroughputChecks {
                 + Runtime.getRuntime().availableProcessors() + " cores; brokers' JVM flags: "
                 + System.getProperty("flotilla.broker.jvm.flags", "none"));
         return String.join(" ", figures);
+    }
+
+    /** Starts each round with a different cluster. */
+    private static void interleave(Duration writing, List<Measurement> measurements) throws IOException {
+        for (int run = 0; run <= REPETITIONS; run++) {
+            Duration time = run == 0 ? writing.multipliedBy(WARM_UP_TURNS) : writing;
+            for (int i = 0; i < measurements.size(); i++) {
+                SystemCommand.run("sync"); // otherwise the disk would still be writing the previous cluster's data
+                measurements.get((run + i) % measurements.size()).measure(run, time);
+            }
+        }
     }
 
     private static Speeds once(ClientIdentity clientIdentity, int run, Duration writing) throws IOException {
