@@ -141,6 +141,7 @@ final class SteppedWal {
         final int number;
         final MemberLog log;
         boolean takesCheckpoints = true;
+        int checkpointRequests;
 
         @Nullable
         IOException failure;
@@ -176,6 +177,7 @@ final class SteppedWal {
 
         @Override
         public void wantsCheckpoint() {
+            checkpointRequests++;
             if (takesCheckpoints) {
                 log.checkpointed(log.commitIndex());
             }

@@ -97,6 +97,25 @@ class WalSpaceTest {
     }
 
     @Test
+    void shouldRepeatARequestForACheckpointOnlyWhileItIsWrittenTo() throws IOException {
+        Member late = stepped.create(1);
+        late.takesCheckpoints = false;
+        late.appendAndCommit(1);
+        for (int i = 0; i < ENTRIES_PER_CYCLE && late.checkpointRequests == 0; i++) {
+            busy.appendAndCommit(1);
+        }
+        int first = late.checkpointRequests;
+
+        stepped.idle(STALL);
+        stepped.idle(STALL);
+        int repeated = late.checkpointRequests;
+        stepped.idle(STALL);
+
+        assertThat(first).isPositive().isLessThan(repeated);
+        assertThat(late.checkpointRequests).isEqualTo(repeated);
+    }
+
+    @Test
     void shouldWriteTheEntriesOfAHundredMembersWithFewSyncs() throws IOException {
         List<Member> members = new ArrayList<>();
         for (int number = 1; number <= 100; number++) {
