@@ -113,7 +113,7 @@ public record RaftSettings(
 
         public static final Elections DEFAULT = new Elections(
                 Duration.ofSeconds(1), Duration.ofSeconds(2), Duration.ofMillis(150), Duration.ofMillis(500));
-        /** For brokers with more than 200 groups: fewer heartbeats for a slower fail-over. */
+        /** For more than 200 groups over the gRPC transport, where none hibernates: fewer heartbeats, and a slower failover. */
         public static final Elections MANY_GROUPS = new Elections(
                 Duration.ofSeconds(3), Duration.ofSeconds(6), Duration.ofMillis(500), Duration.ofSeconds(4));
 

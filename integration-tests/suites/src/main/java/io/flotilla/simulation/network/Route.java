@@ -7,7 +7,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 /**
  * One direction between two servers, for the messages of one group or of all groups.
  *
- * @param group the group, or {@link Message#MANY_GROUPS} for all
+ * @param group the group, or {@link Message#MULTI_GROUP} for all
  */
 public record Route(RaftPeerId from, RaftPeerId to, UUID group) {
     public static Route ofAll(RaftPeerId from, RaftPeerId to) {

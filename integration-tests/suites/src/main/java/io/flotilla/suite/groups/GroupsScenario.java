@@ -38,12 +38,9 @@ import org.jspecify.annotations.Nullable;
 /** Has a consumer group read continuously while its members or the brokers are restarted or killed. */
 final class GroupsScenario extends LosslessScenario {
     private static final int BROKERS = 3;
-    private static final int HEAP_MIB = 1024; // enough for 200 replicas
+    private static final int HEAP_MIB = 1024;
 
-    /**
-     * The recommended election timeouts for about 200 replicas per broker. They matter even more when three brokers
-     * share two cores.
-     */
+    /** Longer than the defaults, because the brokers and all members of the group share two cores. */
     private static final Map<String, String> ELECTIONS =
             Map.of("raft.election.timeout.min.ms", "3000", "raft.election.timeout.max.ms", "6000");
 

@@ -328,7 +328,7 @@ public final class BrokerKeys {
             3_600_000,
             "9000",
             "The time in milliseconds without a heartbeat after which a broker is fenced and gets no new"
-                    + " replicas. Its partitions elect new leaders much sooner.");
+                    + " replicas. Elections in its partitions do not wait for this.");
     static final ConfigKey REPLACEMENT_DELAY = integer(
             "dead.broker.replacement.delay.ms",
             0,

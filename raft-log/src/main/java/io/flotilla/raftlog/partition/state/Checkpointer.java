@@ -66,7 +66,8 @@ final class Checkpointer {
         return durable;
     }
 
-    /** Syncs the segments and writes a checkpoint if one is due. A recreated index is refilled first.
+    /**
+     * Syncs the segments and writes a checkpoint if one is due. A recreated index is refilled first.
      *
      * @param admitted whether a checkpoint that is due only by time may be written now
      */

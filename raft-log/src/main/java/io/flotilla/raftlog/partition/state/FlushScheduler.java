@@ -22,7 +22,6 @@ public interface FlushScheduler {
      * Runs a task periodically, with the flush interval between two runs.
      *
      * @param task must not throw
-     *
      */
     PeriodicTask schedulePeriodic(Runnable task);
 

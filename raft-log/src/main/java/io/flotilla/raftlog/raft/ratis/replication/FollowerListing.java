@@ -50,8 +50,7 @@ final class FollowerListing implements FollowerHost.Appender {
             return;
         }
         // Ratis reports the index that it was asked to commit, even if it has committed less because it was still
-        // syncing.
-        // So the report counts only up to what the follower had acknowledged before it handled the request.
+        // syncing. So the report counts only up to what the follower had acknowledged before it handled the request.
         long matchIndex = appender.getFollower().getMatchIndex();
         if (!reply.getIsHearbeat()) {
             followerCommit = Math.max(followerCommit, Math.min(reply.getFollowerCommit(), reply.getMatchIndex()));
