@@ -137,13 +137,12 @@ async def test_a_flushed_batch_takes_records_until_it_is_sent() -> None:
     assert accumulator.poll_ready(0.0) is None
 
 
-@pytest.mark.parametrize("size", [40, 50])
-def test_records_without_key_stay_for_a_batch_and_avoid_partitions_without_leader(size: int) -> None:
+def test_records_without_key_stay_for_a_batch_and_avoid_partitions_without_leader() -> None:
     topic = view(PartitionLeader(1, None), *(PartitionLeader(1, A) for _ in range(20)))
     partitioner = Partitioner(100, random.Random(1))
     record = ProducerRecord("orders", b"v")
 
-    chosen = [partitioner.partition_of(record, topic, size) for _ in range(200)]
+    chosen = [partitioner.partition_of(record, topic, 50) for _ in range(200)]
 
     assert all(chosen[at] == chosen[at + 1] for at in range(0, 200, 2))
     assert len(set(chosen)) > 10

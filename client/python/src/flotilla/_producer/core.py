@@ -19,7 +19,6 @@ from flotilla._producer.pending import NOT_APPENDED, Delivery, PendingBatch, fai
 from flotilla._producer.sender import PartitionSender
 from flotilla._producer.surroundings import Surroundings, TransactionSource
 from flotilla._producer.window import ProducerIdentity
-from flotilla._record.batch import HEADER_BYTES
 from flotilla._record.compression import Compression
 from flotilla._transport import methods
 from flotilla._transport.calls import BrokerCalls
@@ -63,7 +62,7 @@ class ProducerCore:
         self._settings = settings
         self._calls = calls
         self._metadata = metadata
-        self._partitioner = Partitioner(settings.batch_bytes - HEADER_BYTES)
+        self._partitioner = Partitioner(settings.batch_bytes)
         self._tasks = Tasks()
         self._senders: dict[TopicPartition, PartitionSender] = {}
         self._unsettled: set[asyncio.Future[None]] = set()

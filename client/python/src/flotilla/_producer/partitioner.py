@@ -12,7 +12,7 @@ from flotilla.types import ProducerRecord
 
 
 class Partitioner:
-    """`sticky_bytes`: the most bytes of keyless records, beyond a single one, that go to a sticky partition."""
+    """`sticky_bytes`: bytes of records without key after which a topic's partition changes."""
 
     def __init__(self, sticky_bytes: int, random: Random | None = None) -> None:
         self._sticky_bytes = sticky_bytes
@@ -34,7 +34,7 @@ class Partitioner:
         if record.key is not None:
             return key_hash.partition_of(record.key, topic.partition_count)
         partition, left = self._sticky.get(topic.name, (0, 0))
-        if left < size_bytes or partition >= topic.partition_count:
+        if left <= 0 or partition >= topic.partition_count:
             partition, left = self._choose(topic), self._sticky_bytes
         self._sticky[topic.name] = (partition, left - size_bytes)
         return partition

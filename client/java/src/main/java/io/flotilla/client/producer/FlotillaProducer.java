@@ -109,8 +109,7 @@ public final class FlotillaProducer implements Producer {
         this.interceptors = new SendInterceptors(settings.interceptors());
         this.budget = new BufferBudget(settings.bufferBytes());
         this.tracker = new BatchTracker(budget, client.metrics());
-        this.partitioner =
-                new Partitioner(settings.batchBytes() - RecordBatch.HEADER_BYTES, RandomGenerator.getDefault());
+        this.partitioner = new Partitioner(settings.batchBytes(), RandomGenerator.getDefault());
         this.loop = new EventLoop("flotilla-producer");
         ProducerIdSource producerIds = new ProducerIdSource(calls, client.requestTimeout());
         PartitionSender.Context surroundings = new PartitionSender.Context(

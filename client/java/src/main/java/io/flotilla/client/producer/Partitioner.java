@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 
 /**
  * Chooses a record's partition: the one that the record names, else the hash of its key, else the topic's sticky
- * partition. The sticky partition changes before a record that may not fit into its batch, so that batches fill up and partitions get
+ * partition. The sticky partition changes after a batch's worth of bytes, so that batches fill up and partitions get
  * equal shares.
  *
  * <p>Threading: thread-safe.
@@ -28,7 +28,7 @@ final class Partitioner {
     @GuardedBy("this")
     private final Map<String, Sticky> stickyByTopic = new HashMap<>();
 
-    /** @param stickyBytes the most bytes of keyless records, beyond a single one, that go to a sticky partition */
+    /** @param stickyBytes the bytes of keyless records after which a topic's sticky partition changes */
     Partitioner(int stickyBytes, RandomGenerator random) {
         this.stickyBytes = stickyBytes;
         this.random = random;
@@ -61,7 +61,7 @@ final class Partitioner {
 
     private synchronized int sticky(TopicMetadata topic, int sizeBytes) {
         Sticky sticky = stickyByTopic.get(topic.name());
-        if (sticky == null || sticky.bytesLeft < sizeBytes || sticky.partition >= topic.partitionCount()) {
+        if (sticky == null || sticky.bytesLeft <= 0 || sticky.partition >= topic.partitionCount()) {
             sticky = new Sticky(choose(topic), stickyBytes);
             stickyByTopic.put(topic.name(), sticky);
         }
