@@ -39,7 +39,7 @@ public final class CompareSuite implements Callable<Integer> {
     private static final int SMALL_RECORD_BYTES = 100;
 
     /** The SDK needs a shorter warm-up, because most of the brokers' code is compiled by then. */
-    private static final int SDK_WARM_UP_DIVISOR = 3;
+    private static final int SDK_WARM_UP_DIVISOR = 2;
 
     /** With so many partitions, one request of a default producer carries dozens of batches. */
     private static final int WIDE_PARTITIONS = 200;
