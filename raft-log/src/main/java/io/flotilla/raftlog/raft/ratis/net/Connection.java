@@ -6,9 +6,11 @@ import io.flotilla.raftlog.background.DeferredTask;
 import io.flotilla.raftlog.raft.ratis.net.FrameHeader.Control;
 import io.flotilla.raftlog.raft.ratis.net.RejectionCounter.Reason;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -39,7 +41,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameRead
     private final WireContext context;
     private final boolean dialed;
     private final FrameReader reader = new FrameReader(this);
-    private final Queue<ByteBuf> queue = new ConcurrentLinkedQueue<>();
+    private final Queue<Message> queue = new ConcurrentLinkedQueue<>();
     private final AtomicLong queuedBytes = new AtomicLong();
     private final AtomicBoolean flushing = new AtomicBoolean();
     private final DeferredTask flushAfterBatch = new DeferredTask(() -> flushSoon(requireNonNull(this.channel)));
@@ -80,17 +82,16 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameRead
     }
 
     /**
-     * Sends a frame. The connection takes ownership of the buffer.
+     * Sends a message. The event loop encodes it.
      *
      * @return false if the queue is full or the connection closed
      */
-    boolean offer(ByteBuf frame, long queuedBytesMax) {
+    boolean offer(Message message, long queuedBytesMax) {
         Channel open = channel;
-        if (open == null || !open.isActive() || !reserveQueueSpace(frame.readableBytes(), queuedBytesMax)) {
-            frame.release();
+        if (open == null || !open.isActive() || !reserveQueueSpace(MessageCodec.frameBytes(message), queuedBytesMax)) {
             return false;
         }
-        queue.add(frame);
+        queue.add(message);
         if (requireHello().lane() == Lane.BULK) {
             flushAfterBatch.request();
         } else {
@@ -114,7 +115,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameRead
             try {
                 open.eventLoop().execute(() -> flush(open));
             } catch (RejectedExecutionException closed) {
-                dropQueued();
+                queue.clear();
             } catch (Error noMemory) { // the next frame's flush sends these too
                 flushing.set(false);
             }
@@ -123,21 +124,24 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameRead
 
     private void flush(Channel open) {
         flushing.set(false);
-        boolean any = false;
-        for (ByteBuf frame = queue.poll(); frame != null; frame = queue.poll()) {
-            int bytes = frame.readableBytes();
-            open.write(frame).addListener(written -> queuedBytes.addAndGet(-bytes));
-            any = true;
-        }
-        if (any) {
-            open.flush();
+        try (FrameWriter frames =
+                new FrameWriter(PooledByteBufAllocator.DEFAULT, queuedBytes.get(), bytes -> send(open, bytes))) {
+            for (int left = queue.size(); left > 0; left--) { // later ones get a flush of their own
+                Message message = queue.poll();
+                if (message != null) {
+                    frames.write(message);
+                }
+            }
+            frames.flush();
+        } catch (IOException | RuntimeException | Error failure) { // such as no direct memory
+            LOG.warn("closing a connection, because a frame could not be encoded peer={}", peer(), failure);
+            open.close();
         }
     }
 
-    private void dropQueued() {
-        for (ByteBuf frame = queue.poll(); frame != null; frame = queue.poll()) {
-            frame.release();
-        }
+    private void send(Channel open, ByteBuf frames) {
+        int bytes = frames.readableBytes();
+        open.writeAndFlush(frames).addListener(written -> queuedBytes.addAndGet(-bytes));
     }
 
     void close() {
@@ -306,7 +310,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameRead
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
-        dropQueued();
+        queue.clear();
         Hello known = hello;
         context.closed(this, known == null ? null : known.to(), known == null ? null : known.lane(), ready);
     }

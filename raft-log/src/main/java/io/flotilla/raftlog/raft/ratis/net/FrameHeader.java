@@ -58,13 +58,12 @@ record FrameHeader(int code, int length, UUID group, long call, int contentCrc) 
                 code, content.length, Message.MULTI_GROUP, MessageType.CODE_MAX, crcOf(ByteBuffer.wrap(content)));
     }
 
-    /** @param content read from position to limit, which are not changed */
-    static FrameHeader of(Message.Envelope envelope, ByteBuffer content) {
-        return new FrameHeader(
-                envelope.kind().code(), content.remaining(), envelope.group(), envelope.call(), crcOf(content));
+    static FrameHeader of(Message.Envelope envelope, int length, int contentCrc) {
+        return new FrameHeader(envelope.kind().code(), length, envelope.group(), envelope.call(), contentCrc);
     }
 
-    private static int crcOf(ByteBuffer bytes) {
+    /** @param bytes read from position to limit, which are not changed */
+    static int crcOf(ByteBuffer bytes) {
         CRC32C crc = new CRC32C();
         crc.update(bytes.duplicate());
         return (int) crc.getValue();
@@ -120,8 +119,8 @@ record FrameHeader(int code, int length, UUID group, long call, int contentCrc) 
     }
 
     /** @throws BadFrameException if the checksum of the content does not match */
-    void check(byte[] content) throws BadFrameException {
-        if (crcOf(ByteBuffer.wrap(content)) != contentCrc) {
+    void check(int receivedCrc) throws BadFrameException {
+        if (receivedCrc != contentCrc) {
             throw new BadFrameException(
                     RejectionCounter.Reason.DAMAGED,
                     "the checksum of " + length + " bytes does not match, code " + Integer.toHexString(code));

@@ -2,6 +2,7 @@ package io.flotilla.raftlog.raft.ratis.net;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,7 @@ final class FrameReader {
 
     private final Listener frames;
     private final ByteBuf headerBytes = Unpooled.buffer(FrameHeader.BYTES, FrameHeader.BYTES);
+    private final CRC32C crc = new CRC32C();
     private @Nullable FrameHeader header;
     private byte[] content = NO_BYTES;
     private int filled;
@@ -68,18 +70,20 @@ final class FrameReader {
             header = read;
             content = new byte[read.length()];
             filled = 0;
+            crc.reset();
         }
     }
 
     private void readContent(ByteBuf in, FrameHeader ofContent) throws BadFrameException {
         int count = Math.min(content.length - filled, in.readableBytes());
         in.readBytes(content, filled, count);
+        crc.update(content, filled, count); // while they are in the processor's cache
         filled += count;
         if (filled == content.length) {
             byte[] complete = content;
             content = NO_BYTES;
             header = null;
-            ofContent.check(complete);
+            ofContent.check((int) crc.getValue());
             frames.frame(ofContent, complete);
         }
     }

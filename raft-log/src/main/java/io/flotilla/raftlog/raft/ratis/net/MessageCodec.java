@@ -1,11 +1,13 @@
 package io.flotilla.raftlog.raft.ratis.net;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedOutputStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
@@ -39,29 +41,38 @@ final class MessageCodec {
         return bytes;
     }
 
-    /** Writes the whole frame. The caller owns the buffer. */
-    static ByteBuf encode(Message message, ByteBufAllocator allocator) {
+    /** Appends the whole frame to a buffer that has space for it. */
+    static void encode(Message message, ByteBuf target) throws IOException {
         int length = contentBytes(message);
-        ByteBuf frame = allocator.directBuffer(FrameHeader.BYTES + length, FrameHeader.BYTES + length);
-        try {
-            ByteBuffer content = frame.nioBuffer(FrameHeader.BYTES, length);
-            CodedOutputStream out = CodedOutputStream.newInstance(content.duplicate());
-            if (message.kind().isMultiGroup()) {
-                for (MessageLite part : message.parts()) {
-                    out.writeMessageNoTag(part);
-                }
-            } else {
-                message.part().writeTo(out);
+        ByteBuffer content = target.nioBuffer(target.writerIndex() + FrameHeader.BYTES, length);
+        CodedOutputStream out = CodedOutputStream.newInstance(content.duplicate());
+        writeContent(message, out);
+        out.checkNoSpaceLeft();
+        FrameHeader.of(message.envelope(), length, FrameHeader.crcOf(content)).write(target);
+        target.writerIndex(target.writerIndex() + length);
+    }
+
+    /** Computes a frame's header without copying its entries. */
+    static FrameHeader headerOf(Message message) throws IOException {
+        CRC32C crc = new CRC32C();
+        writeContent(message, new CheckedOutputStream(OutputStream.nullOutputStream(), crc));
+        return FrameHeader.of(message.envelope(), contentBytes(message), (int) crc.getValue());
+    }
+
+    /** Writes what follows the header. The stream gets the arrays of large entries, not copies. */
+    static void writeContent(Message message, OutputStream target) throws IOException {
+        writeContent(message, CodedOutputStream.newInstance(target));
+    }
+
+    private static void writeContent(Message message, CodedOutputStream out) throws IOException {
+        if (message.kind().isMultiGroup()) {
+            for (MessageLite part : message.parts()) {
+                out.writeMessageNoTag(part);
             }
-            out.flush();
-            out.checkNoSpaceLeft();
-            FrameHeader.of(message.envelope(), content).write(frame);
-            frame.writerIndex(FrameHeader.BYTES + length);
-            return frame;
-        } catch (IOException | RuntimeException failure) {
-            frame.release();
-            throw new IllegalStateException("cannot encode " + message.envelope(), failure);
+        } else {
+            message.part().writeTo(out);
         }
+        out.flush();
     }
 
     /**

@@ -1,7 +1,6 @@
 package io.flotilla.raftlog.raft.ratis.net;
 
 import io.flotilla.raftlog.background.Backoff;
-import io.netty.buffer.PooledByteBufAllocator;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -80,9 +79,7 @@ final class PeerLane {
     }
 
     private boolean offer(Connection connection, Message message) {
-        // The default allocator does not pool frames above 1 MiB.
-        return connection.supports(message.kind())
-                && connection.offer(MessageCodec.encode(message, PooledByteBufAllocator.DEFAULT), queuedBytesMax);
+        return connection.supports(message.kind()) && connection.offer(message, queuedBytesMax);
     }
 
     /** @return the connection that this one replaces, which the caller closes */

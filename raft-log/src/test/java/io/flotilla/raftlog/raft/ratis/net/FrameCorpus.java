@@ -2,13 +2,15 @@ package io.flotilla.raftlog.raft.ratis.net;
 
 import io.flotilla.raftlog.raft.ratis.liveness.HostHeartbeat;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.zip.CRC32C;
@@ -69,7 +71,13 @@ final class FrameCorpus {
     }
 
     static byte[] frame(Message message) {
-        return bytes(MessageCodec.encode(message, ByteBufAllocator.DEFAULT));
+        ByteBuf frame = Unpooled.buffer(MessageCodec.frameBytes(message));
+        try {
+            MessageCodec.encode(message, frame);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+        return bytes(frame);
     }
 
     /** The bytes with the checksums that their sender would have given them, if they hold a header. */
@@ -177,6 +185,22 @@ final class FrameCorpus {
             case HOST_HEARTBEAT_REPLY -> new HostHeartbeat.Reply(3, Set.of(GROUP)).encode();
             case APPEND_FAILED, FAILED -> StringValue.of("no");
         };
+    }
+
+    /** An AppendEntries request with one entry of random bytes. */
+    static Message append(Random random, int entryBytes) {
+        byte[] data = new byte[entryBytes];
+        random.nextBytes(data);
+        LogEntryProto.Builder entry = entry(6).toBuilder();
+        entry.getStateMachineLogEntryBuilder().setLogData(ByteString.copyFrom(data));
+        return Message.of(
+                MessageType.APPEND,
+                GROUP,
+                random.nextLong(),
+                AppendEntriesRequestProto.newBuilder()
+                        .addEntries(entry)
+                        .setLeaderCommit(5)
+                        .build());
     }
 
     private static AppendEntriesRequestProto.Builder append(RaftRpcRequestProto request, TermIndexProto previous) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -63,9 +62,7 @@ class MessageCodecTest {
             for (int i = 0; i < 10; i++) {
                 Message message = randomMessage(random);
                 sent.add(message);
-                ByteBuf frame = MessageCodec.encode(message, ByteBufAllocator.DEFAULT);
-                wire.writeBytes(frame);
-                frame.release();
+                wire.writeBytes(FrameCorpus.frame(message));
             }
 
             Collected collected = new Collected(LENGTH_MAX);
@@ -157,7 +154,7 @@ class MessageCodecTest {
     }
 
     private static ByteBuf damaged(Message sent, Random random) {
-        ByteBuf frame = MessageCodec.encode(sent, ByteBufAllocator.DEFAULT);
+        ByteBuf frame = Unpooled.wrappedBuffer(FrameCorpus.frame(sent));
         for (int i = 0; i < 1 + random.nextInt(3); i++) {
             frame.setByte(random.nextInt(frame.readableBytes()), random.nextInt());
         }

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.flotilla.protocol.dial.HostLookup;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -18,8 +18,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -255,12 +257,47 @@ class NettyWireTest {
     }
 
     @Test
-    void shouldReleaseFramesThatCannotBeSent() {
-        ByteBuf frame = MessageCodec.encode(vote(1), ByteBufAllocator.DEFAULT);
+    void shouldRefuseMessagesBeforeItIsConnected() {
         Connection never = Connection.dialed(new UnusedWireContext(), new Hello("r", ONE, TWO, Lane.URGENT));
 
-        assertThat(never.offer(frame, 1 << 20)).isFalse();
+        assertThat(never.offer(vote(1), 1 << 20)).isFalse();
+    }
 
-        assertThat(frame.refCnt()).isZero();
+    @Test
+    void shouldCarryFramesThatSpanSeveralBuffers() throws IOException {
+        RecordingWire one = patientEnd(ONE);
+        RecordingWire two = patientEnd(TWO);
+        one.wire().addPeer(TWO, two.address());
+        Random random = new Random(1);
+        List<Message> sent = IntStream.range(0, 20)
+                .mapToObj(call -> FrameCorpus.append(random, call % 2 == 0 ? 1 << 20 : 100))
+                .toList();
+
+        sent.forEach(message -> assertThat(one.wire().send(TWO, message)).isTrue());
+
+        await().atMost(PATIENCE).until(() -> two.received().size() == sent.size());
+        assertThat(two.received().equals(sent)).isTrue();
+    }
+
+    @Test
+    void shouldReportALossAndConnectAgainIfAFrameCannotBeEncoded() throws IOException {
+        RecordingWire one = patientEnd(ONE);
+        RecordingWire two = patientEnd(TWO);
+        one.wire().addPeer(TWO, two.address());
+        MessageLite withoutMemory = (MessageLite) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {MessageLite.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("getSerializedSize")) {
+                        return 1;
+                    }
+                    throw new OutOfMemoryError("no direct memory");
+                });
+
+        assertThat(one.wire().send(TWO, Message.of(MessageType.VOTE_REPLY, GROUP, 1, withoutMemory)))
+                .isTrue();
+
+        await().atMost(PATIENCE).until(() -> one.lost().contains(Lane.URGENT));
+        await().atMost(PATIENCE)
+                .until(() -> one.wire().send(TWO, vote(2)) && !two.received().isEmpty());
+        assertThat(two.received()).containsOnly(vote(2));
     }
 }
