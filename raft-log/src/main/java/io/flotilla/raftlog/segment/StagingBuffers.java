@@ -26,6 +26,12 @@ final class StagingBuffers {
     /** Returns an empty buffer. One that is not released, as after a failure, is garbage-collected. */
     static ByteBuffer borrow() {
         ByteBuffer free = FREE.pollFirst();
+        return free != null ? free.clear() : refill();
+    }
+
+    /** One thread at a time, or every thread that finds the pool empty would allocate. */
+    private static synchronized ByteBuffer refill() {
+        ByteBuffer free = FREE.pollFirst();
         if (free != null) {
             return free.clear();
         }

@@ -3,7 +3,13 @@ package io.flotilla.raftlog.segment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.ByteBuffer;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,6 +44,31 @@ class StagingBuffersTest {
             assertThat(List.of(buffer.getInt(0), buffer.getInt(buffer.capacity() - Integer.BYTES)))
                     .containsOnly(index);
         }
+    }
+
+    @Test
+    void shouldAllocateOnceForThreadsThatFindThePoolEmptyTogether() throws Exception {
+        int buffersPerAllocation = 8;
+        CyclicBarrier together = new CyclicBarrier(buffersPerAllocation);
+        Callable<ByteBuffer> borrower = () -> {
+            together.await();
+            return StagingBuffers.borrow();
+        };
+        ExecutorService threads = Executors.newFixedThreadPool(buffersPerAllocation);
+        try {
+            for (Future<ByteBuffer> borrowed : threads.invokeAll(Collections.nCopies(buffersPerAllocation, borrower))) {
+                assertThat(borrowed.get().isDirect()).isTrue();
+            }
+        } finally {
+            threads.shutdown();
+        }
+
+        for (int index = 0; index < KEPT_MAX; index++) {
+            StagingBuffers.release(ByteBuffer.allocate(0));
+        }
+        assertThat(Stream.generate(StagingBuffers::borrow).limit(KEPT_MAX))
+                .as("no spare buffer was in the pool")
+                .noneMatch(ByteBuffer::isDirect);
     }
 
     @Test
