@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 /**
  * Whole committed record batches, back to back as they are stored.
  *
- * @param batches read-only; empty at the high watermark
+ * @param batches owned by the caller; empty at the high watermark
  * @param nextOffset the offset after the last record in {@code batches}, or the requested offset if there are none
  * @param highWatermark at the time of the read
  * @param logStartOffset at the time of the read

@@ -52,7 +52,7 @@ public final class LogSlice implements AutoCloseable {
         return nextOffset;
     }
 
-    /** The batches, read-only, if they are in memory. */
+    /** The batches, if they are in memory. */
     public Optional<ByteBuffer> bytes() {
         return Optional.ofNullable(read).map(ByteBuffer::duplicate);
     }

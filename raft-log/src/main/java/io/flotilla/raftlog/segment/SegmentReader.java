@@ -156,7 +156,7 @@ final class SegmentReader {
             return readOne(view, number, offset, position);
         }
         remember(new ResumePoint(nextOffset, segment, position + whole));
-        return new BatchSlice(bytes.slice(0, whole).asReadOnlyBuffer(), nextOffset);
+        return new BatchSlice(bytes.slice(0, whole), nextOffset);
     }
 
     private BatchSlice readOne(LogView view, int number, long offset, int position) throws IOException {
@@ -164,7 +164,7 @@ final class SegmentReader {
         StoredBatch batch =
                 segment.requireHolds(new BatchCursor(segment, position, view.bytesOf(number)).next(), offset, position);
         remember(new ResumePoint(batch.nextOffset(), segment, batch.end()));
-        return new BatchSlice(bytesOf(segment, batch).asReadOnlyBuffer(), batch.nextOffset());
+        return new BatchSlice(bytesOf(segment, batch), batch.nextOffset());
     }
 
     private static ByteBuffer bytesOf(Segment segment, StoredBatch batch) throws IOException {
