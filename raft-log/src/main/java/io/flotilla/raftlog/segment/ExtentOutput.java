@@ -17,6 +17,7 @@ final class ExtentOutput implements Closeable {
     private final DiskFile file;
     private final Optional<DiskFile> direct;
     private final CRC32C crc = new CRC32C();
+    private final CRC32C partCrc = new CRC32C();
 
     /** A byte has the same place in its block here as in the file. */
     private final ByteBuffer staging = StagingBuffers.borrow();
@@ -32,15 +33,19 @@ final class ExtentOutput implements Closeable {
         staging.position(position % BLOCK_BYTES);
     }
 
-    void put(ByteBuffer bytes) throws IOException {
+    /** Returns the checksum of the copy that goes into the file. */
+    int put(ByteBuffer bytes) throws IOException {
+        partCrc.reset();
         for (int from = bytes.position(); from < bytes.limit(); ) {
             int count = Math.min(bytes.limit() - from, staging.remaining());
             staging.put(bytes.slice(from, count));
+            partCrc.update(staging.slice(staging.position() - count, count));
             from += count;
             if (!staging.hasRemaining()) {
                 flush();
             }
         }
+        return (int) partCrc.getValue();
     }
 
     void flush() throws IOException {

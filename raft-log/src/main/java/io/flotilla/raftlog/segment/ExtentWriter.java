@@ -41,7 +41,10 @@ public final class ExtentWriter {
         caching = caches;
     }
 
-    /** Writes batches into an existing segment. {@link #sync} must follow, also after a failure. */
+    /**
+     * Writes batches into an existing segment, and verifies their CRCs on the way. {@link #sync} must follow, also after a
+     * failure.
+     */
     public Extent write(long segmentBase, int position, long baseOffset, int leaderEpoch, List<RecordBatch> batches)
             throws IOException {
         DiskFile file = fileOf(segmentBase);
@@ -50,7 +53,11 @@ public final class ExtentWriter {
             for (RecordBatch batch : batches) {
                 ByteBuffer bytes = batch.buffer();
                 output.put(StoredBatch.placedHeader(header, bytes, offset, leaderEpoch));
-                output.put(bytes.position(StoredBatch.AFTER_LEADER_EPOCH));
+                output.put(bytes.limit(StoredBatch.ATTRIBUTES_AT).position(StoredBatch.AFTER_LEADER_EPOCH));
+                if (output.put(batch.buffer().position(StoredBatch.ATTRIBUTES_AT)) != batch.crc()) {
+                    throw new IOException("the batch for offset " + offset + " of " + directory
+                            + " does not match its CRC-32C; check the memory of this broker and of the leader");
+                }
                 offset += batch.lastOffsetDelta() + 1L;
             }
             output.flush();

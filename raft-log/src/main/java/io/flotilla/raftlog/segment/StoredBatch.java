@@ -25,8 +25,11 @@ record StoredBatch(
     static final int LENGTH_AT = 8;
     static final int LEADER_EPOCH_AT = 12;
     static final int AFTER_LEADER_EPOCH = 16;
+
+    /** The batch's own checksum covers the bytes from here on. */
+    static final int ATTRIBUTES_AT = 21;
+
     private static final int MAGIC_AT = 16;
-    private static final int ATTRIBUTES_AT = 21;
     private static final int LAST_OFFSET_DELTA_AT = 23;
     private static final int BASE_TIMESTAMP_AT = 27;
     private static final int MAX_TIMESTAMP_AT = 35;

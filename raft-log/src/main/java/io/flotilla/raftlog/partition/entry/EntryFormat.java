@@ -168,7 +168,7 @@ public final class EntryFormat {
         return decode(entry, true);
     }
 
-    /** Like {@link #decode}, but leaves checking the CRCs of an append's batches to whoever applies it. */
+    /** Like {@link #decode}, but does not check the CRCs of an append's batches. */
     public PartitionEntry decodeUnchecked(ByteBuffer entry) throws IOException {
         return decode(entry, false);
     }

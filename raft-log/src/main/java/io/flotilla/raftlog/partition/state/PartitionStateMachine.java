@@ -293,7 +293,9 @@ public final class PartitionStateMachine implements ReplicatedState {
     public Object apply(LogPosition position, ByteBuffer entry) throws IOException {
         Open now = openState();
         try {
-            PartitionEntry decoded = partition.entries().decode(entry);
+            PartitionEntry decoded = sideloader.holds(position.index())
+                    ? partition.entries().decodeUnchecked(entry)
+                    : partition.entries().decode(entry);
             Object result;
             synchronized (lock) {
                 result = now.applier.apply(decoded, position);

@@ -153,6 +153,12 @@ final class SegmentSideloader implements Sideloader {
         return log != null;
     }
 
+    /** Returns whether an entry is sideloaded, in which case its batches' CRCs have been verified. */
+    boolean holds(long index) {
+        Log attached = log;
+        return attached != null && attached.pointerAt(index).isPresent();
+    }
+
     /** Returns the places of the sideloaded entries after a checkpoint, which opening the segments must keep. */
     List<Extent> extentsAfter(long index) {
         Log attached = log;

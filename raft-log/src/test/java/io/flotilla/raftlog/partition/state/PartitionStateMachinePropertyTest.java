@@ -1,7 +1,10 @@
 package io.flotilla.raftlog.partition.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.flotilla.protocol.record.BatchBuilder;
+import io.flotilla.protocol.record.Compression;
 import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.index.InMemoryIndexStore;
 import io.flotilla.raftlog.index.LogIndex;
@@ -30,6 +33,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -161,6 +165,24 @@ class PartitionStateMachinePropertyTest {
 
         @Override
         public void closed() {}
+    }
+
+    @Test
+    void shouldNotApplyABatchThatDoesNotMatchItsCrc() throws IOException {
+        BatchBuilder builder = new BatchBuilder(Compression.NONE, 1 << 10);
+        builder.tryAppend(1, null, new byte[100], List.of());
+        ByteBuffer corrupt = builder.build(-1, (short) -1, -1).put(100, (byte) 1);
+        ByteBuffer entry = ID.entries().append(1, 0, List.of(corrupt));
+
+        try (Replica replica = new Replica(root)) {
+            assertThatThrownBy(() -> replica.state.apply(positionOf(0), entry))
+                    .rootCause()
+                    .hasMessageContaining("CRC-32C");
+
+            assertThat(replica.hasFailed()).isTrue();
+            assertThat(replica.segments().values()).noneMatch(ByteBuffer::hasRemaining);
+            replica.failure = null;
+        }
     }
 
     @ParameterizedTest
