@@ -44,6 +44,7 @@ final class Lz4Blocks implements InflatedBlocks {
     private final @Nullable Lz4Content content;
 
     private ByteBuffer block = ByteBuffer.allocate(0);
+    private byte[] compressed = new byte[0];
     private boolean ended;
 
     /**
@@ -125,8 +126,19 @@ final class Lz4Blocks implements InflatedBlocks {
         if (block.capacity() < sizeMax) {
             block = ByteBuffer.allocate(sizeMax);
         }
-        int count = DECOMPRESSOR.decompress(input, start, length, block, 0, sizeMax);
+        int count = input.hasArray() || input.isDirect()
+                ? DECOMPRESSOR.decompress(input, start, length, block, 0, sizeMax)
+                : DECOMPRESSOR.decompress(copyOf(start, length), 0, length, block.array(), 0, sizeMax);
         return block.slice(0, count);
+    }
+
+    /** For a read-only heap buffer, lz4-java would fall back to a decoder in Java that is several times slower. */
+    private byte[] copyOf(int start, int length) {
+        if (compressed.length < length) {
+            compressed = new byte[length];
+        }
+        input.get(start, compressed, 0, length);
+        return compressed;
     }
 
     private void require(int count) throws IOException {

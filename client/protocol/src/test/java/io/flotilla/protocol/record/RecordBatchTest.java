@@ -8,8 +8,10 @@ import io.flotilla.protocol.error.Refused;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Random;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.junit.jupiter.api.Test;
 
@@ -46,6 +48,20 @@ class RecordBatchTest {
                             .records())
                     .isEqualTo(RECORDS);
         }
+    }
+
+    @Test
+    void shouldReadLz4BlocksOfDifferentSizesFromAReadOnlyBuffer() {
+        Random random = new Random(1);
+        BatchBuilder builder = new BatchBuilder(Compression.LZ4, 1 << 20);
+        for (int randomBytes : new int[] {100, 50_000, 10, 30_000}) {
+            byte[] head = new byte[randomBytes];
+            random.nextBytes(head);
+            builder.tryAppend(1, null, Arrays.copyOf(head, 64 << 10), List.of());
+        }
+        RecordBatch writable = RecordBatch.at(builder.build(-1, (short) -1, -1), 0);
+
+        assertThat(RecordBatch.at(writable.buffer(), 0).records()).hasSize(4).isEqualTo(writable.records());
     }
 
     @Test
