@@ -9,6 +9,7 @@ import io.flotilla.protocol.error.Refused;
 import io.grpc.Channel;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelOption;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -132,6 +133,8 @@ public final class Channels implements AutoCloseable {
                 .keepAliveWithoutCalls(true)
                 .maxInboundMessageSize(settings.messageBytesMax())
                 .flowControlWindow(FLOW_CONTROL_WINDOW_BYTES)
+                // gRPC's own allocator returns its memory to the system after each large message.
+                .withOption(ChannelOption.ALLOCATOR, ByteBufAllocator.DEFAULT)
                 .withOption(
                         ChannelOption.CONNECT_TIMEOUT_MILLIS,
                         Math.toIntExact(settings.connectTimeout().toMillis()))

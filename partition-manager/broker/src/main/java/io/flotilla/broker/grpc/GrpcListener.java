@@ -50,7 +50,6 @@ import io.grpc.ServerCredentials;
 import io.grpc.ServerInterceptors;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.netty.InternalNettyServerCredentials;
-import io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import java.io.IOException;
@@ -160,7 +159,7 @@ public final class GrpcListener implements AutoCloseable {
         DeferredServiceRegistry registry = new DeferredServiceRegistry(errors);
         HealthStatusManager health = new HealthStatusManager();
         health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, ServingStatus.NOT_SERVING);
-        Server server = network.serving(NettyServerBuilder.forAddress(socketAddress(address), credentials(security)))
+        Server server = network.serverAt(socketAddress(address), credentials(security))
                 .executor(executor)
                 .maxInboundMessageSize(REQUEST_BYTES_MAX)
                 .maxInboundMetadataSize(HEADER_BYTES_MAX)

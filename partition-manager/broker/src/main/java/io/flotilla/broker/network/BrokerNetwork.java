@@ -3,9 +3,12 @@ package io.flotilla.broker.network;
 import io.flotilla.protocol.address.HostPort;
 import io.flotilla.protocol.dial.BrokerTarget;
 import io.flotilla.raftlog.link.LinkObserver;
+import io.grpc.ServerCredentials;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelOption;
+import java.net.SocketAddress;
 
 /** How a broker listens and connects. */
 public interface BrokerNetwork {
@@ -35,6 +38,13 @@ public interface BrokerNetwork {
 
     /** Prepares a channel to another broker. */
     NettyChannelBuilder calling(NettyChannelBuilder builder);
+
+    /** Creates the builder of the gRPC port. */
+    default NettyServerBuilder serverAt(SocketAddress address, ServerCredentials credentials) {
+        // gRPC's own allocator returns its memory to the system after each large message.
+        return serving(NettyServerBuilder.forAddress(address, credentials))
+                .withChildOption(ChannelOption.ALLOCATOR, ByteBufAllocator.DEFAULT);
+    }
 
     /**
      * Creates a channel builder for another broker. If its name has several addresses, the next one is tried after
