@@ -40,7 +40,7 @@ class ExtentWriterTest {
         byte[] value = new byte[VALUE_BYTES];
         new Random(seed).nextBytes(value);
         BatchBuilder builder = new BatchBuilder(Compression.NONE, 1 << 20);
-        builder.tryAppend(1, null, value, List.of());
+        assertThat(builder.tryAppend(1, null, value, List.of())).isTrue();
         return builder.build(-1, (short) -1, -1);
     }
 

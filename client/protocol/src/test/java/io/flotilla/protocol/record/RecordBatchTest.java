@@ -57,7 +57,8 @@ class RecordBatchTest {
         for (int randomBytes : new int[] {100, 50_000, 10, 30_000}) {
             byte[] head = new byte[randomBytes];
             random.nextBytes(head);
-            builder.tryAppend(1, null, Arrays.copyOf(head, 64 << 10), List.of());
+            assertThat(builder.tryAppend(1, null, Arrays.copyOf(head, 64 << 10), List.of()))
+                    .isTrue();
         }
         RecordBatch writable = RecordBatch.at(builder.build(-1, (short) -1, -1), 0);
 

@@ -170,7 +170,7 @@ class PartitionStateMachinePropertyTest {
     @Test
     void shouldNotApplyABatchThatDoesNotMatchItsCrc() throws IOException {
         BatchBuilder builder = new BatchBuilder(Compression.NONE, 1 << 10);
-        builder.tryAppend(1, null, new byte[100], List.of());
+        assertThat(builder.tryAppend(1, null, new byte[100], List.of())).isTrue();
         ByteBuffer corrupt = builder.build(-1, (short) -1, -1).put(100, (byte) 1);
         ByteBuffer entry = ID.entries().append(1, 0, List.of(corrupt));
 
