@@ -261,8 +261,13 @@ class WalClusterTest {
         while (sequence.get() < 80 || cluster.broker(cluster.leader()).raft().logStart(ID.groupId()) < 2) {
             appendKeyed(sequence.getAndIncrement());
         }
-        // Each chunk that is read gives the source a reason to compact, and so to change its first file.
-        cluster.beforeRead((node, read) -> appendKeyed(sequence.getAndIncrement()));
+        // Each record makes the source compact, which changes its first file. Copying a record takes one read, so
+        // a replica could never catch up if every read added one.
+        cluster.beforeRead((node, read) -> {
+            if (read % 2 == 0) {
+                appendKeyed(sequence.getAndIncrement());
+            }
+        });
 
         cluster.start(away);
         cluster.broker(away).storage().setFeatureLevel(5);
