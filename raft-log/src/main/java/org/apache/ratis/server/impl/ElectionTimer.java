@@ -180,7 +180,7 @@ final class ElectionTimer implements ElectionLimiter.Candidate, LeaderHosts.Foll
                 && requestsInProgress.get() == 0
                 && member.isRunning()
                 && member.getInfo().isFollower()
-                && !(lostItsMajority && began.elapsedTime().compareTo(member.getLeaderStepDownWaitTime()) < 0);
+                && !(lostItsMajority && began.elapsedTimeMs() < member.getMaxTimeoutMs());
     }
 
     private void startElection() {

@@ -87,10 +87,10 @@ public final class RatisProfile {
         Rpc.setRequestTimeout(properties, REQUEST_TIMEOUT);
         // Without Pre-Vote, a single member that has lost the leader would depose it.
         LeaderElection.setPreVote(properties, true);
-        // The default of 10 s keeps a node that lost its majority out of elections long after the network is back.
-        LeaderElection.setLeaderStepDownWaitTime(
-                properties, time(settings.elections().timeoutMax()));
-        // By default Ratis closes all groups after a pause of a minute. A pause costs leadership but not safety,
+        // After a pause of the JVM, Ratis would make all leaders step down, although their followers may still be
+        // waiting for them. One that has been replaced finds out from a response, or from its check of the quorum.
+        LeaderElection.setLeaderStepDownWaitTime(properties, time(PAUSE_MAX));
+        // By default Ratis closes all groups after a pause of a minute. A pause can cost leadership but not safety,
         // because ReadIndex counts only responses to later requests. A machine that was suspended can continue.
         RaftServerConfigKeys.setCloseThreshold(properties, time(PAUSE_MAX));
         Notification.setNoLeaderTimeout(properties, time(STAGING_SILENCE_MAX));
