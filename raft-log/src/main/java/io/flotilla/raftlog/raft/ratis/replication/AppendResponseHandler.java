@@ -88,9 +88,7 @@ final class AppendResponseHandler {
     private void recordResponse(@Nullable Timestamp sentAt) {
         failures = 0;
         paused = false;
-        if (!listing.sharesResponseTime()) {
-            appender.getFollower().updateLastRpcResponseTime();
-        }
+        listing.recordResponse();
         if (sentAt != null && sentAt.compareTo(appender.getFollower().getLastRespondedAppendEntriesSendTime()) > 0) {
             appender.getFollower().updateLastRespondedAppendEntriesSendTime(sentAt);
         }

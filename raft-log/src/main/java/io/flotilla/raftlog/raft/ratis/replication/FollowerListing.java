@@ -96,6 +96,13 @@ final class FollowerListing implements FollowerHost.Appender {
         }
     }
 
+    /** Records that the follower has responded. Setting the host's time would end the grace period of all its groups. */
+    void recordResponse() {
+        if (!sharesResponseTime()) {
+            appender.getFollower().updateLastRpcResponseTime();
+        }
+    }
+
     /** Returns whether the time of the last response is that of the host, which alone may set it. */
     boolean sharesResponseTime() {
         return confirmed;

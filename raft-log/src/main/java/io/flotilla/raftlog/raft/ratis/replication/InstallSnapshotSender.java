@@ -22,6 +22,7 @@ final class InstallSnapshotSender {
     private static final long NONE = -1;
 
     private final PipelinedAppender appender;
+    private final FollowerListing listing;
     private long call = NONE;
     private Timestamp sentAt = Timestamp.currentTime();
     private long lastLogged = NONE;
@@ -31,8 +32,9 @@ final class InstallSnapshotSender {
      */
     private long followerSnapshotIndex = NONE;
 
-    InstallSnapshotSender(PipelinedAppender appender) {
+    InstallSnapshotSender(PipelinedAppender appender, FollowerListing listing) {
         this.appender = appender;
+        this.listing = listing;
     }
 
     /** Sends the request, at most once per tick of the heartbeat scheduler for the same log start. */
@@ -82,7 +84,7 @@ final class InstallSnapshotSender {
             appender.stepDownIfStale(reply.getTerm());
             return;
         }
-        follower.updateLastRpcResponseTime();
+        listing.recordResponse();
         switch (reply.getResult()) {
             case SUCCESS -> follower.setAttemptedToInstallSnapshot();
             case ALREADY_INSTALLED -> onInstalled(follower, reply.getSnapshotIndex());

@@ -80,8 +80,8 @@ public final class PipelinedAppender extends LogAppenderBase implements Monitore
         this.budget = context.budgetOf(follower.getId());
         this.inFlightAppends = new InFlightAppends(context.requestsInFlightMax(), context.bytesInFlightMax(), budget);
         this.requests = new AppendEntriesRequestFactory(this);
-        this.installSnapshots = new InstallSnapshotSender(this);
         this.listing = new FollowerListing(this, context.appenders().hostOf(follower.getId()));
+        this.installSnapshots = new InstallSnapshotSender(this, listing);
         this.heartbeats = new HeartbeatSender(this, context, listing);
         this.responses =
                 new AppendResponseHandler(this, context, inFlightAppends, heartbeats, installSnapshots, listing);
