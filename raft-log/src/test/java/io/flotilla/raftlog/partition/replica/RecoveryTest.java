@@ -172,6 +172,6 @@ class RecoveryTest {
         });
         cluster.append(RECORDS + 5, 5);
         cluster.awaitEqual(RECORDS + 10);
-        assertThat(cluster.segmentsOf(returning)).usingRecursiveComparison().isEqualTo(cluster.segmentsOf(survivor));
+        assertThat(cluster.segmentsOf(returning)).containsExactlyEntriesOf(cluster.segmentsOf(survivor));
     }
 }

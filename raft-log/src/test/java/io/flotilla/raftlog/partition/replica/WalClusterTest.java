@@ -1,6 +1,7 @@
 package io.flotilla.raftlog.partition.replica;
 
 import static io.flotilla.raftlog.partition.replica.StorageCluster.ID;
+import static io.flotilla.raftlog.partition.replica.StorageCluster.PATIENCE;
 import static io.flotilla.raftlog.partition.replica.StorageCluster.waiting;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,10 +15,12 @@ import io.flotilla.raftlog.io.DurableFiles;
 import io.flotilla.raftlog.partition.Partition;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.PartitionSettings;
+import io.flotilla.raftlog.partition.TestBatches;
 import io.flotilla.raftlog.partition.ValidBatch;
 import io.flotilla.raftlog.partition.rules.CleanupSettings;
 import io.flotilla.raftlog.raft.LogSharing;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -60,9 +64,8 @@ class WalClusterTest {
     private void assertEqualSegments(long highWatermark) throws IOException {
         cluster.awaitEqual(highWatermark);
         assertThat(cluster.segmentsOf(1))
-                .usingRecursiveComparison()
-                .isEqualTo(cluster.segmentsOf(2))
-                .isEqualTo(cluster.segmentsOf(3));
+                .containsExactlyEntriesOf(cluster.segmentsOf(2))
+                .containsExactlyEntriesOf(cluster.segmentsOf(3));
     }
 
     private List<Path> walFiles(int node) throws IOException {
@@ -106,6 +109,29 @@ class WalClusterTest {
         Files.move(aside, segment);
         cluster.start(follower);
         assertEqualSegments(2);
+    }
+
+    @Test
+    void shouldNeitherAcknowledgeNorKeepALargeBatchThatWasCorruptedInMemory() throws IOException {
+        appendLarge(0);
+        cluster.awaitEqual(1);
+        Partition leader = cluster.broker(cluster.leader()).partition();
+        ByteBuffer bytes = TestBatches.numbered(78, (short) 0, 1, 1_000, "large 1".repeat(1_000));
+        ValidBatch batch = ValidBatch.check(bytes, 1 << 20, false);
+        bytes.put(3_000, "corrupt".getBytes(StandardCharsets.US_ASCII));
+
+        assertThat(leader.append(batch)).failsWithin(PATIENCE).withThrowableOfType(ExecutionException.class);
+
+        waiting().until(() -> leader.failure().isPresent());
+        assertThat(leader.failure().orElseThrow()).hasStackTraceContaining("does not match its CRC-32C");
+        for (int node : NODES) {
+            cluster.stop(node);
+            cluster.start(node);
+        }
+        appendLarge(1);
+        assertEqualSegments(2);
+        assertThat(textOf(cluster.replica(1).resolve("00000000000000000000.log")))
+                .doesNotContain("corrupt");
     }
 
     @Test
