@@ -23,8 +23,12 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: confined to the writer.
  */
 final class RoundWriter {
-    /** The broker's budget for durable entries that stay on the heap until they are applied. */
-    private static final int CACHED_BYTES_MAX = 32 << 20;
+    /**
+     * The broker's budget for durable entries that stay on the heap until they are applied. If producers have more in
+     * flight, entries are read back from the disk.
+     */
+    static final int CACHED_BYTES_MAX =
+            (int) Math.max(32 << 20, Math.min(Runtime.getRuntime().maxMemory() / 16, 128 << 20));
 
     private record Cached(Slot slot, int bytes) {}
 

@@ -22,7 +22,7 @@ class RoundWriterTest {
     private static final GroupId GROUP = new GroupId(new UUID(1, 1));
 
     /** A small entry counts as one block. */
-    private static final int ON_HEAP = (32 << 20) / WalFile.BLOCK_BYTES;
+    private static final int ON_HEAP = RoundWriter.CACHED_BYTES_MAX / WalFile.BLOCK_BYTES;
 
     private final ExecutorService writer = Executors.newSingleThreadExecutor();
 
@@ -45,6 +45,9 @@ class RoundWriterTest {
 
             for (LogEntryProto entry : entries) {
                 var unused = log.append(entry);
+                if (entry.getIndex() % 4_096 == 0) { // Raft also limits the entries that wait for the disk
+                    log.sync();
+                }
             }
             log.sync();
 
