@@ -1,5 +1,6 @@
 package io.flotilla.cluster;
 
+import java.time.Duration;
 import java.util.List;
 
 /** Broker processes on this machine that serve Kafka clients, from either Flotilla or Apache Kafka. */
@@ -16,5 +17,10 @@ public interface Brokers {
     /** Starts a broker that is not running, without waiting for it. */
     void launch(int id);
 
-    void awaitReady(int id);
+    /** Waits two minutes, which is enough unless the broker has thousands of replicas. */
+    default void awaitReady(int id) {
+        awaitReady(id, Duration.ofMinutes(2));
+    }
+
+    void awaitReady(int id, Duration timeout);
 }

@@ -29,7 +29,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread modifies the cluster; any thread may query it.
  */
 public final class ProcessCluster implements Brokers, AutoCloseable {
-    private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
     /** Does not include the optional Kafka port. */
     private static final int PORTS_PER_BROKER = 3;
 
@@ -223,11 +222,11 @@ public final class ProcessCluster implements Brokers, AutoCloseable {
      * @throws IllegalStateException if it exits or is not ready in time
      */
     @Override
-    public void awaitReady(int id) {
+    public void awaitReady(int id, Duration timeout) {
         BrokerProcess process = process(id);
         LineWatch readiness = process.watchFor("broker ready node=" + id + " ");
         Awaiting.until(
-                READY_TIMEOUT,
+                timeout,
                 "broker " + id + " to be ready",
                 () -> {
                     process.unexpectedExit().ifPresent(exit -> {

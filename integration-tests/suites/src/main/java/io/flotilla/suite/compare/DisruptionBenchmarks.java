@@ -18,6 +18,7 @@ record DisruptionBenchmarks(SystemUnderTest system, ResultTable figures) {
     private static final Duration SETTLING = Duration.ofSeconds(15);
     private static final Duration IDLING = Duration.ofSeconds(5);
     private static final Duration OVERLOAD = Duration.ofSeconds(25);
+    private static final Duration RESTART_TIMEOUT = Duration.ofMinutes(15);
     private static final int BUSY_THREADS_PER_PROCESSOR = 16;
 
     void failover(int partitions) throws IOException {
@@ -52,7 +53,7 @@ record DisruptionBenchmarks(SystemUnderTest system, ResultTable figures) {
         brokers.brokerIds().forEach(brokers::kill9);
         began = System.nanoTime();
         brokers.brokerIds().forEach(brokers::launch);
-        brokers.brokerIds().forEach(brokers::awaitReady);
+        brokers.brokerIds().forEach(id -> brokers.awaitReady(id, RESTART_TIMEOUT));
         topic.writeEach();
         addResult("start after all were killed", topic, Metric.TIME, secondsSince(began));
         brokers.brokerIds().forEach(brokers::kill9);

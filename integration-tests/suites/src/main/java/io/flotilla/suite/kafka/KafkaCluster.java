@@ -37,7 +37,6 @@ public final class KafkaCluster implements Brokers, AutoCloseable {
 
     private static final String CLUSTER_ID = "RmxvdGlsbGEtdG8tYmUtMQ";
     private static final String HOST = "127.0.0.1";
-    private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
 
     /** The JVM flags that Kafka's own start scripts use. */
     private static final List<String> JVM_FLAGS = List.of(
@@ -232,11 +231,11 @@ public final class KafkaCluster implements Brokers, AutoCloseable {
     }
 
     @Override
-    public void awaitReady(int id) {
+    public void awaitReady(int id, Duration timeout) {
         BrokerProcess process = process(id);
         LineWatch readiness = process.watchFor("Kafka Server started");
         Awaiting.until(
-                READY_TIMEOUT,
+                timeout,
                 "Kafka's broker " + id + " to be ready",
                 () -> {
                     process.unexpectedExit().ifPresent(exit -> {
