@@ -3,6 +3,7 @@ package io.flotilla.raftlog.segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -65,11 +66,26 @@ public final class LogSlice implements AutoCloseable {
      * @throws IOException if the target fails, or the file no longer has the bytes
      */
     public long transferTo(WritableByteChannel target, long from) throws IOException {
+        return openFile().transferTo(target, position + from, sizeInBytes - from);
+    }
+
+    /**
+     * Fills a buffer from the file.
+     *
+     * @param from the first byte to read, relative to the start of the slice
+     * @throws IOException if the file no longer has the bytes
+     */
+    public void read(ByteBuffer target, long from) throws IOException {
+        Objects.checkFromIndexSize(from, target.remaining(), sizeInBytes); // what follows may be uncommitted
+        openFile().read(target, position + from);
+    }
+
+    private SegmentFile openFile() {
         if (file == null || closed.get()) {
             throw new IllegalStateException(
                     "the span has no file to send from: it is closed, or its bytes are in memory");
         }
-        return file.transferTo(target, position + from, sizeInBytes - from);
+        return file;
     }
 
     @Override

@@ -89,6 +89,20 @@ class LogSliceTest {
     }
 
     @Test
+    void shouldReadItsLastBytesAndNothingAfterThem() throws IOException {
+        try (SegmentedLog log = openFull();
+                LogSlice span = log.locate(3, 200_000)) {
+            ByteBuffer tail = ByteBuffer.allocateDirect(50_000);
+            int from = span.sizeInBytes() - tail.capacity();
+
+            span.read(tail, from);
+
+            assertThat(tail.flip()).isEqualTo(contentOf(span).position(from));
+            assertThatThrownBy(() -> span.read(tail, from + 1)).isInstanceOf(IndexOutOfBoundsException.class);
+        }
+    }
+
+    @Test
     void shouldLocateNothingWithinALimitThatTheFirstBatchExceeds() throws IOException {
         try (SegmentedLog log = openFull()) {
             for (long offset = 0; offset < BATCHES; offset++) {
@@ -145,6 +159,7 @@ class LogSliceTest {
             }
 
             assertThatThrownBy(() -> contentOf(span)).isInstanceOf(EOFException.class);
+            assertThatThrownBy(() -> span.read(ByteBuffer.allocate(2), 499_999)).isInstanceOf(EOFException.class);
             assertThatThrownBy(() -> log.locate(0, SEGMENT_BYTES_MAX)).isInstanceOf(IOException.class);
         }
     }

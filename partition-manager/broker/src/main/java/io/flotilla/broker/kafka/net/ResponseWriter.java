@@ -1,9 +1,9 @@
 package io.flotilla.broker.kafka.net;
 
+import io.flotilla.broker.kafka.codec.SpanRegion;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
-import io.netty.channel.FileRegion;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCounted;
 import java.io.IOException;
@@ -62,7 +62,7 @@ final class ResponseWriter {
                     part = bytes.readRetainedSlice(count);
                 }
                 copied += count;
-            } else if (encrypted && part instanceof FileRegion region) {
+            } else if (encrypted && part instanceof SpanRegion region) {
                 try {
                     ByteBuf slice = sliceOf(region);
                     sliced += slice.readableBytes();
@@ -85,9 +85,9 @@ final class ResponseWriter {
     }
 
     /** What is left of the region stays the next part. */
-    private ByteBuf sliceOf(FileRegion region) throws IOException {
+    private ByteBuf sliceOf(SpanRegion region) throws IOException {
         parts.addFirst(region);
-        ByteBuf slice = RegionSlice.next(region, SLICE_BYTES_MAX, channel.alloc());
+        ByteBuf slice = region.readNext(SLICE_BYTES_MAX, channel.alloc());
         if (region.transferred() == region.count()) {
             parts.remove().release();
         }
