@@ -5,6 +5,9 @@ import java.util.List;
 
 /** Broker processes on this machine that serve Kafka clients, from either Flotilla or Apache Kafka. */
 public interface Brokers {
+    /** Long enough for a start, unless the broker has thousands of replicas. */
+    Duration READY_TIMEOUT = Duration.ofMinutes(2);
+
     List<Integer> brokerIds();
 
     String bootstrapServers();
@@ -17,10 +20,10 @@ public interface Brokers {
     /** Starts a broker that is not running, without waiting for it. */
     void launch(int id);
 
-    /** Waits two minutes, which is enough unless the broker has thousands of replicas. */
-    default void awaitReady(int id) {
-        awaitReady(id, Duration.ofMinutes(2));
-    }
+    void awaitReady(int id);
 
-    void awaitReady(int id, Duration timeout);
+    /** The default implementation keeps the timeout of {@link #awaitReady(int)}. */
+    default void awaitReady(int id, Duration timeout) {
+        awaitReady(id);
+    }
 }

@@ -222,6 +222,11 @@ public final class ProcessCluster implements Brokers, AutoCloseable {
      * @throws IllegalStateException if it exits or is not ready in time
      */
     @Override
+    public void awaitReady(int id) {
+        awaitReady(id, READY_TIMEOUT);
+    }
+
+    @Override
     public void awaitReady(int id, Duration timeout) {
         BrokerProcess process = process(id);
         LineWatch readiness = process.watchFor("broker ready node=" + id + " ");

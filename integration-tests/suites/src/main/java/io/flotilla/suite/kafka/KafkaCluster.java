@@ -231,6 +231,11 @@ public final class KafkaCluster implements Brokers, AutoCloseable {
     }
 
     @Override
+    public void awaitReady(int id) {
+        awaitReady(id, READY_TIMEOUT);
+    }
+
+    @Override
     public void awaitReady(int id, Duration timeout) {
         BrokerProcess process = process(id);
         LineWatch readiness = process.watchFor("Kafka Server started");
