@@ -63,7 +63,7 @@ public final class ChaosRun {
      * @throws IllegalStateException if the cluster does not serve even before anything is done to it
      */
     public static RunSummary run(RunSettings settings, Backend backend, Path directory) throws IOException {
-        return run(settings, backend, directory, new PlannedScenario(settings, backend));
+        return run(settings, backend, directory, new PlannedScenario(settings, backend, 0));
     }
 
     /** Runs a scenario instead of the plan and the workloads of the settings. */

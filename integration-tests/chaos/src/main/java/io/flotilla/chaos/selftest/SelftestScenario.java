@@ -67,6 +67,7 @@ record SelftestScenario(
     private static final Duration TIMEOUT_OF_DEAD = Duration.ofSeconds(3);
 
     private static final double RECORDS_PER_SECOND = 200;
+    private static final long WARM_UP_RECORDS = 100;
     private static final int RUN_MAX = 20;
     private static final int PAYLOAD_BYTES_MAX = 600;
     private static final int PARTITIONS = 4;
@@ -161,6 +162,11 @@ record SelftestScenario(
     /** A scenario that needs Kafka's clients gets them, whichever the selftest was asked to use. */
     ClientKind clientFor(ClientKind requested) {
         return client == ClientKind.KAFKA ? client : requested;
+    }
+
+    /** On a slow machine, a fault that came after a fixed time could find no acknowledged record to lose. */
+    long warmUpRecords() {
+        return workloads.contains("W2") ? WARM_UP_RECORDS : 0;
     }
 
     private Duration healed() {

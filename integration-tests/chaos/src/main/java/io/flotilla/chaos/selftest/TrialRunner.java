@@ -15,6 +15,8 @@ import io.flotilla.chaos.inject.Failpoints;
 import io.flotilla.chaos.inject.InjectedBug;
 import io.flotilla.chaos.port.ClientKind;
 import io.flotilla.chaos.run.ChaosRun;
+import io.flotilla.chaos.run.PlannedScenario;
+import io.flotilla.chaos.run.RunSettings;
 import io.flotilla.cluster.DirectoryTree;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -108,10 +110,9 @@ final class TrialRunner {
             if (injected && usesFailpoints) { // the backend adds them only to brokers without an agent
                 failpoints.register(backend.registry(), backend.site());
             }
-            ChaosRun.run(
-                    scenario.settings(Trial.name(bug, injected, seed), seed).with(scenario.clientFor(client)),
-                    backend,
-                    directory);
+            RunSettings run =
+                    scenario.settings(Trial.name(bug, injected, seed), seed).with(scenario.clientFor(client));
+            ChaosRun.run(run, backend, directory, new PlannedScenario(run, backend, scenario.warmUpRecords()));
         }
         CheckReport report = Checker.check(
                 directory.resolve(ChaosRun.HISTORY),
