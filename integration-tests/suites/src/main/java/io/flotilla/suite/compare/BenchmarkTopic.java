@@ -15,6 +15,7 @@ import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** The topic of one system for one load, with a replica on every broker. Closing it deletes the topic. */
@@ -81,6 +82,11 @@ record BenchmarkTopic(SystemUnderTest system, String name, int partitions) imple
     public void close() throws IOException {
         try (Admin admin = admin()) {
             await(admin.deleteTopics(List.of(name)).all());
+        } catch (IOException failure) {
+            // The client repeats a deletion whose response was lost, and the second one finds no topic.
+            if (!(failure.getCause() instanceof UnknownTopicOrPartitionException)) {
+                throw failure;
+            }
         }
     }
 
