@@ -45,7 +45,7 @@ public final class BenchmarkContext {
      */
     public Path newDirectory(String name) throws IOException {
         if (root == null) {
-            root = Files.createTempDirectory(parent, prefix);
+            root = Files.createTempDirectory(Files.createDirectories(parent), prefix);
         }
         return Files.createTempDirectory(root, name + "-");
     }

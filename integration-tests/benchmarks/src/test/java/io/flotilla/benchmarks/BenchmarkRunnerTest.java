@@ -46,6 +46,16 @@ final class BenchmarkRunnerTest {
     }
 
     @Test
+    void shouldCreateAMissingDirectory(@TempDir Path parent) {
+        Path directory = parent.resolve("not/yet");
+
+        int exitCode = new CommandLine(new Sample(false)).execute("--directory", directory.toString());
+
+        assertThat(exitCode).isZero();
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
     void shouldKeepTheDirectoryOfASuiteThatFails(@TempDir Path directory) {
         int exitCode = new CommandLine(new Sample(true)).execute("--directory", directory.toString());
 

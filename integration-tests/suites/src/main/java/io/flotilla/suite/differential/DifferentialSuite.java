@@ -69,7 +69,8 @@ public final class DifferentialSuite implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         List<ClusterSetup> setups = selectedSetups();
-        Path runDirectory = Files.createTempDirectory(directory, "flotilla-kafka-differential-");
+        Path runDirectory =
+                Files.createTempDirectory(Files.createDirectories(directory), "flotilla-kafka-differential-");
         try {
             DifferentialRun.Result result = new DifferentialRun(runDirectory).run(setups);
             Report report = new Report();
