@@ -45,7 +45,10 @@ public final class BenchmarkContext {
      */
     public Path newDirectory(String name) throws IOException {
         if (root == null) {
-            root = Files.createTempDirectory(Files.createDirectories(parent), prefix);
+            if (!Files.isDirectory(parent)) { // before Java 17.0.14, the call rejects a symbolic link
+                Files.createDirectories(parent);
+            }
+            root = Files.createTempDirectory(parent, prefix);
         }
         return Files.createTempDirectory(root, name + "-");
     }

@@ -69,8 +69,10 @@ public final class DifferentialSuite implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         List<ClusterSetup> setups = selectedSetups();
-        Path runDirectory =
-                Files.createTempDirectory(Files.createDirectories(directory), "flotilla-kafka-differential-");
+        if (!Files.isDirectory(directory)) { // before Java 17.0.14, the call rejects a symbolic link
+            Files.createDirectories(directory);
+        }
+        Path runDirectory = Files.createTempDirectory(directory, "flotilla-kafka-differential-");
         try {
             DifferentialRun.Result result = new DifferentialRun(runDirectory).run(setups);
             Report report = new Report();
