@@ -238,6 +238,16 @@ final class ArchitectureTest {
         };
     }
 
+    /** The groups of a broker share that time, so setting it for one could end the grace period of all. */
+    @Test
+    void shouldSetAFollowersResponseTimeInOnePlace() {
+        assertThat(main.stream()
+                        .flatMap(type -> type.getAccessesFromSelf().stream())
+                        .filter(access -> access.getName().equals("updateLastRpcResponseTime"))
+                        .map(access -> access.getOriginOwner().getSimpleName()))
+                .containsExactly("FollowerListing");
+    }
+
     static List<String> purePackages() {
         return List.of(
                 "io.flotilla.raftlog.partition.rules..",
