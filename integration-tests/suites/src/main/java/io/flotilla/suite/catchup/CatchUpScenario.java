@@ -100,7 +100,7 @@ final class CatchUpScenario extends LosslessScenario {
             cluster.stop(away);
             progressLog.print("broker " + away + " is down; appending " + (bytes >> 20) + " MiB");
             BulkProducer.append(context.workloadContext(), PARTITION, bytes);
-            awaitLine(cluster, cluster.leaders().busiest(TOPIC), "to catch up by files");
+            awaitLine(cluster, cluster.leaders().busiest(TOPIC), "purged the Raft log");
             differing = bytesOf(cluster, leader) - bytesOf(cluster, away);
             progressLog.print("the others' Raft logs have forgotten it; it starts");
             restartAndCatchUp(cluster, away);

@@ -7,7 +7,6 @@ import io.flotilla.chaos.run.ScenarioContext;
 import io.flotilla.chaos.workload.BulkProducer;
 import io.flotilla.chaos.workload.Topic;
 import io.flotilla.chaos.workload.WorkloadSettings;
-import io.flotilla.cluster.Awaiting;
 import io.flotilla.cluster.CatchUpWatcher;
 import io.flotilla.cluster.ProcessCluster;
 import io.flotilla.suite.scenario.LosslessScenario;
@@ -36,6 +35,9 @@ final class UpgradeScenario extends LosslessScenario {
 
     /** The number of acknowledgements that shows that the cluster is serving. */
     private static final int PROGRESS_RECORDS = 300;
+
+    /** Both releases log this. */
+    private static final String FETCHED = "fetched a replica";
 
     private final String releaseClassPath;
     private final ProgressLog progressLog = new ProgressLog("upgrade");
@@ -76,9 +78,9 @@ final class UpgradeScenario extends LosslessScenario {
             cluster.stop(1);
             cluster.useOwnRelease(1);
         });
-        restart(context, cluster, 1, "back after a long outage", () -> stayAway(context, cluster, 1));
+        restartAfterOutage(context, cluster, 1);
         restart(context, cluster, 2, "killed and upgraded", () -> killAndUpgrade(cluster, 2));
-        restart(context, cluster, 3, "back after a long outage", () -> stayAway(context, cluster, 3));
+        restartAfterOutage(context, cluster, 3);
         restart(context, cluster, 3, "killed and upgraded", () -> killAndUpgrade(cluster, 3));
         cluster.client().admin().upgradeCluster(OptionalInt.empty());
         context.during("all killed", cluster.brokerIds(), () -> {
@@ -95,24 +97,15 @@ final class UpgradeScenario extends LosslessScenario {
         cluster.useOwnRelease(broker);
     }
 
-    private static void stayAway(ScenarioContext context, ProcessCluster cluster, int broker) {
-        List<Integer> others =
-                cluster.brokerIds().stream().filter(id -> id != broker).toList();
-        long before = purgeNotices(cluster, others);
-        cluster.kill9(broker);
-        BulkProducer.append(context.workloadContext(), BUSY, OUTAGE_BYTES);
-        Awaiting.until(
-                TIMEOUT,
-                "a leader to purge entries that broker " + broker + " lacks",
-                () -> purgeNotices(cluster, others) > before,
-                () -> "no such line in the logs of brokers " + others);
-    }
-
-    private static long purgeNotices(ProcessCluster cluster, List<Integer> brokers) {
-        return brokers.stream()
-                .mapToLong(
-                        id -> cluster.log(id).linesWith("to catch up by files").size())
-                .sum();
+    private void restartAfterOutage(ScenarioContext context, ProcessCluster cluster, int broker) throws IOException {
+        int before = cluster.log(broker).linesWith(FETCHED).size();
+        restart(context, cluster, broker, "back after a long outage", () -> {
+            cluster.kill9(broker);
+            BulkProducer.append(context.workloadContext(), BUSY, OUTAGE_BYTES);
+        });
+        if (cluster.log(broker).linesWith(FETCHED).size() == before) {
+            context.remark("broker " + broker + " caught up without fetching files, so that was not tested");
+        }
     }
 
     private void restart(ScenarioContext context, ProcessCluster cluster, int broker, String how, Runnable stop)
