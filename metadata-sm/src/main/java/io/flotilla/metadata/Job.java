@@ -69,7 +69,7 @@ public sealed interface Job {
      * @param survivor the replica from which the partition continues
      * @param givenUp the other voters
      * @param incarnation the new incarnation: one more than the partition's current one
-     * @param closed voters whose brokers run but reported the replica as stopped or missing; they count as lost
+     * @param closed voters whose brokers run but reported the replica as stopped, missing or empty; they count as lost
      * @param empty whether the partition restarts without records; the survivor is then any broker's peer, and all
      *     voters are abandoned
      */

@@ -114,7 +114,8 @@ final class PartitionChecks {
                 Subject.CLUSTER.in(first),
                 "No leader is elected in " + count(found) + ".",
                 List.of(affected(found), "A majority of the replicas is open."),
-                "Check that the brokers reach each other on their Raft ports, and that they are not overloaded.",
+                "Check that the brokers reach each other on their Raft ports, and that they are not overloaded."
+                        + " Start any broker that is down: the vote of a replica without a log entry does not count.",
                 "flotilla topic show " + first.topic());
     }
 

@@ -71,6 +71,9 @@ public final class PartitionSimulation {
         List<Thread> clients = startClients();
         try {
             awaitValue(prober, "the first value");
+            if (plan.steps().stream().anyMatch(step -> step.action() == SimPlan.Action.WIPE)) {
+                awaitFirstEntries();
+            }
             for (SimPlan.Step step : plan.steps()) {
                 execute(step);
                 cluster.repairAll();
@@ -185,6 +188,17 @@ public final class PartitionSimulation {
             throw new IllegalStateException(
                     "waited " + RECOVERY_MAX.toSeconds() + " s for " + what + "; instead: " + state());
         }
+    }
+
+    /** The vote of a replica with an empty log does not count, so wiping another one would require an operator's recovery. */
+    private void awaitFirstEntries() {
+        Awaiting.until(
+                RECOVERY_MAX,
+                "an entry on every replica",
+                () -> cluster.nodes().stream().allMatch(node -> node.replica()
+                        .filter(replica -> replica.appliedIndex() >= 0)
+                        .isPresent()),
+                this::state);
     }
 
     private void awaitEqualReplicas() {

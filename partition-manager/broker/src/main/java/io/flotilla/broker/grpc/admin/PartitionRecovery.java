@@ -73,8 +73,13 @@ public final class PartitionRecovery {
         Topic topic = name.topicIn(image);
         PartitionAssignment assignment = name.assignmentIn(topic);
         return survey.query(image, List.of(topic), ReplicaSurvey.TIMEOUT).thenCompose(reports -> {
-            Job.Recover job = allowedJob(image, name, request, PartitionStatus.of(image, topic, assignment, reports));
-            return describeReplicas(image, job).thenCompose(replicas -> {
+            PartitionStatus status = PartitionStatus.of(image, topic, assignment, reports);
+            Job.Recover requested = job(image, name, request, status);
+            return describeReplicas(image, requested).thenCompose(replicas -> {
+                Job.Recover job = !request.empty() && RecoveryRules.hasLiveMajority(image, assignment)
+                        ? withEmptyLogsAsLost(requested, assignment.voters(), replicas)
+                        : requested;
+                requireAllowed(image, name, job, status);
                 if (!accepted) {
                     return CompletableFuture.completedFuture(response(replicas, Optional.empty()));
                 }
@@ -87,22 +92,41 @@ public final class PartitionRecovery {
     }
 
     /** The rules are checked before the command is proposed, so that no voter of an older release sees a job that it would misread. */
-    private static Job.Recover allowedJob(
-            MetadataImage image, PartitionName name, Request request, PartitionStatus status) {
-        Job.Recover job = job(image, name, request, status);
+    private static void requireAllowed(
+            MetadataImage image, PartitionName name, Job.Recover job, PartitionStatus status) {
         RecoveryRules.validate(image, job).ifPresent(rejected -> {
             throw new Refused(rejected.code(), rejected.message(), rejected.details());
         });
         // The voters in the metadata can be out of date. A survivor that still leads alone is about to step down.
         List<Integer> inSync = status.inSync().orElse(List.of());
-        if (!inSync.isEmpty() && (job.empty() || !inSync.equals(List.of(request.brokerId())))) {
+        if (!inSync.isEmpty()
+                && (job.empty() || !inSync.equals(List.of(job.survivor().nodeId())))) {
             throw new Refused(
                     ErrorCode.INVALID_REQUEST,
                     "partition " + name + " has a leader, and its replicas on brokers " + inSync
                             + " are in sync; it needs no recovery",
                     Map.of("partition", name.toString()));
         }
-        return job;
+    }
+
+    /** A candidate with committed entries does not count the vote of a member with an empty log, which may have lost its files. */
+    private static Job.Recover withEmptyLogsAsLost(
+            Job.Recover job, List<PeerId> voters, List<RecoverableReplica> replicas) {
+        List<RecoverableReplica> open = replicas.stream()
+                .filter(replica -> replica.getUnknownBecause().isEmpty()
+                        && replica.getFailure().isEmpty())
+                .toList();
+        List<Integer> empty = open.stream()
+                .filter(replica -> replica.getLastIndex() < 0 && replica.getHighWatermark() == 0)
+                .map(RecoverableReplica::getBrokerId)
+                .toList();
+        if (empty.size() == open.size()) {
+            return job;
+        }
+        List<PeerId> lost = voters.stream()
+                .filter(voter -> job.closed().contains(voter) || empty.contains(voter.nodeId()))
+                .toList();
+        return new Job.Recover(job.partition(), job.survivor(), job.givenUp(), job.incarnation(), lost, false);
     }
 
     private static boolean isAccepted(String acceptLoss, PartitionName name) {
