@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
         footerHeading = "%nExamples:%n",
         footer = {
             "  flotilla chaos selftest --plants P1,P4 --seeds 3 --clean 2",
-            "  flotilla chaos selftest --parallel 2                # all of it: three hours on two cores"
+            "  flotilla chaos selftest --parallel 2                # all of it: five hours on two cores"
         })
 final class SelftestCommand implements Callable<Integer>, Task {
     private final Terminal terminal;
