@@ -47,7 +47,7 @@ public record ResourceUsage(
         int threads = 0;
         try (DirectoryStream<Path> tasks = Files.newDirectoryStream(process.resolve("task"))) {
             for (Path task : tasks) {
-                switches += sumOf(task.resolve("status"), "ctxt_switches:");
+                switches += contextSwitchesOf(task);
                 threads++;
             }
         }
@@ -58,6 +58,14 @@ public record ResourceUsage(
             long writtenBytes = sumOf(io, "write_bytes:") - sumOf(io, "cancelled_write_bytes:");
             return new ResourceUsage(
                     ticks * MILLIS_PER_TICK, switches, threads, residentBytes, files.count(), writtenBytes);
+        }
+    }
+
+    private static long contextSwitchesOf(Path task) {
+        try {
+            return sumOf(task.resolve("status"), "ctxt_switches:");
+        } catch (IOException ended) { // ESRCH, if the thread ends after the file is opened
+            return 0;
         }
     }
 

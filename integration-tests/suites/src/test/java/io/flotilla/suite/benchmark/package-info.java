@@ -1,0 +1,4 @@
+@NullMarked
+package io.flotilla.suite.benchmark;
+
+import org.jspecify.annotations.NullMarked;
