@@ -110,8 +110,7 @@ public final class PartitionRecovery {
     }
 
     /** A candidate with committed entries does not count the vote of a member with an empty log, which may have lost its files. */
-    private static Job.Recover withEmptyLogsAsLost(
-            Job.Recover job, List<PeerId> voters, List<RecoverableReplica> replicas) {
+    static Job.Recover withEmptyLogsAsLost(Job.Recover job, List<PeerId> voters, List<RecoverableReplica> replicas) {
         List<RecoverableReplica> open = replicas.stream()
                 .filter(replica -> replica.getUnknownBecause().isEmpty()
                         && replica.getFailure().isEmpty())
