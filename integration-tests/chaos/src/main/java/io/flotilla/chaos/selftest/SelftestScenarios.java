@@ -32,6 +32,13 @@ final class SelftestScenarios {
 
     private static final Map<String, String> SIDELOADING_ALL = Map.of("raft.log.sideload.bytes.min", "1");
 
+    /**
+     * Leaves a leader with an entry that no follower has. A cut in both directions can drop only the responses to the
+     * one entry in flight, which the next leader then commits.
+     */
+    private static final FaultTemplate LEADER_CANNOT_SEND =
+            FaultTemplate.of(FaultId.PARTITION_ONE_WAY, LEADER, 0, 5_000).with("direction", "outbound");
+
     /** The recovery timeout. Members that detect their data loss stay closed, while correct ones serve much sooner. */
     private static final Duration DEAD = Duration.ofSeconds(15);
 
@@ -116,16 +123,14 @@ final class SelftestScenarios {
             // A leader that was cut off returns, and crashes when it is about to truncate what it has logged alone.
             case P22 ->
                 SelftestScenario.of(
-                                FaultTemplate.of(FaultId.PARTITION, LEADER, 0, 5_000),
-                                FaultTemplate.of(FaultId.FAILPOINT, ALL, 3_000, 6_000)
+                                LEADER_CANNOT_SEND,
+                                FaultTemplate.of(FaultId.FAILPOINT, ALL, 100, 6_000)
                                         .with("point", Failpoint.SIDELOAD_TRUNCATE.id())
                                         .with("action", "halt"))
                         .with(SIDELOADING_ALL);
             // Two episodes, since the producers' retries can put the same records at the same offsets.
             case P23 ->
-                SelftestScenario.of(FaultTemplate.of(FaultId.PARTITION, LEADER, 0, 5_000))
-                        .with(SIDELOADING_ALL)
-                        .times(2);
+                SelftestScenario.of(LEADER_CANNOT_SEND).with(SIDELOADING_ALL).times(2);
             case P24, P25, P27 -> SelftestScenario.of().running("W4").lasting(Duration.ofSeconds(25));
             // The SDK stages offsets only when it commits.
             case P26 ->
