@@ -51,8 +51,9 @@ public record SelftestTable(List<Row> bugs, Row clean, List<HistoryMutations.Row
             return of(Result.CAUGHT) + of(Result.ALARM);
         }
 
+        /** Returns the share of positive trials among all, including the broken ones. */
         public double share() {
-            return trials() == 0 ? 0 : (double) positive() / trials();
+            return trials() == 0 ? 0 : (double) positive() / (trials() + of(Result.BROKEN));
         }
     }
 
@@ -85,10 +86,12 @@ public record SelftestTable(List<Row> bugs, Row clean, List<HistoryMutations.Row
     }
 
     /**
-     * Returns whether every bug was found often enough, no clean run raised an alarm, and every mutation was detected.
+     * Returns whether every bug was found often enough, every clean run completed without an alarm, and every mutation
+     * was detected.
      */
     public boolean passes() {
         return clean.positive() == 0
+                && clean.of(Result.BROKEN) == 0
                 && mutations.stream().allMatch(HistoryMutations.Row::isCorrect)
                 && bugs.stream().allMatch(row -> row.trials() > 0 && row.share() >= DETECTION_MIN);
     }

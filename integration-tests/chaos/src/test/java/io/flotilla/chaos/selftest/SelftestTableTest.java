@@ -60,6 +60,17 @@ final class SelftestTableTest {
         });
     }
 
+    @Test
+    void aBrokenTrialCountsAgainstTheSelftestWithOrWithoutABug() {
+        Trial caught = injected(1, Set.of(CheckId.C5), Set.of());
+        for (boolean injected : List.of(true, false)) {
+            Trial broken = new Trial(InjectedBug.P6, injected, 2, Set.of(), Set.of(), "no broker came up", 3);
+
+            assertThat(SelftestTable.of(List.of(caught, broken), List.of()).passes())
+                    .isFalse();
+        }
+    }
+
     private static Trial injected(long seed, Set<CheckId> violated, Set<String> missingHits) {
         return new Trial(InjectedBug.P6, true, seed, violated, missingHits, "", 30);
     }
