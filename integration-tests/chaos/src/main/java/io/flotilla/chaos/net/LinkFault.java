@@ -8,6 +8,7 @@ import io.flotilla.chaos.fault.Parameters;
 import io.flotilla.chaos.net.LinkClaims.Claim;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -104,13 +105,19 @@ abstract class LinkFault implements Fault {
         return directed;
     }
 
-    /** Claims the links, whose counters later verify the fault. */
+    /**
+     * Claims the links, whose counters later verify the fault. Links change one at a time, and the order matters: a
+     * leader that loses its inbound links first still delivers its last entry, so its log is not truncated later. The
+     * seed therefore chooses the order.
+     */
     final void claim(List<DirectedLink> directed, UnaryOperator<LinkRule> wish) {
         if (directed.isEmpty()) {
             throw new FaultException(
                     spec.id() + " of " + spec.target() + " leaves no link to strike; take fewer brokers");
         }
-        for (DirectedLink directedLink : directed) {
+        List<DirectedLink> order = new ArrayList<>(directed);
+        Collections.shuffle(order, random());
+        for (DirectedLink directedLink : order) {
             before.putIfAbsent(directedLink, links().counters(directedLink.from(), directedLink.to()));
             claimed.put(directedLink, claim(directedLink, wish));
         }
@@ -132,7 +139,7 @@ abstract class LinkFault implements Fault {
         }
     }
 
-    /** Returns the links that are claimed now. */
+    /** Returns the links that are claimed now, in the order of their claims. */
     final List<DirectedLink> claimed() {
         return List.copyOf(claimed.keySet());
     }
