@@ -128,9 +128,9 @@ final class SelftestScenarios {
                                         .with("point", Failpoint.SIDELOAD_TRUNCATE.id())
                                         .with("action", "halt"))
                         .with(SIDELOADING_ALL);
-            // Two episodes, since the producers' retries can put the same records at the same offsets.
+            // Five episodes, since the producers' retries often put the same records at the same offsets.
             case P23 ->
-                SelftestScenario.of(LEADER_CANNOT_SEND).with(SIDELOADING_ALL).times(2);
+                SelftestScenario.of(LEADER_CANNOT_SEND).with(SIDELOADING_ALL).times(5);
             case P24, P25, P27 -> SelftestScenario.of().running("W4").lasting(Duration.ofSeconds(25));
             // The SDK stages offsets only when it commits.
             case P26 ->
