@@ -136,6 +136,7 @@ final class SelftestScenarios {
             case P26 ->
                 SelftestScenario.of().running("W4").through(ClientKind.KAFKA).lasting(Duration.ofSeconds(20));
             // Clients retry after five seconds, and have begun other transactions when the first attempts arrive.
+            // Eight episodes, since a late EndTxn often causes only an error, or the outcome that the client wanted.
             case P28 ->
                 SelftestScenario.of(FaultTemplate.of(FaultId.RESET, CONTROLLER, 0, 7_000)
                                 .with("mode", "stall")
@@ -143,7 +144,7 @@ final class SelftestScenarios {
                         .running("W4")
                         .through(ClientKind.KAFKA)
                         .with("transaction.version", "1")
-                        .times(4);
+                        .times(8);
             // The timers stop within two election timeouts.
             case P29 ->
                 SelftestScenario.of(FaultTemplate.of(FaultId.KILL, LEADER, 4_000, 1_000))
