@@ -122,6 +122,20 @@ class DiagnosisTest {
     }
 
     @Test
+    void shouldAskForTheMissingBrokerWhenAnOpenMajorityElectsNoLeader() {
+        fail(1, ErrorCode.TIMEOUT);
+        report(2, ReplicaRole.CANDIDATE, OptionalInt.empty());
+        report(3, ReplicaRole.FOLLOWER, OptionalInt.empty());
+
+        assertThat(findings())
+                .filteredOn(finding -> finding.cause() == Cause.PARTITION_WITHOUT_LEADER)
+                .map(Finding::remedy)
+                .singleElement()
+                .asString()
+                .contains("Start any broker that is down", "a replica without a log entry");
+    }
+
+    @Test
     void shouldBelieveTheFollowersOfALeaderThatOnlyItCannotReach() {
         fail(1, ErrorCode.TIMEOUT);
 
