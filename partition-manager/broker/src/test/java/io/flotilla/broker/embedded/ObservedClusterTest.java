@@ -171,7 +171,8 @@ class ObservedClusterTest {
 
             await().atMost(PATIENCE)
                     .untilAsserted(() -> assertThat(underReplicated(cluster)).isEqualTo(1));
-            assertThat(Page.of(left, "/readyz").status()).isEqualTo(200);
+            await().atMost(PATIENCE).untilAsserted(() -> assertThat(Page.of(left, "/readyz"))
+                    .isEqualTo(new Page(200, "{\"status\":\"ok\"}\n")));
 
             cluster.stop(2);
 
