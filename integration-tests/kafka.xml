@@ -9,7 +9,7 @@
 
   <groupId>io.flotilla</groupId>
   <artifactId>flotilla-kafka-to-compare</artifactId>
-  <version>0.3.0-SNAPSHOT</version>
+  <version>0.4.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Flotilla :: Integration tests :: Apache Kafka</name>
 

@@ -6,7 +6,7 @@
   <!-- This POM has no parent: its users would get that one's versions of JUnit, Kafka and all else. -->
   <groupId>io.flotilla</groupId>
   <artifactId>flotilla-bom</artifactId>
-  <version>0.3.0-SNAPSHOT</version>
+  <version>0.4.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Flotilla :: BOM</name>
   <description>Versions of Flotilla's artefacts that belong together</description>

@@ -62,7 +62,7 @@ spec:
                     app.kubernetes.io/name: flotilla
       containers:
         - name: broker
-          image: flotilla:0.3.0-SNAPSHOT # replace with the image name in your registry
+          image: flotilla:0.4.0-SNAPSHOT # replace with the image name in your registry
           env:
             - name: POD
               valueFrom:

@@ -3,7 +3,7 @@
   <parent>
     <artifactId>flotilla-partition-manager</artifactId>
     <groupId>io.flotilla</groupId>
-    <version>0.3.0-SNAPSHOT</version>
+    <version>0.4.0-SNAPSHOT</version>
   </parent>
   <modelVersion>4.0.0</modelVersion>
   <artifactId>flotilla-kafka-protocol</artifactId>
