@@ -71,6 +71,9 @@
     <snappy.version>1.1.10.7</snappy.version>
     <zstd.version>1.5.7-17</zstd.version>
 
+    <!-- Whether Error Prone and NullAway run; the profiles checks and quick set it. -->
+    <checks.active>false</checks.active>
+
     <!-- A module that programs use sets this to false. -->
     <module.internal>true</module.internal>
 
@@ -367,13 +370,33 @@
           <artifactId>maven-deploy-plugin</artifactId>
           <version>3.1.4</version>
         </plugin>
+        <plugin>
+          <groupId>com.diffplug.spotless</groupId>
+          <artifactId>spotless-maven-plugin</artifactId>
+          <version>3.0.0</version>
+          <configuration>
+            <java>
+              <includes>
+                <include>src/main/java/**/*.java</include>
+                <include>src/test/java/**/*.java</include>
+              </includes>
+              <palantirJavaFormat>
+                <version>${palantir-java-format.version}</version>
+                <formatJavadoc>false</formatJavadoc>
+              </palantirJavaFormat>
+              <removeUnusedImports/>
+              <trimTrailingWhitespace/>
+              <endWithNewline/>
+            </java>
+          </configuration>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
       <plugin>
         <!--
-          The compiler skips classes that are up to date. A build with -Dquick or -Dpartial therefore leaves a marker, and the
-          next build without that property deletes the module's classes, so that no check and no dependent class is missed.
+          The compiler skips classes that are up to date. A build without the checks, or with -Dpartial, therefore leaves a marker,
+          and the next stricter build deletes the module's classes, so that no check and no dependent class is missed.
         -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
@@ -387,12 +410,12 @@
             <configuration>
               <target xmlns:if="ant:if" xmlns:unless="ant:unless">
                 <property name="out" value="${project.build.directory}"/>
-                <available property="discard" file="${out}/quick.marker" unless:set="quick"/>
+                <available property="discard" file="${out}/unchecked.marker" if:true="${checks.active}"/>
                 <available property="discard" file="${out}/partial.marker" unless:set="partial"/>
                 <delete if:set="discard" quiet="true">
                   <fileset dir="${out}" includes="*.marker classes/**/*.class test-classes/**/*.class"/>
                 </delete>
-                <touch file="${out}/quick.marker" mkdirs="true" verbose="false" if:set="quick"/>
+                <touch file="${out}/unchecked.marker" mkdirs="true" verbose="false" unless:true="${checks.active}"/>
                 <touch file="${out}/partial.marker" mkdirs="true" verbose="false" if:set="partial"/>
               </target>
             </configuration>
@@ -448,13 +471,16 @@
 
   <profiles>
     <profile>
-      <!-- The static checks. They run unless -Dquick is given, which deploy/flotilla does; they do not change the classes. -->
+      <!-- The static checks. They run with -Pchecks, or if the environment variable CI is set. They do not change the classes. -->
       <id>checks</id>
       <activation>
         <property>
-          <name>!quick</name>
+          <name>env.CI</name>
         </property>
       </activation>
+      <properties>
+        <checks.active>true</checks.active>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -519,22 +545,6 @@
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
-            <version>3.0.0</version>
-            <configuration>
-              <java>
-                <includes>
-                  <include>src/main/java/**/*.java</include>
-                  <include>src/test/java/**/*.java</include>
-                </includes>
-                <palantirJavaFormat>
-                  <version>${palantir-java-format.version}</version>
-                  <formatJavadoc>false</formatJavadoc>
-                </palantirJavaFormat>
-                <removeUnusedImports/>
-                <trimTrailingWhitespace/>
-                <endWithNewline/>
-              </java>
-            </configuration>
             <executions>
               <execution>
                 <goals>
@@ -567,6 +577,30 @@
                   <version>${nullaway.version}</version>
                 </path>
               </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- -Dquick turns the static checks off even if CI is set. It overrides the profile checks, so it must follow it. -->
+      <id>quick</id>
+      <activation>
+        <property>
+          <name>quick</name>
+        </property>
+      </activation>
+      <properties>
+        <checks.active>false</checks.active>
+        <enforcer.skip>true</enforcer.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.self="override"/>
             </configuration>
           </plugin>
         </plugins>
