@@ -13,9 +13,26 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  ci:
+  shards:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 5
+    outputs:
+      numbers: ${{ steps.list.outputs.numbers }}
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - id: list
+        run: echo "numbers=$(.ci/run --shards)" >>"$GITHUB_OUTPUT"
+
+  ci:
+    needs: shards
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: ${{ fromJSON(needs.shards.outputs.numbers) }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
     container:
       # .ci/run installs Debian 12's packages. Its tests create network namespaces and mount loop devices.
       image: debian:12
@@ -26,6 +43,7 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
+          fetch-depth: 0 # the suite upgrade builds earlier releases
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
@@ -35,9 +53,9 @@ jobs:
           key: maven-${{ hashFiles('**/pom.xml') }}
           restore-keys: maven-
       - run: git config --global --add safe.directory '*'
-      - run: .ci/run
+      - run: .ci/run --shard ${{ matrix.shard }}
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: test-reports
+          name: test-reports-${{ matrix.shard }}
           path: "**/target/surefire-reports"

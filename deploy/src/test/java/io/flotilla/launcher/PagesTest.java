@@ -89,7 +89,7 @@ class PagesTest {
                     assertThat(read("deploy/test/install/manual"))
                             .contains(Path.of("docs").relativize(page).toString());
                 case "ci" ->
-                    assertThat(read(".ci/run").lines())
+                    assertThat(read(".ci/steps").lines().map(step -> step.replaceFirst("^\\w+ +", "")))
                             .containsAll(block.group(2).lines().toList());
                 case "kubernetes", "kubernetes-closed" ->
                     assertThat(read("deploy/test/install/containers")).contains("\"sh " + block.group(1) + "\"");
