@@ -55,7 +55,7 @@ public final class CommandStyle {
             Failure failure = new Failure(
                     "cannot write the output of `" + name + "`",
                     String.valueOf(lost.getMessage()),
-                    "make room there or write elsewhere; what the command does besides is done",
+                    "free some space there or write elsewhere; the rest of the command has completed",
                     ExitCode.FAILED);
             throw new ExecutionException(command, failure.what(), new CommandFailed(failure));
         }
@@ -66,7 +66,7 @@ public final class CommandStyle {
         try {
             return Path.of(name);
         } catch (InvalidPathException unnameable) {
-            throw new TypeConversionException("'" + name + "' is no name of a file that Java can open in this locale ("
+            throw new TypeConversionException("'" + name + "' is not a file name that Java can open in this locale ("
                     + unnameable.getReason() + "); LC_ALL=C.UTF-8 in front of the command allows every name");
         }
     }

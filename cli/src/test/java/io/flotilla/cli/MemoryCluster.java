@@ -460,7 +460,7 @@ public final class MemoryCluster implements ClusterClient, Admin {
     public int upgradeCluster(OptionalInt wanted) {
         int level = wanted.orElse(2);
         if (level > 2) {
-            throw new Refused(ErrorCode.CONFLICT, "broker 1 (level 1 to 2) cannot speak it");
+            throw new Refused(ErrorCode.CONFLICT, "broker 1 (level 1 to 2) cannot support it");
         }
         featureLevel = level;
         return level;

@@ -135,7 +135,7 @@ final class DevCommand implements Callable<Integer>, Task {
         terminal.out().println("console: " + startConsole(cluster).url());
         terminal.out()
                 .println("ready after " + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos)
-                        + " ms; Ctrl-C stops it, the next start finds everything");
+                        + " ms; Ctrl-C stops it, and the data is kept");
         terminal.out().flush();
         new CountDownLatch(1).await(); // until the hook ends the process
         return ExitCode.OK.number();
@@ -219,7 +219,7 @@ final class DevCommand implements Callable<Integer>, Task {
         } catch (InsecureListenerException open) {
             throw invalid(open);
         } catch (ConfigException conflict) {
-            throw failed(conflict, "another --data folder and another --port let two clusters run side by side");
+            throw failed(conflict, "another --data directory and another --port let two clusters run side by side");
         } catch (IOException | Error failure) {
             throw failed(failure, StartFailure.of(failure).problems().get(0).remedy());
         }
@@ -243,7 +243,7 @@ final class DevCommand implements Callable<Integer>, Task {
         }
         if (directory.brokers().isPresent() && brokers != remembered) {
             throw usageError("--brokers " + brokers + ": the cluster in " + directory.path() + " has " + remembered
-                    + "; choose another --data folder");
+                    + "; choose another --data directory");
         }
         return brokers;
     }

@@ -75,7 +75,7 @@ class FlotillaTest {
         int exitCode = root.execute("dev", "--data", data.toString(), "--brokers", "1");
 
         assertThat(exitCode).isEqualTo(2);
-        assertThat(err.toString(UTF_8)).contains("has 3; choose another --data folder");
+        assertThat(err.toString(UTF_8)).contains("has 3; choose another --data directory");
     }
 
     @Test

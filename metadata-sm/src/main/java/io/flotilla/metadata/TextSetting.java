@@ -119,7 +119,7 @@ public record TextSetting(String key, Effect effect, Type type, String defaultVa
         LONG("-?[0-9]{1,19}", "a whole number"),
         FRACTION("0|0?\\.[0-9]+|1(\\.0*)?|[0-9](\\.[0-9]+)?[eE]-[1-9][0-9]?", "a number from 0 to 1, such as 0.5"),
         TEXT("[A-Za-z0-9]+", "a word"),
-        LIST("[a-z0-9:*,]*", "a list with commas");
+        LIST("[a-z0-9:*,]*", "a comma-separated list");
 
         private final Pattern form;
         private final String description;
@@ -218,7 +218,7 @@ public record TextSetting(String key, Effect effect, Type type, String defaultVa
                         + ", which every acknowledged record is on; leave it out, or add replicas");
             }
             return ONCE_FIXED.contains(this) && !value.equals(defaultValue)
-                    ? Optional.of(named(value) + "is not offered, it is always " + defaultValue + "; leave it out")
+                    ? Optional.of(named(value) + "is not supported, it is always " + defaultValue + "; leave it out")
                     : Optional.empty();
         });
     }

@@ -57,7 +57,7 @@ final class ListenerOptions {
     Listener listener() {
         InetSocketAddress address = address();
         if ((certificate == null) != (key == null)) {
-            throw new IllegalArgumentException("--https-certificate and --https-key go together");
+            throw new IllegalArgumentException("--https-certificate and --https-key must be given together");
         }
         if (url != null
                 && (url.getHost() == null
@@ -67,7 +67,7 @@ final class ListenerOptions {
         }
         if (url == null && address.getAddress().isAnyLocalAddress()) {
             throw new IllegalArgumentException(
-                    "--listen " + listen + " does not tell which name browsers use; add --url");
+                    "--listen " + listen + " does not determine which name browsers use; add --url");
         }
         return new Listener(
                 address,

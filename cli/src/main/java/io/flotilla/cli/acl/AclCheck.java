@@ -37,7 +37,7 @@ final class AclCheck extends ClusterCommand {
 
     @Override
     public String task() {
-        return "check the rights of " + shellQuoted(options.user());
+        return "check the permissions of " + shellQuoted(options.user());
     }
 
     @Override
@@ -47,7 +47,7 @@ final class AclCheck extends ClusterCommand {
         for (AccessRule rule : asked) {
             if (rule.resource().prefixed()) {
                 throw usageError(shellQuoted(rule.resource().name() + "*")
-                        + " stands for many names, whose answers may differ; ask" + " about one of them");
+                        + " matches many names, whose results may differ; check one of them");
             }
         }
     }

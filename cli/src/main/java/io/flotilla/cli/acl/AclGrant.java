@@ -37,7 +37,7 @@ final class AclGrant extends ClusterCommand {
 
     @Override
     public String task() {
-        return "add rules for " + shellQuoted(options.user());
+        return "add ACLs for " + shellQuoted(options.user());
     }
 
     @Override
@@ -56,8 +56,8 @@ final class AclGrant extends ClusterCommand {
         String user = options.user();
         if (!user.equals(AccessRule.ANY) && !users.contains(user)) {
             note("no user " + shellQuoted(user)
-                    + " has a password; the rules hold for a certificate of that name, or after"
-                    + " `flotilla user create " + shellQuoted(user) + "`"
+                    + " has a password; the ACLs apply to a certificate of that name, or after `flotilla user create "
+                    + shellQuoted(user) + "`"
                     + NearestName.of(user, users)
                             .map(near -> "; did you mean " + shellQuoted(near) + "?")
                             .orElse(""));

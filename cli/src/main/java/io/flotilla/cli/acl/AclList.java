@@ -32,7 +32,7 @@ final class AclList extends ClusterCommand {
 
     @Override
     public String task() {
-        return "list access rules";
+        return "list ACLs";
     }
 
     @Override

@@ -33,7 +33,7 @@ final class AclOperationConverter implements ITypeConverter<AccessOperation> {
                 .filter(operation -> operation.name().replace("_", "").equalsIgnoreCase(letters))
                 .findFirst()
                 .orElseThrow(() -> new TypeConversionException(
-                        "'" + Escaping.printable(text) + "' is no operation; choose from " + join(KNOWN)));
+                        "'" + Escaping.printable(text) + "' is not an operation; choose from " + join(KNOWN)));
     }
 
     /**

@@ -110,16 +110,16 @@ public final class AclOptions {
         rules.addAll(each(List.of(AccessOperation.READ), resources(AccessResource.Type.GROUP, groups)));
         rules.addAll(each(MANAGING, resources(AccessResource.Type.TOPIC, managed)));
         if (rules.isEmpty()) {
-            throw usageError("no right is named; add --produce, --consume, --group, --manage, --admin or --operation");
+            throw usageError(
+                    "no permission is given; add --produce, --consume, --group, --manage, --admin or --operation");
         }
         return rules;
     }
 
     private List<AccessRule> byOperation() {
         if (admin || !produced.isEmpty() || !consumed.isEmpty() || !managed.isEmpty()) {
-            throw usageError(
-                    "--operation goes with --topic, --group and --cluster; give --produce, --consume, --manage and"
-                            + " --admin a command of their own");
+            throw usageError("--operation is used with --topic, --group and --cluster; give --produce, --consume,"
+                    + " --manage and --admin a command of their own");
         }
         List<AccessResource> resources = new ArrayList<>(cluster ? List.of(AccessResource.CLUSTER) : List.of());
         resources.addAll(resources(AccessResource.Type.TOPIC, topics));

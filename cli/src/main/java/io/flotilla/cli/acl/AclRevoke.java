@@ -47,7 +47,7 @@ final class AclRevoke extends ClusterCommand {
 
     @Override
     public String task() {
-        return "remove rules of " + shellQuoted(options.user());
+        return "remove ACLs of " + shellQuoted(options.user());
     }
 
     @Override
@@ -69,15 +69,15 @@ final class AclRevoke extends ClusterCommand {
         if (existing.isEmpty()) {
             throw new CommandFailed(new Failure(
                     "cannot " + task(),
-                    "nothing was removed, since there is no rule " + textOf(absent),
+                    "nothing was removed, since there is no ACL " + textOf(absent),
                     "`flotilla acl list " + shellQuoted(options.user())
-                            + "` shows the rules; name them exactly so, with *, --deny and --host",
+                            + "` shows the ACLs; name them exactly as listed, with *, --deny and --host",
                     ExitCode.NOT_FOUND));
         }
         if (!absent.isEmpty()) {
-            note("there is no rule " + textOf(absent));
+            note("there is no ACL " + textOf(absent));
         }
-        if (confirmation.confirm(this, AclViews.RULE, () -> existing, "Remove these rules?")) {
+        if (confirmation.confirm(this, AclViews.RULE, () -> existing, "Remove these ACLs?")) {
             List<AccessRule> unused = access.revoke(existing);
             printer().list(AclViews.RULE, existing);
         }

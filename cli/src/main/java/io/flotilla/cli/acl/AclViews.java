@@ -37,7 +37,7 @@ public final class AclViews {
                     Column.text("BY-RULE", checked -> checked.decision()
                             .rule()
                             .map(AclViews::text)
-                            .orElse("no rule allows it"))));
+                            .orElse("no ACL allows it"))));
 
     /** The result of an authorization check. The request is represented by the ACL that would allow it. */
     record Checked(AccessRule asked, AccessDecision decision) {

@@ -15,6 +15,6 @@ public final class PartitionNumberConverter implements ITypeConverter<Integer> {
         } catch (NumberFormatException notANumber) {
             // Reported below, with the same message as a negative number.
         }
-        throw new TypeConversionException("'" + text + "' is no partition; they are numbered from 0");
+        throw new TypeConversionException("'" + text + "' is not a partition; they are numbered from 0");
     }
 }

@@ -28,12 +28,12 @@ public final class StopPositionConverter implements ITypeConverter<Position> {
     public Position convert(String text) {
         Position position = positions.convert(text);
         if (position instanceof Position.Beginning) {
-            throw new TypeConversionException("'" + text + "' is where it all begins; write end, an offset or a time");
+            throw new TypeConversionException("'" + text + "' is the start of the log; write end, an offset or a time");
         }
         // A future time has no offset yet, and would silently resolve to the current end.
         if (position instanceof Position.AtTimestamp at && at.epochMillis() > clock.millis()) {
             throw new TypeConversionException("'" + text + "' (" + Instant.ofEpochMilli(at.epochMillis())
-                    + ") is yet to come; write a time that is over, or end");
+                    + ") is in the future; write a time in the past, or end");
         }
         return position;
     }

@@ -65,7 +65,7 @@ final class BrokerDecommission extends OperationCommand {
                 this,
                 view,
                 () -> List.of(BrokerViews.find(admin, brokerId)),
-                "Move all replicas away from broker " + brokerId + " and take it out of the cluster?");
+                "Move all replicas away from broker " + brokerId + " and remove it from the cluster?");
     }
 
     @Override

@@ -52,9 +52,9 @@ final class DrainWaiter {
     private static CommandFailed timedOut(BrokerDescription current, Duration timeout) {
         return new CommandFailed(new Failure(
                 "could not drain broker " + current.brokerId() + " within " + timeout.toMillis() + " ms",
-                "it still leads " + current.leaderCount() + " partitions and goes on draining",
+                "it still leads " + current.leaderCount() + " partitions and continues draining",
                 "`flotilla broker show " + current.brokerId()
-                        + "` lists them; one whose other replicas are away or behind, or that has none, stays there",
+                        + "` lists them; one whose other replicas are down or behind, or that has none, stays there",
                 ExitCode.TIMEOUT));
     }
 }

@@ -134,7 +134,7 @@ final class CertCreate implements Callable<Integer>, Task {
         }
         new Printer(terminal.out(), output.format()).list(VIEW, all);
         if (certificates.daysLeft() < days) {
-            terminal.err().println("note: they end with their authority, in " + certificates.daysLeft() + " days");
+            terminal.err().println("note: they expire with their CA, in " + certificates.daysLeft() + " days");
         }
         printNextSteps(holders, hadAuthority);
         return ExitCode.OK.number();
@@ -149,13 +149,13 @@ final class CertCreate implements Callable<Integer>, Task {
             throw usageError(String.valueOf(malformed.getMessage()));
         }
         if (holders.isEmpty()) {
-            throw usageError("nobody is named; write 1=broker-1 2=broker-2 for brokers, or --user NAME");
+            throw usageError("no broker or user is named; write 1=broker-1 2=broker-2 for brokers, or --user NAME");
         }
         Set<String> seen = new HashSet<>();
         for (CertificateSubject subject : holders) {
             if (!seen.add(subject.directoryName())) {
                 throw usageError(subject.kind() + " " + subject.name()
-                        + " is named twice; name it once, hosts with commas between");
+                        + " is named twice; name it once, with its hosts separated by commas");
             }
         }
         return holders;
@@ -164,26 +164,25 @@ final class CertCreate implements Callable<Integer>, Task {
     private void printNextSteps(List<CertificateSubject> holders, boolean hadAuthority) {
         PrintStream err = terminal.err();
         err.println();
-        err.println(
-                (hadAuthority ? "Signed by the authority that was in " : "Made a new authority in ") + directory + ".");
+        err.println((hadAuthority ? "Signed by the CA that was in " : "Created a new CA in ") + directory + ".");
         if (holders.stream().anyMatch(CertificateSubject::isBroker)) {
-            err.println("Brokers:   copy each one's folder to "
+            err.println("Brokers:   copy each one's directory to "
                     + (installed == null ? "the same path" : installed.toString())
                     + " on its machine, for its user to read,");
             err.println("           and append its " + SETTINGS
-                    + " to broker.properties. A running broker takes renewed files");
-            err.println(
-                    "           by itself. The first user: flotilla user create NAME --admin --broker broker.properties");
+                    + " to broker.properties. A running broker loads renewed files");
+            err.println("           automatically. The first user: flotilla user create NAME --admin --broker"
+                    + " broker.properties");
         }
         if (holders.stream().anyMatch(subject -> !subject.isBroker())) {
-            err.println("Users:     hand each one its folder; --profile FOLDER/" + PROFILE + " logs in.");
+            err.println("Users:     give each one its directory; --profile FOLDER/" + PROFILE + " logs in.");
             err.println(
                     "           Brokers whose settings lack them need tls.clients.ca.file, equal to tls.ca.file, and");
             err.println("           " + CertificateDirectory.PRINCIPAL_MAPPING);
         }
-        err.println("Clients:   give them " + directory.resolve(CA_CERTIFICATE) + ", which is no secret.");
-        err.println("Keep away: " + directory.resolve(CA_KEY)
-                + " belongs on no broker and no client. Whoever has it, or a");
+        err.println("Clients:   give them " + directory.resolve(CA_CERTIFICATE) + ", which is not secret.");
+        err.println("Secret:    " + directory.resolve(CA_KEY)
+                + " belongs on no broker and no client. Anyone who has it, or a");
         err.println("           broker.key, may do everything. Keep it safe: it renews certificates and adds brokers.");
     }
 

@@ -83,7 +83,7 @@ public final class CertificateDirectory {
                         CA_CERTIFICATE + " begins with the certificate of " + found + ", which may not sign");
             }
             if (daysLeft(found) < 1) {
-                throw unusable(directory, CA_CERTIFICATE + " holds only until " + found.notAfter());
+                throw unusable(directory, CA_CERTIFICATE + " is valid only until " + found.notAfter());
             }
             return found;
         } catch (IllegalArgumentException damaged) {
@@ -93,10 +93,11 @@ public final class CertificateDirectory {
 
     private static CommandFailed unusable(Path directory, String why) {
         return new CommandFailed(new Failure(
-                "cannot sign with the authority of " + directory,
+                "cannot sign with the CA of " + directory,
                 why,
-                "put the cluster's " + CA_CERTIFICATE + " and " + CA_KEY + " there; another --directory gets a new"
-                        + " authority, which running brokers and their clients do not trust",
+                "put the cluster's " + CA_CERTIFICATE + " and " + CA_KEY
+                        + " there; another --directory gets a new CA, which running brokers and their clients do"
+                        + " not trust",
                 ExitCode.CONFLICT));
     }
 

@@ -47,24 +47,26 @@ public record CertificateSubject(String name, List<String> hosts) {
         String host = text.strip().toLowerCase(Locale.ROOT).replaceFirst("^\\[(.*)]$", "$1");
         String shown = "'" + Escaping.printable(text.strip()) + "'";
         if (host.equals("0.0.0.0") || host.equals("::")) {
-            throw new IllegalArgumentException(shown + " is no address that clients reach; name the advertised host");
+            throw new IllegalArgumentException(
+                    shown + " is not an address that clients reach; name the advertised host");
         }
         if (isAddress(host)) {
             return host;
         }
         if (host.contains("=")) {
             throw new IllegalArgumentException(
-                    shown + " is no host; put blanks between brokers, and commas between hosts");
+                    shown + " is not a host; put spaces between brokers, and commas between hosts");
         }
         if (host.contains(":")) {
-            throw new IllegalArgumentException(shown + " is no host; certificates name neither a port nor a scheme");
+            throw new IllegalArgumentException(shown + " is not a host; certificates name neither a port nor a scheme");
         }
         boolean isName = host.length() <= HOST_CHARACTERS_MAX
                 && !host.matches("[\\d.]+")
                 && Arrays.stream(host.split("\\.", -1)).allMatch(LABEL.asMatchPredicate());
         if (!isName) {
-            throw new IllegalArgumentException(shown + " cannot stand in a certificate; use an IP address, or a name of"
-                    + " letters, digits, '-' and '.', which has no '_' or '*'");
+            throw new IllegalArgumentException(
+                    shown + " cannot be used in a certificate; use an IP address, or a name of letters, digits,"
+                            + " '-' and '.', which has no '_' or '*'");
         }
         return host;
     }
@@ -83,9 +85,9 @@ public record CertificateSubject(String name, List<String> hosts) {
 
     public static CertificateSubject user(String name) {
         if (!USER.matcher(name).matches() || name.equals("ANONYMOUS")) {
-            throw new IllegalArgumentException(
-                    "'" + Escaping.printable(name) + "' cannot name a certificate and its folder; use"
-                            + " 1 to 64 letters, digits, '.', '_', '@' or '-', beginning with a letter or digit, and not ANONYMOUS");
+            throw new IllegalArgumentException("'" + Escaping.printable(name)
+                    + "' cannot name a certificate and its directory; use 1 to 64 letters, digits, '.', '_',"
+                    + " '@' or '-', beginning with a letter or digit, and not ANONYMOUS");
         }
         return new CertificateSubject(name, List.of());
     }

@@ -18,7 +18,7 @@ record CertifiedKey(X509Certificate certificate, PrivateKey key) {
         try {
             return pem("CERTIFICATE", certificate.getEncoded());
         } catch (CertificateEncodingException impossible) {
-            throw new IllegalStateException("a certificate that was read has its bytes", impossible);
+            throw new IllegalStateException("cannot encode a certificate that was already parsed", impossible);
         }
     }
 

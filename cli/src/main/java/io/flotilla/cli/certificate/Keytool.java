@@ -84,7 +84,7 @@ final class Keytool {
                 return programs.resolve(name);
             }
         }
-        throw new IOException(programs + " has no keytool; set JAVA_HOME to a whole JDK, 17 or later");
+        throw new IOException(programs + " has no keytool; set JAVA_HOME to a full JDK, 17 or later");
     }
 
     private static void write(CertifiedKey signer, Path file, char[] password)
@@ -106,7 +106,7 @@ final class Keytool {
             keytool.getOutputStream().close(); // so that a prompt fails instead of blocking
             if (!keytool.waitFor(RUN_SECONDS_MAX, TimeUnit.SECONDS)) {
                 throw new IOException(
-                        "keytool did not end within " + RUN_SECONDS_MAX + " s; run again on a quieter machine");
+                        "keytool did not finish within " + RUN_SECONDS_MAX + " s; run again on a less busy machine");
             }
             if (keytool.exitValue() != 0) {
                 throw new IOException(

@@ -134,7 +134,8 @@ final class ClientList extends ClusterCommand {
         }
         note(
                 period.isZero()
-                        ? "no open connection would be refused; add --since to cover clients that connect only now and then"
+                        ? "no open connection would be refused; add --since to cover clients that connect only"
+                                + " occasionally"
                         : "no connection of the last " + DurationFormat.text(period) + " would be refused");
     }
 

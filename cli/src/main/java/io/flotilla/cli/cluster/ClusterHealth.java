@@ -75,7 +75,7 @@ final class ClusterHealth {
         if (!broker.availability().isInService()) {
             problems.add("broker " + broker.brokerId() + " is " + BrokerViews.availability(broker));
         } else if (!replicas.containsKey(broker.brokerId())) {
-            problems.add("broker " + broker.brokerId() + " does not answer");
+            problems.add("broker " + broker.brokerId() + " does not respond");
         }
     }
 

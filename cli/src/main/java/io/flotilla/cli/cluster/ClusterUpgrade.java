@@ -35,7 +35,7 @@ final class ClusterUpgrade extends ClusterCommand {
     @Override
     protected void checkArguments() {
         if (level != null && level < 1) {
-            throw usageError("--to " + level + " is no feature level: they begin with 1");
+            throw usageError("--to " + level + " is not a feature level: they begin with 1");
         }
     }
 

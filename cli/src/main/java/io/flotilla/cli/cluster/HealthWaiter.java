@@ -113,7 +113,8 @@ final class HealthWaiter {
         return new CommandFailed(new Failure(
                 "the cluster is not healthy after " + atMost.toMillis() + " ms",
                 remaining,
-                "`flotilla broker list` and `flotilla topic show NAME` tell more; give it longer with --wait healthy=10m",
+                "`flotilla broker list` and `flotilla topic show NAME` show details;"
+                        + " wait longer with --wait healthy=10m",
                 ExitCode.TIMEOUT));
     }
 
@@ -138,8 +139,7 @@ final class HealthWaiter {
             try {
                 return new Goal(new WaitTime.Converter().convert(duration).duration());
             } catch (TypeConversionException unclear) {
-                throw new TypeConversionException(
-                        unclear.getMessage() + "; what can be waited for is 'healthy', or 'healthy=10m'");
+                throw new TypeConversionException(unclear.getMessage() + "; --wait accepts 'healthy' or 'healthy=10m'");
             }
         }
     }

@@ -102,8 +102,8 @@ public abstract class ClusterCommand implements Callable<Integer>, Task {
                 .login()
                 .map(login -> Escaping.shellQuoted(login.user()))
                 .orElse("USER");
-        String remedy = "all that this needs is `flotilla acl grant " + user + " " + options
-                + "` by an administrator, unless a rule denies it: `flotilla acl check` tells";
+        String remedy = "an administrator can allow this with `flotilla acl grant " + user + " " + options
+                + "`, unless an ACL denies it; see `flotilla acl check`";
         return new CommandFailed(new Failure(failure.what(), failure.why(), remedy, failure.exitCode()));
     }
 

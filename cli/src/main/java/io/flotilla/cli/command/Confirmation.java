@@ -56,7 +56,7 @@ public final class Confirmation {
     /** Validates the options of a command that proceeds in scripts without {@code --yes}. */
     public void check(ClusterCommand command) {
         if (yes && dryRun) {
-            throw command.usageError("--yes and --dry-run exclude each other");
+            throw command.usageError("--yes and --dry-run are mutually exclusive");
         }
     }
 

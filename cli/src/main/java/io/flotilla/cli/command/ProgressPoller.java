@@ -53,7 +53,7 @@ public final class ProgressPoller {
             return true;
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new CancellationException("interrupted while waiting for " + subject + ", which goes on");
+            throw new CancellationException("interrupted while waiting for " + subject + ", which continues");
         }
     }
 }

@@ -76,9 +76,9 @@ final class BootstrapProbe {
                 }
                 reasons.add(name
                         + (encrypted
-                                ? ": what listens there speaks plain text, and this command TLS; a broker with"
-                                        + " security=off takes no TLS and no login"
-                                : ": what listens there does not speak gRPC"));
+                                ? ": the server there speaks plain text, and this command TLS;"
+                                        + " a broker with security=off accepts no TLS and no login"
+                                : ": the server there does not speak gRPC"));
             } catch (IOException refused) {
                 reasons.add(name + ": " + refused.getMessage());
             }

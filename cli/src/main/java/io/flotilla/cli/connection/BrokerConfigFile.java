@@ -47,7 +47,8 @@ final class BrokerConfigFile {
                     .forEach(entry -> written.put(entry.name(), entry.value()));
         } catch (NoSuchFileException absent) {
             throw new IllegalArgumentException(
-                    "--broker: there is no file " + file + "; name a broker's file of settings, and an address with -b",
+                    "--broker: there is no file " + file
+                            + "; name a broker's configuration file, and an address with -b",
                     absent);
         } catch (IOException | IllegalArgumentException unreadable) {
             throw new IllegalArgumentException(
@@ -71,7 +72,7 @@ final class BrokerConfigFile {
                     grpc.isWildcard() ? InetAddress.getLocalHost().getCanonicalHostName() : grpc.host(), grpc.port());
         } catch (UnknownHostException | IllegalArgumentException unclear) {
             throw new IllegalArgumentException(
-                    "--broker: " + file + " does not tell where the broker is (" + unclear.getMessage()
+                    "--broker: " + file + " does not specify the broker's address (" + unclear.getMessage()
                             + "); add -b HOST:PORT",
                     unclear);
         }
@@ -95,16 +96,17 @@ final class BrokerConfigFile {
     private Path path(String setting) {
         String text = value(setting)
                 .orElseThrow(() -> new IllegalArgumentException("--broker: " + file + " has no " + setting
-                        + "; append the settings that `flotilla cert create` writes, or reach an open broker with -b"));
+                        + "; append the settings that `flotilla cert create` writes,"
+                        + " or reach an unsecured broker with -b"));
         Path path = Path.of(VARIABLE.matcher(text).replaceAll(found -> {
             String name = found.group().equals("~") ? "HOME" : found.group().replaceAll("[${}]", "");
             return Matcher.quoteReplacement(environment.getOrDefault(
                     name, name.equals("HOME") ? System.getProperty("user.home") : found.group()));
         }));
         if (!path.isAbsolute() && !Files.exists(path)) {
-            throw new IllegalArgumentException(
-                    "--broker: " + setting + " of " + file + " is " + text + ", and there is no "
-                            + path.toAbsolutePath() + "; run this in the folder and with the variables of the broker");
+            throw new IllegalArgumentException("--broker: " + setting + " of " + file + " is " + text
+                    + ", and there is no " + path.toAbsolutePath()
+                    + "; run this in the directory and with the variables of the broker");
         }
         return path;
     }

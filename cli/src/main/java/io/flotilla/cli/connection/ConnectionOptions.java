@@ -118,8 +118,8 @@ public final class ConnectionOptions {
 
     private ClientSettings asBroker(Path file) {
         if (profile != null || user != null || passwordFile != null || caFile != null) {
-            throw usageError(
-                    "--broker logs in by itself; leave out --profile, --user, --password-file and --tls-ca-file");
+            throw usageError("--broker logs in with the broker's certificate; leave out --profile, --user,"
+                    + " --password-file and --tls-ca-file");
         }
         BrokerConfigFile broker = BrokerConfigFile.read(file, System.getenv());
         return ClientSettings.of(givenBootstrap().orElseGet(() -> List.of(broker.address())))

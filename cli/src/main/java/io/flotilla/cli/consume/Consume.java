@@ -136,7 +136,8 @@ public final class Consume extends ClusterCommand {
             throw usageError("--count " + count + " is less than 1");
         }
         if (group != null && (until != null || !partitions.isEmpty())) {
-            throw usageError("--group goes with neither --until nor --partition: the group shares the partitions out");
+            throw usageError(
+                    "--group cannot be used with --until or --partition, because the group assigns the partitions");
         }
         try {
             RecordPattern.parse(format);

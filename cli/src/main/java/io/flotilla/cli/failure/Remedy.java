@@ -21,13 +21,13 @@ final class Remedy {
 
     static String of(LogException refused) {
         if (isClusterFull(refused)) {
-            return "start more brokers, give them more memory and a larger replicas.max, or delete topics that nobody needs"
-                    + " (with --now, else they take room until their grace is over)";
+            return "start more brokers, give them more memory and a larger replicas.max, or delete topics that nobody"
+                    + " needs (with --now, else they count until their grace period ends)";
         }
         return switch (refused.code()) {
             case UNKNOWN_TOPIC ->
-                "`flotilla topic list` shows the topics, with --deleted those that `flotilla topic undelete` brings back,"
-                        + " `flotilla topic create NAME` makes one";
+                "`flotilla topic list` shows the topics, with --deleted those that `flotilla topic undelete` restores,"
+                        + " `flotilla topic create NAME` creates one";
             case UNKNOWN_PARTITION -> "`flotilla topic show NAME` shows the partitions of a topic";
             case TOPIC_ALREADY_EXISTS ->
                 "choose another name, or let `flotilla topic create --if-not-exists` keep the topic as it is";
@@ -42,23 +42,24 @@ final class Remedy {
             case OFFSET_OUT_OF_RANGE ->
                 NumericTime.of(refused.details().getOrDefault("offset", ""))
                         .map(time -> "if you mean a time, write " + time)
-                        .orElse(
-                                "`flotilla topic show NAME` shows the readable offsets; earliest, latest and times do too");
+                        .orElse("`flotilla topic show NAME` shows the readable offsets; earliest,"
+                                + " latest and times are also accepted");
             case NOT_LEADER, LEADER_NOT_READY ->
                 "an election is under way: run again, and if it lasts see `flotilla topic show NAME` for the leaders";
             case NO_QUORUM ->
                 "a majority of the replicas must run: start the missing brokers (`flotilla cluster show`)";
             case TIMEOUT ->
-                "check `flotilla cluster show`; whether it was done is unknown, so look before running again";
+                "check `flotilla cluster show`; whether it was done is unknown, so verify that before running again";
             case OVERLOADED -> "run again after a pause, or send less at a time";
             case BROKER_NOT_AVAILABLE ->
                 "check that a broker runs there: `flotilla dev` starts one, -b HOST:PORT or FLOTILLA_BOOTSTRAP names it";
-            case STORAGE_FAILURE -> "look at the broker's log: its disk is failing or its files are damaged";
-            case DISK_FULL -> "make room on the broker's disk: `flotilla topic trim` or a shorter retention.ms do";
+            case STORAGE_FAILURE -> "check the broker's log: its disk is failing or its files are damaged";
+            case DISK_FULL ->
+                "free some space on the broker's disk, with `flotilla topic trim` or a shorter retention.ms";
             case RECORD_TOO_LARGE -> "send smaller records, or raise max.message.bytes of the topic";
             case CORRUPT_BATCH, INVALID_RECORD -> "run again; if it repeats, the network or this client changes bytes";
             case OUT_OF_ORDER_SEQUENCE, PRODUCER_FENCED, UNKNOWN_PRODUCER ->
-                "run again: each run is a new producer; look first which records arrived";
+                "run again: each run is a new producer; first check which records arrived";
             case UNSUPPORTED_VERSION ->
                 refused.details().containsKey("feature_level")
                         ? "`flotilla cluster upgrade` raises the feature level"
@@ -68,18 +69,20 @@ final class Remedy {
             case CONFLICT -> "`flotilla operation list` and `flotilla broker list` show what is under way";
             case UNKNOWN_GROUP -> "`flotilla group list` shows the groups; one begins with its first member or commit";
             case UNKNOWN_MEMBER, FENCED_MEMBER_EPOCH ->
-                "run again: another member reads on from the last committed offset meanwhile";
+                "run again: another member continues from the last committed offset meanwhile";
             case GROUP_NOT_EMPTY -> "stop the group's members first";
-            case GROUP_FULL -> "use fewer members: a group takes 1000";
+            case GROUP_FULL -> "use fewer members: a group can have 1000";
             case INSTANCE_IN_USE -> "stop the process with the same instance id, or choose another one";
             case OFFSET_METADATA_TOO_LARGE -> "commit shorter metadata";
             case NOT_AUTHENTICATED ->
                 "log in with --profile NAME, or with --tls-ca-file, --user and --password-file; on a broker's machine"
                         + " --broker broker.properties needs no password";
             case NOT_AUTHORIZED ->
-                "let an administrator grant it, or log in as another user; `flotilla acl check` names the rule that decides";
+                "ask an administrator to grant it, or log in as another user; `flotilla acl check` names the ACL"
+                        + " that decides";
             case SECURITY_DISABLED ->
-                "make certificates with `flotilla cert create`, and restart the brokers with security=optional or required";
+                "create certificates with `flotilla cert create`, and restart the brokers with security=optional or"
+                        + " required";
             case UNKNOWN_USER -> "`flotilla user list` and `flotilla acl list` show the users";
             case UNKNOWN_TRANSACTIONAL_ID -> "`flotilla transaction list --all` shows the transactional ids";
             case INVALID_TRANSACTION_STATE, CONCURRENT_TRANSACTIONS, TRANSACTION_ABORTABLE, UNSTABLE_OFFSETS ->

@@ -38,7 +38,7 @@ final class Suggestion {
         CommandSpec command = unmatched.getCommandLine().getCommandSpec();
         boolean isOption = word.startsWith("--");
         if (!isOption && command.subcommands().isEmpty()) {
-            return Optional.of("a value with a blank in it needs quotes, such as '1h ago'");
+            return Optional.of("a value with a space in it needs quotes, such as '1h ago'");
         }
         Optional<String> suggestion = isOption
                 ? near(word, longOptions(command))

@@ -114,7 +114,7 @@ final class GroupSeek extends ClusterCommand {
             throw new CommandFailed(new Failure(
                     "cannot " + task(),
                     "group " + group + " has committed nothing there",
-                    "name what it is to read with --topic TOPIC, and where to begin with --to POSITION",
+                    "name its topics with --topic TOPIC, and where to begin with --to POSITION",
                     ExitCode.NOT_FOUND));
         }
         confirmation.checkPermission(this, admin, AccessOperation.READ, AccessResource.group(group));

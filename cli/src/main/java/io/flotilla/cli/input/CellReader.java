@@ -109,7 +109,7 @@ final class CellReader {
             bytes += line.length + 1L;
             byte[] more = bytes > rowBytesMax ? null : lines.next();
             if (more == null) {
-                throw wrong("has a quote that nothing closes");
+                throw wrong("has an unclosed quote");
             }
             line = more;
             at = 0;
@@ -120,7 +120,7 @@ final class CellReader {
                 return false;
             }
             if (separator == null || !separator.isAt(at, line)) {
-                throw wrong("has text behind a closing quote");
+                throw wrong("has text after a closing quote");
             }
             at += separator.length();
             return true;

@@ -37,7 +37,7 @@ public final class InputEncoding {
             return new InputEncoding(false, Charset.forName(name));
         } catch (IllegalArgumentException unknown) {
             throw new IllegalArgumentException(
-                    "'" + name + "' is no encoding; there are utf-8, utf-16le, windows-1252 and more, and bytes",
+                    "'" + name + "' is not an encoding; there are utf-8, utf-16le, windows-1252 and more, and bytes",
                     unknown);
         }
     }
@@ -61,7 +61,7 @@ public final class InputEncoding {
         if (mark == null) {
             if (needsMark) {
                 throw new UnreadableInput(
-                        "the input has no byte order mark, so " + charset + " does not tell the order of its bytes",
+                        "the input has no byte order mark, so " + charset + " does not determine its byte order",
                         "pass --encoding " + charset + "LE, as Windows writes it, or " + charset + "BE");
             }
             return Optional.of(charset);

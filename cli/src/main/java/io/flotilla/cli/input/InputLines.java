@@ -25,7 +25,7 @@ final class InputLines {
             "is not UTF-8 and stays as it is: name the encoding of text, such as --encoding windows-1252, or bytes",
             "not UTF-8");
     private static final Anomaly CARRIAGE_RETURN_AT_END = new Anomaly(
-            "ends in a carriage return, which stays, as the first line is no text that ends so:"
+            "ends in a carriage return, which is kept, because the first line is not text that ends in one:"
                     + " --encoding utf-8 leaves them out",
             "with a carriage return at the end");
 
@@ -60,7 +60,7 @@ final class InputLines {
         Optional<Charset> from = encoding.convertedFrom(mark);
         if (mark != null) {
             notes.report("the input begins with the byte order mark of " + mark.charset()
-                    + ", which is no part of a record; " + KEEP);
+                    + ", which is not part of a record; " + KEEP);
         }
         InputStream text = from.isEmpty() ? behindMark : new TranscodingInputStream(behindMark, from.get());
         return new InputLines(new LineReader(text, lineBytesMax), notes, false, from.orElse(null));

@@ -32,7 +32,8 @@ public final class KeySeparator {
             i += escape < 0 ? 0 : 1;
         }
         if (text.indexOf("\n") >= 0) {
-            throw new IllegalArgumentException("--key-separator has a line feed, which ends a line and so is in none");
+            throw new IllegalArgumentException(
+                    "--key-separator contains a line feed, which cannot occur within a line");
         }
         return new KeySeparator(typed, text.toString().getBytes(UTF_8));
     }

@@ -26,10 +26,10 @@ public final class RecordReader {
             "looks like output of `flotilla consume -o jsonl`, and becomes a value as it is: --input-format jsonl restores the records instead",
             "that look like exported records");
     private static final Anomaly BLANK_AROUND_KEY = new Anomaly(
-            "has a blank before or behind its key, which stays: such a key is another one than without",
-            "with a blank around the key");
+            "has a space before or after its key, which is kept and makes it a different key",
+            "with a space around the key");
     private static final Anomaly QUOTED = new Anomaly(
-            "has quotes as spreadsheets save them, which stay: --unquote takes them off",
+            "has quotes as spreadsheets save them, which are kept: --unquote removes them",
             "with a spreadsheet's quotes");
 
     private final Options options;
@@ -174,7 +174,7 @@ public final class RecordReader {
                 throw new UnreadableInput(
                         "line " + lineNumber + " has no '" + options.separator()
                                 + "', and --require-key asks for a key",
-                        "correct the line, or --skip-lines if it stands above the data");
+                        "correct the line, or --skip-lines if it precedes the data");
             }
             notes.count(withoutKey, lineNumber);
         } else if (key.length > 0 && (isBlank(key[0]) || isBlank(key[key.length - 1]))) {

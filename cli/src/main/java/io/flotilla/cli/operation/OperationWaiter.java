@@ -54,8 +54,8 @@ public final class OperationWaiter {
         return new CommandFailed(new Failure(
                 "could not " + task + " within " + timeout.toMillis() + " ms",
                 current.partitionsRemaining() + " of " + total + " partitions remain; operation " + current.id()
-                        + " goes on",
-                "`flotilla operation show " + current.id() + "` for how it stands, `flotilla operation cancel "
+                        + " continues",
+                "`flotilla operation show " + current.id() + "` for its progress, `flotilla operation cancel "
                         + current.id() + "` to end it",
                 ExitCode.TIMEOUT));
     }

@@ -50,12 +50,12 @@ public final class AtomicFile {
                 }
             }
         } catch (FileAlreadyExistsException file) {
-            throw new IOException(file.getFile() + " is no folder; name another place", file);
+            throw new IOException(file.getFile() + " is not a directory; name another path", file);
         } catch (AccessDeniedException closed) {
-            throw new IOException("the folder " + directory + " may not be made; name another place", closed);
+            throw new IOException("the directory " + directory + " cannot be created; name another path", closed);
         }
         if (!Files.isWritable(directory)) {
-            throw new IOException("the folder " + directory + " may not be written to; name another place");
+            throw new IOException("the directory " + directory + " is not writable; name another path");
         }
     }
 

@@ -72,7 +72,7 @@ public final class StandardOutput extends PrintStream {
         if (hasReader()) { // a write to a pipe fails only if its reader is gone
             return false;
         }
-        throw new IOException("stdout takes no more: " + failure.getMessage(), failure);
+        throw new IOException("cannot write to stdout: " + failure.getMessage(), failure);
     }
 
     /**

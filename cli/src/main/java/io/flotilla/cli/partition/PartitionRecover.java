@@ -100,7 +100,7 @@ final class PartitionRecover extends ClusterCommand {
                     + "'; nothing was changed");
         }
         if (dryRun && acceptLoss != null) {
-            throw usageError("--accept-loss and --dry-run exclude each other");
+            throw usageError("--accept-loss and --dry-run are mutually exclusive");
         }
         if (wait != null && acceptLoss == null) {
             throw usageError("--wait has nothing to wait for without --accept-loss " + name);

@@ -100,13 +100,14 @@ final class RecoveryViews {
         }
         lines.add("Nothing was changed. If one of brokers " + others + " can be started again, do that instead: with a"
                 + " majority nothing is lost.");
-        lines.add("A recovery cannot be taken back:");
-        lines.add("- The partition goes on from the replica on broker " + recovery.from()
-                + " alone, with all that this one has.");
-        lines.add("- Records that were acknowledged, but that only brokers " + others + " have, are lost for ever.");
-        lines.add(
-                "- If brokers " + others + " come back, they put their replicas into their quarantine folders and get"
-                        + " new ones. Should they run yet, cut off from the cluster, stop them first: what they acknowledge is lost.");
+        lines.add("A recovery cannot be undone:");
+        lines.add("- The partition continues from the replica on broker " + recovery.from()
+                + " alone, with all of its records.");
+        lines.add("- Records that were acknowledged, but that only brokers " + others + " have, are lost permanently.");
+        lines.add("- If brokers " + others
+                + " come back, they put their replicas into their quarantine directories and get new ones. If"
+                + " they are still running, cut off from the cluster, stop them first:"
+                + " what they acknowledge is lost.");
         if (recovery.replicas().stream().anyMatch(replica -> replica.isKnown() && !isOpen(replica))) {
             lines.add(
                     "- The end of a closed replica's log is not known: it may hold more records than the one that is kept, or fewer."
@@ -114,10 +115,10 @@ final class RecoveryViews {
         }
         recovery.better()
                 .ifPresent(better ->
-                        lines.add("- The log on broker " + better.brokerId() + " goes on behind that of broker "
+                        lines.add("- The log on broker " + better.brokerId() + " extends beyond that of broker "
                                 + recovery.from() + ": --from " + better.brokerId() + " loses less."));
-        lines.add("To go on: flotilla partition recover " + partition.topic() + " " + partition.partition() + " --from "
-                + recovery.from() + " --accept-loss " + partition.topic() + "-" + partition.partition());
+        lines.add("To proceed: flotilla partition recover " + partition.topic() + " " + partition.partition()
+                + " --from " + recovery.from() + " --accept-loss " + partition.topic() + "-" + partition.partition());
         return lines;
     }
 
@@ -135,7 +136,7 @@ final class RecoveryViews {
                 .filter(RecoverableReplica::isUsable)
                 .forEach(replica -> lines.add("- The records on broker " + replica.brokerId() + " can be kept: "
                         + command + " --from " + replica.brokerId()));
-        lines.add("To go on: " + command + " --empty-on " + recovery.from() + " --accept-loss " + partition.topic()
+        lines.add("To proceed: " + command + " --empty-on " + recovery.from() + " --accept-loss " + partition.topic()
                 + "-" + partition.partition());
         return lines;
     }

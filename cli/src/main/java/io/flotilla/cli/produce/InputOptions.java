@@ -68,20 +68,20 @@ final class InputOptions {
      */
     RecordReader.Options readerOptions() {
         if (key != null && keySeparator != null) {
-            throw new IllegalArgumentException("--key and --key-separator exclude each other");
+            throw new IllegalArgumentException("--key and --key-separator are mutually exclusive");
         }
         if (format == InputFormat.JSONL && (key != null || keySeparator != null || unquote)) {
             throw new IllegalArgumentException(
                     "--input-format jsonl takes keys and values from their fields; leave out --key, --key-separator and --unquote");
         }
         if (requireKey && keySeparator == null) {
-            throw new IllegalArgumentException("--require-key goes with --key-separator");
+            throw new IllegalArgumentException("--require-key requires --key-separator");
         }
         if (skipLines < 0) {
             throw new IllegalArgumentException("--skip-lines " + skipLines + " is negative");
         }
         if (file != null && (!Files.isReadable(file) || Files.isDirectory(file))) {
-            throw new IllegalArgumentException("--file " + file + " is no readable file");
+            throw new IllegalArgumentException("--file " + file + " is not a readable file");
         }
         return new RecordReader.Options(
                 encoding == null ? InputEncoding.DEFAULT : InputEncoding.of(encoding),

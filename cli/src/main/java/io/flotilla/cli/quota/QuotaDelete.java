@@ -77,7 +77,7 @@ final class QuotaDelete extends ClusterCommand {
                     ExitCode.NOT_FOUND));
         }
         Quota removed = new Quota(subject, limits);
-        if (confirmation.confirm(this, QuotaViews.QUOTA, () -> List.of(removed), "Lift these limits?")) {
+        if (confirmation.confirm(this, QuotaViews.QUOTA, () -> List.of(removed), "Remove these limits?")) {
             Quota unused = cluster.access().alterQuota(subject, Map.of(), limits.keySet());
             printer().show(QuotaViews.QUOTA, removed);
         }

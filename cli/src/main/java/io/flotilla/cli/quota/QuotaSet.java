@@ -86,7 +86,7 @@ final class QuotaSet extends ClusterCommand {
         }
         if (value < 1) {
             throw usageError(
-                    option + " " + value + " is below 1; `flotilla quota delete " + option + "` lifts the limit");
+                    option + " " + value + " is below 1; `flotilla quota delete " + option + "` removes the limit");
         }
         limits.put(name, value);
     }

@@ -43,8 +43,8 @@ final class QuotaSubjectOptions {
         QuotaSubject subject =
                 new QuotaSubject(name("user", user, defaultUser), name("client-id", clientId, defaultClientId));
         if (subject.user().isEmpty() && subject.clientId().isEmpty()) {
-            throw usageError("nobody is named; add --for-user USER, --for-client-id ID, --for-default-user or"
-                    + " --for-default-client-id");
+            throw usageError("no user or client id is named; add --for-user USER, --for-client-id ID,"
+                    + " --for-default-user or --for-default-client-id");
         }
         return subject;
     }
@@ -54,11 +54,11 @@ final class QuotaSubjectOptions {
             return isDefault ? Optional.of(QuotaSubject.DEFAULT) : Optional.empty();
         }
         if (isDefault) {
-            throw usageError("--for-" + kind + " and --for-default-" + kind + " exclude each other");
+            throw usageError("--for-" + kind + " and --for-default-" + kind + " are mutually exclusive");
         }
         if (given.isEmpty() || given.equals("<default>") || (given.equals("*") && kind.equals("user"))) {
             throw usageError(
-                    "--for-" + kind + " '" + given + "' is no name; --for-default-" + kind + " means each one");
+                    "--for-" + kind + " '" + given + "' is not a name; --for-default-" + kind + " means each one");
         }
         return Optional.of(given);
     }

@@ -18,7 +18,7 @@ final class ReplicationFactorConverter implements ITypeConverter<Integer> {
         } catch (NumberFormatException notANumber) {
             // Reported below, with the same message as a number out of range.
         }
-        throw new TypeConversionException(
-                "a partition has 1 to " + MAX + " replicas, not '" + text + "'; three survive one failure, five two");
+        throw new TypeConversionException("a partition has 1 to " + MAX + " replicas, not '" + text
+                + "'; three survive one failure, five survive two");
     }
 }

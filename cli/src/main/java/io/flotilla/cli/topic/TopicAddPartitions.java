@@ -40,7 +40,7 @@ final class TopicAddPartitions extends ClusterCommand {
     @Override
     protected void checkArguments() {
         if (partitions.count().isEmpty()) {
-            throw usageError("--partitions is missing: how many the topic shall have, those of now included");
+            throw usageError("--partitions is missing: give the new total, including the existing partitions");
         }
     }
 

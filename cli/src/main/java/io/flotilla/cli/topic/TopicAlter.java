@@ -78,7 +78,7 @@ final class TopicAlter extends ClusterCommand {
         if (!confirmation.showsPlan(this) || (!mayDropRecords && !confirmation.isDryRun())) {
             return true;
         }
-        String question = "Records beyond the new retention go for good. Change topic " + name + "?";
+        String question = "Records beyond the new retention are deleted permanently. Change topic " + name + "?";
         List<TopicConfigChange> changes;
         try {
             changes = TopicConfigChange.between(

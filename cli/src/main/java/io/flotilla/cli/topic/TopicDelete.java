@@ -64,7 +64,7 @@ final class TopicDelete extends ClusterCommand {
         TopicSummary deleted = find(admin);
         confirmation.checkPermission(this, admin, AccessOperation.DELETE, AccessResource.topic(deleted.name()));
         String question =
-                now ? "Delete topic " + name + " with all its records, for good?" : "Delete topic " + name + "?";
+                now ? "Permanently delete topic " + name + " with all its records?" : "Delete topic " + name + "?";
         if (!confirmation.confirm(this, DeletionViews.TOPIC, () -> List.of(loss(admin, deleted)), question)) {
             return ExitCode.OK;
         }

@@ -91,7 +91,7 @@ final class TopicTrim extends ClusterCommand {
         TopicPartition trimmed = new TopicPartition(topic, partition);
         long offset = offset(cluster, trimmed);
         confirmation.checkPermission(this, cluster.admin(), AccessOperation.DELETE, AccessResource.topic(topic));
-        String question = "Drop these records of " + trimmed + " for good?";
+        String question = "Permanently delete these records of " + trimmed + "?";
         if (confirmation.confirm(
                 this, DeletionViews.PARTITION, () -> List.of(loss(cluster, trimmed, offset)), question)) {
             long start = cluster.admin().trim(trimmed, offset);

@@ -37,7 +37,7 @@ final class TransactionList extends ClusterCommand {
     @Override
     protected void checkArguments() {
         if (all && hanging) {
-            throw usageError("--all and --hanging exclude each other");
+            throw usageError("--all and --hanging are mutually exclusive");
         }
     }
 

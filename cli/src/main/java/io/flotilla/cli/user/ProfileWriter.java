@@ -30,7 +30,7 @@ record ProfileWriter(Path file, String user) {
             throw new CommandFailed(new Failure(
                     "cannot save the profile " + file,
                     "that file exists; nothing was changed",
-                    "choose another name; --replace writes over a profile of the same user only",
+                    "choose another name; --replace overwrites a profile of the same user only",
                     ExitCode.CONFLICT));
         }
         AtomicFile.ensureDirectory(Objects.requireNonNull(file.toAbsolutePath().getParent()));

@@ -96,7 +96,7 @@ final class UserCreate extends ClusterCommand {
                 && (hasBlankEnds(name)
                         || chosen.filter(UserCreate::hasBlankEnds).isPresent())) {
             throw usageError(
-                    "the name or the password begins or ends with a blank, which a profile drops; remove that blank");
+                    "the name or the password begins or ends with a space, which a profile drops; remove that space");
         }
     }
 
@@ -136,13 +136,13 @@ final class UserCreate extends ClusterCommand {
                 cluster.access().grant(AclOptions.adminRules(name));
             }
         } catch (IOException | LogException halfDone) {
-            throw failed(halfDone, "the user has its new password already; correct that and run again with --replace");
+            throw failed(halfDone, "the user already has its new password; correct that and run again with --replace");
         }
         Optional<String> printed = chosen.isEmpty() && profile.isEmpty() ? Optional.of(password) : Optional.empty();
         printer()
                 .show(UserViews.CREATED, new UserViews.Created(name, admin, printed, profile.map(ProfileWriter::file)));
         if (printed.isPresent()) {
-            note("keep the password now: nobody can tell it again");
+            note("save the password now: it cannot be shown again");
         }
         return ExitCode.OK;
     }

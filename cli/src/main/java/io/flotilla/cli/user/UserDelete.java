@@ -48,14 +48,14 @@ final class UserDelete extends ClusterCommand {
 
     @Override
     protected void checkArguments() {
-        confirmation.checkRequiringYes(this, "deleting user " + shellQuoted(name) + " with its rules and quotas");
+        confirmation.checkRequiringYes(this, "deleting user " + shellQuoted(name) + " with its ACLs and quotas");
     }
 
     @Override
     protected ExitCode run(ClusterClient cluster) throws IOException {
         confirmation.checkPermission(this, cluster.admin(), AccessOperation.ALTER, AccessResource.CLUSTER);
         AccessAdmin access = cluster.access();
-        String question = "Delete user " + shellQuoted(name) + " with its rules and quotas?";
+        String question = "Delete user " + shellQuoted(name) + " with its ACLs and quotas?";
         if (confirmation.confirm(this, UserViews.DELETED, () -> List.of(loss(access)), question)) {
             printer().show(UserViews.DELETED, new UserViews.Deleted(name, access.deleteUser(name)));
         }
@@ -70,7 +70,8 @@ final class UserDelete extends ClusterCommand {
                 && access.users().stream().noneMatch(user -> user.name().equals(name))
                 && access.quotas().stream()
                         .noneMatch(quota -> quota.subject().user().equals(Optional.of(name)))) {
-            throw new Refused(ErrorCode.UNKNOWN_USER, "no password, rule or quota is of a user " + shellQuoted(name));
+            throw new Refused(
+                    ErrorCode.UNKNOWN_USER, "there is no password, ACL or quota for user " + shellQuoted(name));
         }
         return new UserViews.Deleted(name, rules);
     }

@@ -21,7 +21,7 @@ class PositionConverterTest {
     @ValueSource(strings = {"beginning", "start", "earliest", "Earliest"})
     void shouldKnowTheBeginning(String text) {
         assertThat(start.convert(text)).isEqualTo(Position.beginning());
-        assertThatThrownBy(() -> stop.convert(text)).hasMessageContaining("where it all begins");
+        assertThatThrownBy(() -> stop.convert(text)).hasMessageContaining("the start of the log");
     }
 
     @ParameterizedTest
@@ -62,6 +62,6 @@ class PositionConverterTest {
     @ValueSource(strings = {"2026-12-24", "2026-12-23T13:00+00:00"})
     void shouldNotStopAtATimeYetToCome(String text) {
         assertThat(start.convert(text)).isInstanceOf(Position.AtTimestamp.class);
-        assertThatThrownBy(() -> stop.convert(text)).hasMessageContaining("yet to come");
+        assertThatThrownBy(() -> stop.convert(text)).hasMessageContaining("in the future");
     }
 }

@@ -107,7 +107,7 @@ final class CertCreateTest {
                 .startsWith("")
                 .contains(
                         "security=required", "tls.key.file=/etc/tls/broker.key", "tls.clients.ca.file=/etc/tls/ca.pem");
-        assertThat(first.err()).contains("Made a new authority", "ca.key belongs on no broker");
+        assertThat(first.err()).contains("Created a new CA", "ca.key belongs on no broker");
     }
 
     @Test
@@ -125,7 +125,7 @@ final class CertCreateTest {
         assertThat(copy.resolve("broker-7/ca.pem")).hasSameTextualContentAs(tls.resolve("ca.pem"));
         assertThat(renewed.getNotAfter())
                 .isBefore(PemFiles.certificates(tls.resolve("ca.pem")).get(0).getNotAfter());
-        assertThat(run.err()).contains("they end with their authority");
+        assertThat(run.err()).contains("they expire with their CA");
         assertThat(JsonParser.parseString(run.out())
                         .getAsJsonObject()
                         .get("kind")
@@ -158,13 +158,13 @@ final class CertCreateTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "--days 5          | nobody is named",
+                "--days 5          | no broker or user is named",
                 "broker-1          | write 1=broker-1",
                 "1=broker-1:9094   | neither a port",
-                "1=a,2=b           | blanks between brokers",
-                "1=my_broker       | cannot stand in a certificate",
-                "1=10.0.0.256      | cannot stand in a certificate",
-                "1=                | cannot stand in a certificate",
+                "1=a,2=b           | spaces between brokers",
+                "1=my_broker       | cannot be used in a certificate",
+                "1=10.0.0.256      | cannot be used in a certificate",
+                "1=                | cannot be used in a certificate",
                 "1=0.0.0.0         | name the advertised host",
                 "1=a 01=b          | named twice",
                 "--user ../ann     | cannot name a certificate",

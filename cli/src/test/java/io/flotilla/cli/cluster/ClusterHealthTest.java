@@ -94,7 +94,7 @@ class ClusterHealthTest {
                 .containsExactly(found);
         assertThat(problems(RUNNING, OptionalInt.of(1), LEADER, new BrokerStatus(2, "c", "1", List.of())))
                 .containsExactly(found);
-        assertThat(problems(RUNNING, OptionalInt.of(1), LEADER)).containsExactly("broker 2 does not answer", found);
+        assertThat(problems(RUNNING, OptionalInt.of(1), LEADER)).containsExactly("broker 2 does not respond", found);
     }
 
     @Test

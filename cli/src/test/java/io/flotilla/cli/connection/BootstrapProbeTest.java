@@ -101,6 +101,6 @@ final class BootstrapProbeTest {
         assertThatThrownBy(() -> BootstrapProbe.check(at("127.0.0.1:" + port)))
                 .isInstanceOfSatisfying(CommandFailed.class, failed -> assertThat(
                                 failed.failure().text())
-                        .contains("127.0.0.1:" + port + ": what listens there does not speak gRPC", "usually 9094"));
+                        .contains("127.0.0.1:" + port + ": the server there does not speak gRPC", "usually 9094"));
     }
 }

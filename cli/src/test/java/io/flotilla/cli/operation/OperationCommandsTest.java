@@ -67,7 +67,7 @@ class OperationCommandsTest {
         assertThat(run.err())
                 .contains(
                         "error: could not change the replication factor of topic orders to 3 within 20 ms\n",
-                        "  why: 2 of 2 partitions remain; operation " + ID + " goes on\n",
+                        "  why: 2 of 2 partitions remain; operation " + ID + " continues\n",
                         "`flotilla operation show " + ID + "`");
     }
 
@@ -204,10 +204,10 @@ class OperationCommandsTest {
                 """);
         assertThat(run.out())
                 .contains(
-                        "that only brokers 2,3 have, are lost for ever",
-                        "they put their replicas into their quarantine folders",
+                        "that only brokers 2,3 have, are lost permanently",
+                        "they put their replicas into their quarantine directories",
                         "--from 3 loses less")
-                .endsWith("\nTo go on: flotilla partition recover orders 0 --from 1 --accept-loss orders-0\n");
+                .endsWith("\nTo proceed: flotilla partition recover orders 0 --from 1 --accept-loss orders-0\n");
         assertThat(cluster.operations()).isEmpty();
     }
 

@@ -215,7 +215,7 @@ class ProduceInputTest {
         var run = produce("k1 = v1\n", "--key-separator", "=");
 
         assertThat(records()).containsExactly("k1 = v1");
-        assertThat(run.err()).contains("line 1 has a blank before or behind its key");
+        assertThat(run.err()).contains("line 1 has a space before or after its key");
     }
 
     @Test

@@ -152,7 +152,8 @@ class TopicCommandsTest {
 
         var shorter = CommandRun.byPerson(cluster, "n\n", "topic", "alter", "orders", "--set", "retention.ms=5");
         assertThat(shorter.exitCode()).isOne();
-        assertThat(shorter.err()).contains("Records beyond the new retention go for good. Change topic orders? [y/N] ");
+        assertThat(shorter.err())
+                .contains("Records beyond the new retention are deleted permanently. Change topic orders? [y/N] ");
         assertThat(cluster.describeTopic("orders").config()).isEmpty();
 
         for (String harmless : new String[] {"retention.ms=-1", "max.message.bytes=2000"}) {
@@ -245,7 +246,7 @@ class TopicCommandsTest {
         assertThat(run.err()).isEqualTo("""
                 error: cannot show topic orders
                   why: there is no topic orders (UNKNOWN_TOPIC)
-                  try: `flotilla topic list` shows the topics, with --deleted those that `flotilla topic undelete` brings back, `flotilla topic create NAME` makes one
+                  try: `flotilla topic list` shows the topics, with --deleted those that `flotilla topic undelete` restores, `flotilla topic create NAME` creates one
                 """);
     }
 }

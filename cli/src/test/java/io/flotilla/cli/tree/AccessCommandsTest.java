@@ -159,7 +159,7 @@ final class AccessCommandsTest {
         assertThat(nothing.exitCode()).isEqualTo(3);
         assertThat(nothing.err()).contains("nothing was removed", "allow ann write on topic orders");
         assertThat(dry.out()).isEqualTo(part.out()).contains("group g");
-        assertThat(part.err()).contains("there is no rule 'allow ann write on topic orders'");
+        assertThat(part.err()).contains("there is no ACL 'allow ann write on topic orders'");
         assertThat(access.rules()).hasSize(1);
     }
 
@@ -208,24 +208,24 @@ final class AccessCommandsTest {
             value = {
                 "user create ann -o name                         | would lose the random password",
                 "user create ann --password-file -               | nothing in its first line",
-                "acl grant ann                                   | no right is named",
+                "acl grant ann                                   | no permission is given",
                 "acl grant ann --topic orders                    | need an --operation",
                 "acl grant ann --operation read                  | lacks a resource",
-                "acl grant ann --operation produce --topic t     | is no operation",
+                "acl grant ann --operation produce --topic t     | is not an operation",
                 "acl grant ann --operation write --group g       | a group has no operation write",
                 "acl grant ann --operation read --produce t      | a command of their own",
                 "acl grant ann --produce or*ers                  | only at the end",
-                "acl check ann --produce orders*                 | ask about one of them",
-                "quota set --produce-rate 1MB                    | nobody is named",
+                "acl check ann --produce orders*                 | check one of them",
+                "quota set --produce-rate 1MB                    | no user or client id is named",
                 "quota set --for-user ann                        | no limit is named",
                 "quota set --for-user * --connections 1          | --for-default-user",
-                "quota set --for-user ann --produce-rate 0       | lifts the limit",
+                "quota set --for-user ann --produce-rate 0       | removes the limit",
                 "quota set --for-client-id app --connections 1   | counts by user",
                 "topic list --user ann                           | needs TLS",
                 "topic list --tls --user ann                     | lacks a password",
                 "topic list --profile ./absent                   | does not exist",
                 "topic list --broker localhost:9094              | an address with -b",
-                "topic list --broker b.properties --profile prod | logs in by itself"
+                "topic list --broker b.properties --profile prod | logs in with the broker"
             })
     void shouldRefuseWhatIsUnclearAndSayWhatToWrite(String line, String remedy) {
         var run = run(line);

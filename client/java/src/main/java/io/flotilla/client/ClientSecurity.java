@@ -24,7 +24,7 @@ public record ClientSecurity(
             // The message omits the name, because a name with a colon is probably user:password.
             if (user.isEmpty() || user.indexOf(':') >= 0) {
                 throw new IllegalArgumentException(
-                        "a user's name is empty or has a colon; give the name alone, and the password apart");
+                        "a user's name is empty or has a colon; give the name alone, and the password separately");
             }
             if (password.isEmpty()) {
                 throw new IllegalArgumentException(

@@ -50,7 +50,7 @@ public final class ConsumerLoop implements AutoCloseable {
                 }
             }
         } catch (Throwable failure) { // the owner must be notified of any failure
-            LOG.error("consumer loop ended by a failure group={}", settings.group(), failure);
+            LOG.error("consumer loop ended with a failure group={}", settings.group(), failure);
             end.completeExceptionally(failure);
             return;
         }

@@ -283,7 +283,8 @@ class ConsumerTest {
 
             assertThatThrownBy(() -> readRecords(consumer, 1))
                     .isInstanceOf(OffsetOutOfRange.class)
-                    .hasMessageStartingWith("orders-0: offset 30 is of the topic with id id-0-of-orders, which is gone")
+                    .hasMessageStartingWith(
+                            "orders-0: offset 30 belongs to the topic with id id-0-of-orders, which is gone")
                     .hasMessageContaining("id-1-of-orders");
             consumer.seek(P0, Position.offset(20));
             assertThat(read(consumer, 30)).isEqualTo(offsets(20, 30));

@@ -291,7 +291,7 @@ class ProducerTest {
             assertThat(failure)
                     .hasMessageContaining("orders-0")
                     .hasMessageContaining("300 ms")
-                    .hasMessageContaining("last answer: TIMEOUT, ");
+                    .hasMessageContaining("last response: TIMEOUT, ");
 
             cluster.script.serveAgain();
             // Unknown it is: the last attempt may be on its way yet, and be stored before this record.

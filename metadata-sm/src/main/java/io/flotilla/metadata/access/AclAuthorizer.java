@@ -161,6 +161,6 @@ public final class AclAuthorizer {
 
     @Override
     public String toString() {
-        return all.size() + " access rules";
+        return all.size() + " ACLs";
     }
 }

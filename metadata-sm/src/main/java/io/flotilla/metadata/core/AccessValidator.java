@@ -61,7 +61,7 @@ final class AccessValidator implements AccessChange.Cases<Optional<Rejected>> {
                 .or(() -> ofHost(acl.host()))
                 .or(() -> ofResource(acl))
                 .or(() -> ofBoth(
-                        removed.contains(acl), "a rule for " + quoted(acl.principal()) + " on " + quoted(acl.name()))));
+                        removed.contains(acl), "an ACL for " + quoted(acl.principal()) + " on " + quoted(acl.name()))));
     }
 
     @Override
@@ -77,11 +77,12 @@ final class AccessValidator implements AccessChange.Cases<Optional<Rejected>> {
             return refused("the user's name is empty; give one");
         }
         if (name.equals(Acl.ANY)) {
-            return refused("'*' stands for everybody in rules and is no user's name; name one user");
+            return refused("'*' means every user in an ACL and is not a user name; name one user");
         }
         if (name.equals(Principal.ANONYMOUS.name())) {
-            return refused("'ANONYMOUS' stands for callers that have not logged in, who can have no password, rule or"
-                    + " quota; name a user");
+            return refused(
+                    "'ANONYMOUS' stands for callers that have not logged in, who can have no password, ACL or quota;"
+                            + " name a user");
         }
         if (name.chars().anyMatch(Character::isISOControl)) {
             return refused("user name " + quoted(name) + " has a control character; leave it out");
@@ -138,17 +139,18 @@ final class AccessValidator implements AccessChange.Cases<Optional<Rejected>> {
     private static Optional<Rejected> ofHost(String host) {
         return host.equals(Acl.ANY) || IpAddress.isLiteral(host)
                 ? Optional.empty()
-                : refused("host " + quoted(host) + " is no IP address, and rules know neither host names nor ranges;"
+                : refused("host " + quoted(host)
+                        + " is not an IP address, and ACLs support neither host names nor ranges;"
                         + " write one address such as 192.0.2.7 or 2001:db8::7, or '*' for any");
     }
 
     private static Optional<Rejected> ofResource(Acl acl) {
         if (acl.type() == Resource.Type.CLUSTER && !acl.name().equals(Resource.CLUSTER.name())) {
-            return refused("a rule calls the cluster " + quoted(acl.name()) + "; call it '" + Resource.CLUSTER.name()
+            return refused("an ACL calls the cluster " + quoted(acl.name()) + "; call it '" + Resource.CLUSTER.name()
                     + "', whatever its id is");
         }
         if (acl.name().isEmpty()) {
-            return refused("a rule for " + quoted(acl.principal())
+            return refused("an ACL for " + quoted(acl.principal())
                     + " has an empty resource name; give a name, a prefix, or '*' for all");
         }
         return ofLength("resource name", acl.name());
@@ -156,11 +158,12 @@ final class AccessValidator implements AccessChange.Cases<Optional<Rejected>> {
 
     private static Optional<Rejected> ofSubject(QuotaSubject subject) {
         if (subject.user().isEmpty() && subject.clientId().isEmpty()) {
-            return refused("the quota is for nobody; name a user, a client id or both");
+            return refused("the quota has no subject; name a user, a client id or both");
         }
         if (subject.user().equals(Optional.of(Acl.ANY))) {
-            return refused("'*' is no user's name; set the quota for the default user, which holds for each one"
-                    + " without a quota of its own");
+            return refused(
+                    "'*' is not a user name; set the quota for the default user, which applies to each user without a"
+                            + " quota of its own");
         }
         return subject.user()
                 .filter(name -> !name.isEmpty())

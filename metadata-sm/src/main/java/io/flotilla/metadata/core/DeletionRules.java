@@ -44,7 +44,7 @@ final class DeletionRules {
                     before,
                     new Rejected(
                             ErrorCode.INVALID_REQUEST,
-                            "grace of " + command.graceMillis() + " ms for topic '" + command.name()
+                            "grace period of " + command.graceMillis() + " ms for topic '" + command.name()
                                     + "' is outside [0, " + Limits.DELETE_GRACE_MILLIS_MAX + "]",
                             Map.of("grace_millis", Long.toString(command.graceMillis()))));
         }
@@ -104,8 +104,8 @@ final class DeletionRules {
                         new Rejected(
                                 ErrorCode.INVALID_REQUEST,
                                 byName.size() + " deleted topics had the name '" + nameOrId
-                                        + "'; name the one to bring back by its id, which the list of deleted topics"
-                                        + " shows",
+                                        + "'; name the one to restore by its id,"
+                                        + " which the list of deleted topics shows",
                                 Map.of("topic", nameOrId, "topic_ids", idsOf(byName))));
         };
     }
@@ -121,7 +121,7 @@ final class DeletionRules {
                     before,
                     new Rejected(
                             ErrorCode.TOPIC_ALREADY_EXISTS,
-                            "deleted topic " + topic.idText() + " cannot come back: another topic has its name '"
+                            "deleted topic " + topic.idText() + " cannot be restored: another topic has its name '"
                                     + topic.name() + "' now; delete that one first",
                             Map.of("topic", topic.name(), "topic_id", topic.idText())));
         }
@@ -144,7 +144,7 @@ final class DeletionRules {
                             ErrorCode.INVALID_REQUEST,
                             "deleted topic '" + deleted.topic().name() + "' is kept for "
                                     + (deleted.purgeAtMillis() - command.proposedAtMillis())
-                                    + " ms more; delete it without grace to purge it earlier",
+                                    + " ms more; delete it without a grace period to purge it earlier",
                             Map.of("topic_id", deleted.topic().idText())));
         }
         return Applied.accepted(before.withPurged(deleted), new Result.TopicPurged(true));

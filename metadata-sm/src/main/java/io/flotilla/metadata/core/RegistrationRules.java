@@ -35,13 +35,14 @@ final class RegistrationRules {
             return refused(
                     command,
                     "directory id '" + command.directoryId() + "' of broker " + command.id()
-                            + " is not 1 to 64 letters, digits or '_'; let the broker format its data folder itself");
+                            + " is not 1 to 64 letters, digits or '_'; let the broker format its data"
+                            + " directory itself");
         }
         Optional<BrokerRegistration> known = image.broker(command.id());
         if (known.isEmpty() && image.brokers().size() >= Limits.BROKERS_MAX) {
             return refused(
                     command,
-                    "the cluster has " + image.brokers().size() + " brokers and takes at most " + Limits.BROKERS_MAX
+                    "the cluster has " + image.brokers().size() + " brokers and allows at most " + Limits.BROKERS_MAX
                             + "; start broker " + command.id() + " with the id of one that is gone");
         }
         return known.filter(broker -> !broker.directoryId().equals(command.directoryId()))
@@ -50,8 +51,9 @@ final class RegistrationRules {
                         command,
                         "broker id " + command.id() + " belongs to directory " + broker.directoryId() + " at "
                                 + broker.raft() + ", and directory " + command.directoryId() + " at " + command.raft()
-                                + " is another; give this broker an unused id, or, if it replaces the other one after"
-                                + " its disk was lost, start it at " + broker.raft()));
+                                + " is a different one; give this broker an unused id, or,"
+                                + " if it replaces the other one after its disk was lost, start it at "
+                                + broker.raft()));
     }
 
     private static Optional<Rejected> refused(RegisterBroker command, String message) {

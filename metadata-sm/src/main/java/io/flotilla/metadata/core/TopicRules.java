@@ -50,15 +50,14 @@ final class TopicRules {
         if (image.topic(command.name()).isPresent()) {
             return refused(
                     ErrorCode.TOPIC_ALREADY_EXISTS,
-                    "topic '" + command.name() + "' exists already; choose another name or delete it first",
+                    "topic '" + command.name() + "' already exists; choose another name or delete it first",
                     Map.of("topic", command.name()));
         }
         if (image.usedIds().contains(command.id())) {
             return refused(
                     ErrorCode.CONFLICT,
-                    "topic '" + command.name()
-                            + "' was made by the same request before and is purged already; create it"
-                            + " with another request",
+                    "topic '" + command.name() + "' was created by the same request before and has already been purged;"
+                            + " create it with another request",
                     Map.of("topic", command.name(), "topic_id", command.id().toString()));
         }
         return image.keptTopic(command.id())

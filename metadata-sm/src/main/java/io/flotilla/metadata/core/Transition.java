@@ -141,7 +141,7 @@ public final class Transition implements MetadataCommand.Cases<Applied> {
         return new Outcome.Rejected(
                 ErrorCode.INVALID_PARTITION_COUNT,
                 "topic '" + command.name() + "' of " + command.partitionCount() + " partitions with "
-                        + command.replicationFactor() + " replicas each does not fit: the brokers have room for "
+                        + command.replicationFactor() + " replicas each does not fit: the brokers have capacity for "
                         + freeCapacity
                         + " more replicas; ask for fewer, add brokers, or give them more memory and a larger replicas.max",
                 Map.of(

@@ -100,7 +100,7 @@ public final class VoterRules {
         List<Integer> ids = voters.stream().map(PeerId::nodeId).sorted().toList();
         return Rejections.conflict(
                 "broker " + leaving + " votes on the cluster's metadata together with " + ids
-                        + ", and no other broker is in service that could take its place; add a broker first",
+                        + ", and no other broker is in service that could replace it; add a broker first",
                 Map.of("broker_id", Integer.toString(leaving), "metadata_voters", ids.toString()));
     }
 
@@ -111,8 +111,8 @@ public final class VoterRules {
             return Applied.rejected(
                     before,
                     Rejections.invalid(
-                            "the metadata's voters cannot be " + voters.voters() + " and shall not be "
-                                    + voters.target() + "; name each once, and at least one voter",
+                            "the metadata voters " + voters.voters() + " or the target voters " + voters.target()
+                                    + " are invalid; name each once, and at least one voter",
                             Map.of()));
         }
         boolean changed = !voters.sameAs(before.metadataVoters());

@@ -73,8 +73,8 @@ final class MetadataCatchUp implements CatchUp {
         LogPosition position = snapshot.position();
         if (position.index() < minIndex || !snapshot.image().clusterId().equals(clusterId)) {
             throw new IOException("the metadata offered is that of cluster "
-                    + snapshot.image().clusterId() + " at index " + position.index() + ", asked for was " + clusterId
-                    + " at " + minIndex);
+                    + snapshot.image().clusterId() + " at index " + position.index() + ", but " + clusterId + " at "
+                    + minIndex + " was requested");
         }
         SnapshotFile.in(directory)
                 .writeFetched(

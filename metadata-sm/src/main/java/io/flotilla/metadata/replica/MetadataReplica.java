@@ -170,7 +170,8 @@ public final class MetadataReplica implements AutoCloseable {
         if (newest.position().index() < minIndex) {
             throw new Refused(
                     ErrorCode.BROKER_NOT_AVAILABLE,
-                    "this broker's metadata is at index " + newest.position().index() + ", asked for was " + minIndex);
+                    "this broker's metadata is at index " + newest.position().index() + ", but " + minIndex
+                            + " was requested");
         }
         return SnapshotFile.encode(
                 new Snapshot(newest.position(), newest.image(), newest.groups(), newest.transactions(), false));

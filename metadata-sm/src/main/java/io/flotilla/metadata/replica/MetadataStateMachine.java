@@ -91,7 +91,7 @@ final class MetadataStateMachine implements ReplicatedState, MetadataCatchUp.Ins
         if (!newest.image().clusterId().equals(clusterId)) {
             throw new IOException("the metadata in " + directory + " is of cluster "
                     + newest.image().clusterId() + " and this broker belongs to " + clusterId
-                    + ": it has another cluster's data folder");
+                    + ": it has another cluster's data directory");
         }
         use(file, newest);
         LOG.info("opened the {} index={}", newest.image(), newest.position().index());

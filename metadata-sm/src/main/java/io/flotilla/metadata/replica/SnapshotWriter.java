@@ -63,7 +63,7 @@ final class SnapshotWriter implements AutoCloseable {
             if (DiskFullErrors.isCauseOf(failed)) {
                 // The previous snapshot is intact, and the next one is written from scratch.
                 LOG.warn(
-                        "no room for a snapshot, the next checkpoint tries again position={}",
+                        "no free space for a snapshot, the next checkpoint tries again position={}",
                         snapshot.position(),
                         failed);
             } else {

@@ -78,7 +78,7 @@ public final class CommandFormat {
         try {
             return decode(message);
         } catch (IllegalArgumentException invalid) {
-            throw new IOException("metadata command holds an impossible value: " + invalid.getMessage(), invalid);
+            throw new IOException("metadata command contains an invalid value: " + invalid.getMessage(), invalid);
         }
     }
 

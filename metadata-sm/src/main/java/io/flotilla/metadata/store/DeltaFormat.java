@@ -56,7 +56,7 @@ public final class DeltaFormat {
         } catch (InvalidProtocolBufferException malformed) {
             throw new IOException("metadata delta is malformed", malformed);
         } catch (IllegalArgumentException invalid) {
-            throw new IOException("metadata delta holds an impossible value: " + invalid.getMessage(), invalid);
+            throw new IOException("metadata delta contains an invalid value: " + invalid.getMessage(), invalid);
         }
     }
 

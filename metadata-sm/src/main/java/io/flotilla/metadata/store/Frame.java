@@ -47,8 +47,8 @@ record Frame(int magic, String what, int payloadBytesMax) {
         }
         int length = bytes.getInt(8);
         if (length < 0 || length > payloadBytesMax || length != bytes.remaining() - HEADER_BYTES) {
-            throw new CorruptFrame(what + " is corrupt: its header tells " + length + " bytes of payload and "
-                    + (bytes.remaining() - HEADER_BYTES) + " are there");
+            throw new CorruptFrame(what + " is corrupt: its header declares " + length + " bytes of payload but it has "
+                    + (bytes.remaining() - HEADER_BYTES));
         }
         ByteBuffer payload = bytes.slice(HEADER_BYTES, length);
         int crc = crcOf(bytes.slice(0, CRC_POSITION), payload.duplicate());

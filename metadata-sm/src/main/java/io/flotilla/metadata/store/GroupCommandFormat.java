@@ -224,7 +224,7 @@ final class GroupCommandFormat {
                         .toList());
             case RESET -> new GroupResult.Reset(message.getReset().getBeforeList());
             case RESULT_NOT_SET ->
-                throw new IOException("an answer of consumer groups is of a kind this broker does not know");
+                throw new IOException("an outcome of a group command is of a kind this broker does not know");
         };
     }
 

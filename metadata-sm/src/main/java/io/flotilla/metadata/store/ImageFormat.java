@@ -130,7 +130,7 @@ public final class ImageFormat {
             return image.withLoadedAccess(AccessFormat.accessOf(message.getAccess()))
                     .withLoadedSettings(SettingsFormat.settingsOf(message.getSettings()));
         } catch (IllegalArgumentException invalid) {
-            throw new IOException("metadata image holds an impossible value: " + invalid.getMessage(), invalid);
+            throw new IOException("metadata image contains an invalid value: " + invalid.getMessage(), invalid);
         }
     }
 

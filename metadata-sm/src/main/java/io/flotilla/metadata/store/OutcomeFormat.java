@@ -54,7 +54,7 @@ public final class OutcomeFormat {
         } catch (InvalidProtocolBufferException malformed) {
             throw new IOException("metadata outcome is malformed", malformed);
         } catch (IllegalArgumentException invalid) {
-            throw new IOException("metadata outcome holds an impossible value: " + invalid.getMessage(), invalid);
+            throw new IOException("metadata outcome contains an invalid value: " + invalid.getMessage(), invalid);
         }
     }
 

@@ -70,7 +70,7 @@ public final class SnapshotFile {
         } catch (InvalidProtocolBufferException malformed) {
             throw new IOException("metadata snapshot is malformed although its CRC is right", malformed);
         } catch (IllegalArgumentException invalid) {
-            throw new IOException("metadata snapshot holds an impossible value: " + invalid.getMessage(), invalid);
+            throw new IOException("metadata snapshot contains an invalid value: " + invalid.getMessage(), invalid);
         }
     }
 

@@ -71,7 +71,7 @@ class FeatureRulesTest {
     void shouldRefuseTheSameBrokerWithAReleaseThatIsTooOld() {
         MetadataImage image = imageAfter(speaking(1, 1, 3));
 
-        assertThat(rejected(image, broker(1)).message()).contains("broker 1 speaks feature level 1 and");
+        assertThat(rejected(image, broker(1)).message()).contains("broker 1 supports feature level 1 and");
     }
 
     @Test

@@ -448,7 +448,7 @@ public final class Broker implements AutoCloseable {
         try {
             directory.close();
         } catch (IOException failure) {
-            LOG.warn("could not give the data folder free path={}", directory.path(), failure);
+            LOG.warn("could not unlock the data directory path={}", directory.path(), failure);
         }
     }
 }

@@ -29,7 +29,7 @@ final class BrokerHealth {
     private static final String METADATA = "metadata";
 
     private volatile @Nullable String notServing =
-            "it looks for its cluster at the seeds; the log tells for whom it waits";
+            "it is searching for its cluster at the seeds; the log shows which brokers it is waiting for";
     private volatile @Nullable Throwable failure;
     private volatile @Nullable ClusterMember member;
 
@@ -60,7 +60,7 @@ final class BrokerHealth {
         List<Problem> problems = new ArrayList<>();
         Throwable fatal = failure;
         if (fatal != null) {
-            problems.add(new Problem(BROKER, "it cannot go on: " + fatal.getMessage()));
+            problems.add(new Problem(BROKER, "it cannot continue: " + fatal.getMessage()));
         }
         ClusterMember running = member;
         if (running != null) {

@@ -26,7 +26,7 @@ public final class BrokerMain {
             System.exit(command.getAsInt());
         } catch (Throwable fatal) { // the outermost frame of the process
             fatal.printStackTrace();
-            System.err.print(StartFailure.of(fatal).text("the process cannot go on"));
+            System.err.print(StartFailure.of(fatal).text("the process cannot continue"));
             Runtime.getRuntime().halt(BrokerCommand.FAILED); // shutdown hooks may need what is broken
         }
     }

@@ -119,7 +119,7 @@ final class ControlPlaneTasks implements AutoCloseable {
         try {
             var unused = metadata.submit(goodbye).get(SHUTDOWN_NOTICE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException failure) {
-            LOG.info("the cluster was not told that this broker stops reason={}", failure.toString());
+            LOG.info("could not notify the cluster that this broker is stopping reason={}", failure.toString());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }

@@ -44,10 +44,10 @@ final class FeatureLevelUpdater {
             directory.featureLevel(level);
             partitions.setFeatureLevel(level);
             reached = level;
-            LOG.info("follows the cluster to feature level {}", level);
+            LOG.info("following the cluster to feature level {}", level);
         } catch (IOException failed) {
             // The next image triggers a retry. Until then entries keep the format of the previous level.
-            LOG.error("could not note feature level {} in the data folder", level, failed);
+            LOG.error("could not record feature level {} in the data directory", level, failed);
         }
     }
 }

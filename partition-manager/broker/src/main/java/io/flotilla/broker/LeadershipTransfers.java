@@ -96,12 +96,13 @@ final class LeadershipTransfers {
         Optional<PeerId> target =
                 successors.get().stream().filter(peer -> !tried.contains(peer)).findFirst();
         if (target.isEmpty()) {
-            LOG.info("leadership stays, no follower in step takes it group={} tried={}", group, tried);
+            LOG.info("leadership not transferred: no caught-up follower accepted it group={} tried={}", group, tried);
             return CompletableFuture.completedFuture(null);
         }
         tried.add(target.get());
         return transfer.apply(target.get()).thenRun(done::incrementAndGet).exceptionallyCompose(failure -> {
-            LOG.info("leadership not taken group={} target={} reason={}", group, target.get(), failure.toString());
+            LOG.info(
+                    "leadership transfer failed group={} target={} reason={}", group, target.get(), failure.toString());
             return transferOne(group, successors, transfer, tried);
         });
     }
@@ -122,14 +123,14 @@ final class LeadershipTransfers {
                             .toArray(CompletableFuture[]::new))
                     .get(atMost.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException late) {
-            LOG.warn("not every leadership was handed over in time limit={} not begun={}", atMost, waiting.size());
+            LOG.warn("not all leaderships were transferred in time limit={} notStarted={}", atMost, waiting.size());
         } catch (ExecutionException | RuntimeException bug) { // the broker must still close its replicas
-            LOG.error("could not hand all leaderships over; the rest is left to elections", bug);
+            LOG.error("could not transfer all leaderships; the remaining groups will hold elections", bug);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
         waiting.clear();
-        LOG.info("handed leaderships over count={} of={}", done.get(), all);
+        LOG.info("transferred leaderships count={} of={}", done.get(), all);
     }
 
     /** Runs the queued transfers one after the other, oldest first, until the queue is empty. */

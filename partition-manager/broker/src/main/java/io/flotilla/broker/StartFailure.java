@@ -60,7 +60,7 @@ public record StartFailure(List<ConfigProblem> problems, boolean expected) {
             return "give listeners an address of this machine, or 0.0.0.0, and others to advertised.listeners";
         }
         return error.contains("Permission denied")
-                ? "choose a port from 1024 on"
+                ? "choose a port of 1024 or higher"
                 : "stop the process that uses the port, or choose another one";
     }
 
@@ -85,12 +85,13 @@ public record StartFailure(List<ConfigProblem> problems, boolean expected) {
         if (cause instanceof UnsatisfiedLinkError) {
             return Optional.of(new ConfigProblem(
                     "a native library cannot be loaded: " + cause.getMessage(),
-                    "let programs run from " + System.getProperty("java.io.tmpdir")
-                            + " (no noexec), or name another folder with the JVM's flag -Djava.io.tmpdir=FOLDER"));
+                    "allow programs to run from " + System.getProperty("java.io.tmpdir")
+                            + " (no noexec), or name another directory with the JVM's flag"
+                            + " -Djava.io.tmpdir=DIRECTORY"));
         }
         if (cause instanceof OutOfMemoryError) {
             return Optional.of(new ConfigProblem(
-                    "memory is short: " + cause.getMessage(),
+                    "out of memory: " + cause.getMessage(),
                     "give the broker more with FLOTILLA_HEAP and FLOTILLA_DIRECT_MEMORY, or more threads (ulimit -u)"));
         }
         if (cause instanceof LinkageError

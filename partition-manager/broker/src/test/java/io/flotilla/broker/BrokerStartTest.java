@@ -66,7 +66,7 @@ class BrokerStartTest {
             Page readiness = Page.of(broker, "/readyz");
 
             assertThat(readiness.status()).isEqualTo(503);
-            assertThat(readiness.body()).contains("looks for its cluster");
+            assertThat(readiness.body()).contains("is searching for its cluster");
             assertThat(Page.of(broker, "/healthz").status()).isEqualTo(200);
             assertThat(Page.of(broker, "/metrics").value("flotilla_ready")).isZero();
         }

@@ -25,7 +25,7 @@ class StartFailureTest {
         assertThat(text(new IOException(message, new BindException("Cannot assign requested address"))))
                 .contains("try: give listeners an address of this machine");
         assertThat(text(new IOException(message, new BindException("Permission denied"))))
-                .contains("try: choose a port from 1024 on");
+                .contains("try: choose a port of 1024 or higher");
         assertThat(text(new IOException(message, new BindException("Address already in use"))))
                 .contains("try: stop the process that uses the port");
     }
@@ -38,8 +38,8 @@ class StartFailureTest {
                 .isEqualTo("""
                 error: cannot start
                   why: a native library cannot be loaded: x.so: failed to map
-                  try: let programs run from %s (no noexec), or name another folder with the JVM's flag\
-                 -Djava.io.tmpdir=FOLDER
+                  try: allow programs to run from %s (no noexec), or name another directory with the JVM's flag\
+                 -Djava.io.tmpdir=DIRECTORY
                 """.formatted(System.getProperty("java.io.tmpdir")));
     }
 

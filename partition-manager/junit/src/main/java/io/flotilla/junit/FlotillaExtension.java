@@ -127,8 +127,8 @@ public final class FlotillaExtension
         RunningCluster known = current;
         if (known == null) {
             throw new IllegalStateException(
-                    "no cluster runs now; it does between the first and the last test of a class"
-                            + " if the extension's field is static, else during each test");
+                    "no cluster is running; it runs from the first to the last test of a class if the extension's field"
+                            + " is static, and otherwise during each test");
         }
         return known;
     }
@@ -166,9 +166,9 @@ public final class FlotillaExtension
             found = Optional.ofNullable(type.getAnnotation(FlotillaTest.class));
             type = type.getEnclosingClass();
         }
-        return found.orElseThrow(() -> new ExtensionConfigurationException("there is no @FlotillaTest on "
-                + context.getRequiredTestClass().getName() + "; put it there in place of @ExtendWith, or register the"
-                + " extension in a field"));
+        return found.orElseThrow(() -> new ExtensionConfigurationException(
+                "there is no @FlotillaTest on " + context.getRequiredTestClass().getName()
+                        + "; put it there instead of @ExtendWith, or register the extension in a field"));
     }
 
     /** Removes only what this context stored, not what an enclosing one did. */

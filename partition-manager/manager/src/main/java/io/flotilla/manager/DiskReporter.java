@@ -42,7 +42,7 @@ public final class DiskReporter {
             var unused = sent.whenComplete((outcome, failure) -> {
                 if (failure != null) {
                     LOG.info(
-                            "could not tell the cluster about the disk, tries again full={}: {}",
+                            "could not report the disk's state to the cluster, retrying full={}: {}",
                             full,
                             failure.toString());
                 }

@@ -95,7 +95,7 @@ final class LeaderReporterSteps {
             backoffUntilMillis = nowMillis + settings.backoff().pauseMillis(failures);
             if (failures == 1) {
                 Throwable cause = failed instanceof CompletionException ? failed.getCause() : failed;
-                LOG.info("could not report leaderships, clients find leaders by asking: {}", String.valueOf(cause));
+                LOG.info("could not report leaderships, so clients must query the replicas: {}", String.valueOf(cause));
             }
         }
     }

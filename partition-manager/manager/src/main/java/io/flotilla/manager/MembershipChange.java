@@ -45,8 +45,8 @@ public final class MembershipChange {
         if (!assigned.wanted().contains(joining)) {
             throw new Refused(
                     ErrorCode.INVALID_REQUEST,
-                    "peer " + joining + " is not to have a replica of partition " + assigned.partition()
-                            + ", whose replicas shall be " + assigned.wanted(),
+                    "peer " + joining + " is not assigned a replica of partition " + assigned.partition()
+                            + ", whose target replicas are " + assigned.wanted(),
                     Map.of("peer", joining.value()));
         }
         return admit(joining, voters, assigned.wanted(), leader, silent);

@@ -59,7 +59,7 @@ final class ReplicaCreations {
         List<Change> wanted = new ArrayList<>();
         plan.recoveries()
                 .forEach(recovery -> wanted.add(new Change("recover", recovery.id(), () -> recover(recovery))));
-        plan.quarantines().forEach(id -> wanted.add(new Change("put aside", id, () -> replicas.quarantine(id))));
+        plan.quarantines().forEach(id -> wanted.add(new Change("quarantine", id, () -> replicas.quarantine(id))));
         plan.creates()
                 .forEach(creation -> wanted.add(new Change(
                         "create",

@@ -91,7 +91,7 @@ public final class BackgroundTask implements Runnable {
             }
             active.onFailure(failure.toString(), now)
                     .ifPresent(since -> log.error(
-                            "this has failed and is tried again at its next turn, for {} s: {}",
+                            "a task has been failing for {} s and will be retried: {}",
                             since.toSeconds(),
                             name,
                             failure));
@@ -103,6 +103,6 @@ public final class BackgroundTask implements Runnable {
     private synchronized void recovered() {
         failing = false;
         throttle = null;
-        log.info("this works again: {}", name);
+        log.info("a task has recovered: {}", name);
     }
 }

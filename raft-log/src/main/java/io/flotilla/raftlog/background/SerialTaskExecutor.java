@@ -79,7 +79,7 @@ public final class SerialTaskExecutor {
                 state.set(IDLE);
             } catch (Throwable noThread) { // the next call to schedule tries again
                 state.set(IDLE);
-                LOG.error("no thread for a turn: {}", noThread.toString());
+                LOG.error("no thread is available for a serial task: {}", noThread.toString());
             }
         }
 
@@ -94,7 +94,7 @@ public final class SerialTaskExecutor {
             try {
                 what.run();
             } catch (RuntimeException | Error failure) {
-                LOG.error("a turn failed", failure);
+                LOG.error("a serial task failed", failure);
             } finally {
                 if (!state.compareAndSet(RUNNING, IDLE)) {
                     state.set(QUEUED);

@@ -127,7 +127,7 @@ public final class WorkerPool implements Executor, AutoCloseable {
         } catch (RejectedExecutionException closed) {
             return false;
         } catch (Error noThread) {
-            LOG.error("tasks wait, since there is no thread for them: {}", noThread.toString());
+            LOG.error("tasks are waiting, because no thread is available: {}", noThread.toString());
             return false;
         }
     }

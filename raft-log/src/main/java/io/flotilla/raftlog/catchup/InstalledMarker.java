@@ -63,7 +63,7 @@ final class InstalledMarker {
         try {
             return decode(file, bytes);
         } catch (CorruptLog corrupt) {
-            log.error("the mark of what was fetched is deleted: {}", corrupt.getMessage());
+            log.error("deleting the damaged marker of the fetched replica: {}", corrupt.getMessage());
             delete(directory);
             return LogPosition.NONE;
         }
@@ -82,11 +82,11 @@ final class InstalledMarker {
                 && file.getInt() == VERSION
                 && file.getInt() == BODY_BYTES;
         if (!whole) {
-            throw new CorruptLog(path + " is corrupt: it is no mark of version 1 of " + FILE_BYTES + " bytes");
+            throw new CorruptLog(path + " is corrupt: it is not a version 1 marker of " + FILE_BYTES + " bytes");
         }
         LogPosition position = new LogPosition(file.getLong(), file.getLong());
         if (crcOf(file) != file.getInt()) {
-            throw new CorruptLog(path + " is corrupt: its bytes do not agree with its CRC-32C");
+            throw new CorruptLog(path + " is corrupt: its bytes do not match its CRC-32C");
         }
         return position;
     }

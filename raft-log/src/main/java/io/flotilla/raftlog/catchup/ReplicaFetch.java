@@ -47,7 +47,7 @@ final class ReplicaFetch {
         GroupId group = request.group();
         if (!manifest.group().equals(group) || manifest.position().index() < request.minIndex()) {
             throw new IOException(offer.origin() + " offers group " + manifest.group() + " at index "
-                    + manifest.position().index() + " where " + group + " at " + request.minIndex() + " was asked for");
+                    + manifest.position().index() + ", but " + group + " at " + request.minIndex() + " was requested");
         }
         long endOffset = request.check().endOffsetOf(manifest);
         CatchUpPlan plan = CatchUpPlan.of(manifest.segments(), localSegments(manifest), manifest.known());

@@ -136,7 +136,7 @@ public record ReplicaManifest(
         }
         int crc = crcOf(bytes.duplicate().position(bytes.limit() - CRC_BYTES));
         if (crc != bytes.getInt(bytes.limit() - CRC_BYTES)) {
-            throw new IllegalArgumentException("its bytes do not agree with its CRC-32C");
+            throw new IllegalArgumentException("its bytes do not match its CRC-32C");
         }
         return version;
     }

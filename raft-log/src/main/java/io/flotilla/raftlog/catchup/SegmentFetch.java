@@ -78,7 +78,7 @@ final class SegmentFetch {
                 int count = chunk.remaining();
                 if (count < 1 || count > length) {
                     throw new IOException(
-                            offer.origin() + " answered with " + count + " bytes where " + length + " were asked for");
+                            offer.origin() + " returned " + count + " bytes, but " + length + " were requested");
                 }
                 target.write(chunk, (long) at - from);
                 at += count;

@@ -159,7 +159,7 @@ public final class StagedReplica {
      */
     public LogPosition install(boolean marked, Optional<Path> quarantine) throws IOException {
         ReplicaManifest manifest =
-                complete().orElseThrow(() -> new IOException("nothing complete was fetched for " + directory));
+                complete().orElseThrow(() -> new IOException("no complete replica was fetched for " + directory));
         if (quarantine.isPresent()) {
             DurableFiles.createDirectory(quarantine.get());
             quarantineCheckpoint(quarantine.get());
@@ -187,7 +187,7 @@ public final class StagedReplica {
         DurableFiles.replace(directory.resolve(checkpointName), manifest.checkpoint());
         DurableFiles.deleteDirectory(fetched);
         log.info(
-                "installed a fetched replica folder={} index={} segments={}",
+                "installed a fetched replica directory={} index={} segments={}",
                 directory,
                 manifest.position().index(),
                 manifest.segments().size());

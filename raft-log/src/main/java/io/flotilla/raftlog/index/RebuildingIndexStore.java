@@ -112,11 +112,12 @@ public final class RebuildingIndexStore implements IndexStore {
                 throw new FailedIndex(
                         "the index of this broker has failed " + (RebuildLimit.REBUILDS_MAX + 1) + " times within "
                                 + RebuildLimit.WINDOW.toMinutes()
-                                + " minutes and is not begun anew again yet; look at its"
-                                + " disk: " + failure.getMessage(),
+                                + " minutes and will not be rebuilt again yet; check its disk: " + failure.getMessage(),
                         failure);
             }
-            log.error("the index failed and is begun anew, replicas go on and add their parts again", failure);
+            log.error(
+                    "the index failed and is being rebuilt; replicas keep running and index their segments again",
+                    failure);
             current = recreate(failed);
         }
         return current;
@@ -127,7 +128,7 @@ public final class RebuildingIndexStore implements IndexStore {
         try {
             failed.close();
         } catch (IOException expected) {
-            log.warn("the failed index was not closed well: {}", expected.toString());
+            log.warn("the failed index was not closed cleanly: {}", expected.toString());
         }
         try {
             storage.clear();
@@ -135,7 +136,7 @@ public final class RebuildingIndexStore implements IndexStore {
             limit.recordRebuild(nanoTime.getAsLong());
             return empty;
         } catch (IOException failure) {
-            throw new FailedIndex("the index cannot be begun anew: " + failure.getMessage(), failure);
+            throw new FailedIndex("the index cannot be recreated: " + failure.getMessage(), failure);
         }
     }
 

@@ -113,7 +113,7 @@ final class RocksDatabase implements AutoCloseable {
             db.put(plain, synced, FORMAT_KEY, expected);
         } else if (!Arrays.equals(found, expected)) {
             throw new RocksDBException(
-                    "index has another format than version " + FORMAT_VERSION,
+                    "the index does not have format version " + FORMAT_VERSION,
                     new Status(Status.Code.Corruption, Status.SubCode.None, null));
         }
     }

@@ -86,13 +86,13 @@ public final class RocksIndexStore implements IndexStore {
             if (!isDamage(failure)) {
                 throw new IOException("cannot open the index in " + directory + ": " + failure.getMessage(), failure);
             }
-            log.warn("deleted the corrupt index, it is built again from the segments folder={}", directory, failure);
+            log.warn("deleted the corrupt index, which is rebuilt from the segments directory={}", directory, failure);
         }
         delete(directory);
         try {
             return new RocksIndexStore(settings);
         } catch (RocksDBException failure) {
-            throw new IOException("cannot make a new index in " + directory + ": " + failure.getMessage(), failure);
+            throw new IOException("cannot create a new index in " + directory + ": " + failure.getMessage(), failure);
         }
     }
 
@@ -102,10 +102,10 @@ public final class RocksIndexStore implements IndexStore {
             RocksDB.loadLibrary();
         } catch (RuntimeException | UnsatisfiedLinkError notLoaded) {
             throw new IOException(
-                    "cannot load the native library of the index: " + notLoaded.getMessage()
-                            + "; see to it that " + System.getProperty("java.io.tmpdir")
-                            + " takes new files and lets programs run (no noexec), or name another folder with the JVM's flag"
-                            + " -Djava.io.tmpdir=FOLDER",
+                    "cannot load the native library of the index: " + notLoaded.getMessage() + "; check that "
+                            + System.getProperty("java.io.tmpdir")
+                            + " is writable and allows programs to run (no noexec), or name another directory with the"
+                            + " JVM's flag -Djava.io.tmpdir=DIRECTORY",
                     notLoaded);
         }
     }
@@ -227,7 +227,7 @@ public final class RocksIndexStore implements IndexStore {
             failed.close();
             rocks = openWith(written);
             closed = false;
-            log.warn("opened the index again, its disk has room folder={}", settings.directory());
+            log.warn("reopened the index, because its disk has free space again directory={}", settings.directory());
             return true;
         } finally {
             lifetime.writeLock().unlock();
@@ -251,7 +251,7 @@ public final class RocksIndexStore implements IndexStore {
             }
             return true;
         } catch (IOException refused) {
-            log.debug("the disk of the index takes no file yet folder={}", settings.directory(), refused);
+            log.debug("the disk of the index is still not writable directory={}", settings.directory(), refused);
             return false;
         }
     }

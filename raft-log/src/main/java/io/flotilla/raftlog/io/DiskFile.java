@@ -121,8 +121,7 @@ public final class DiskFile implements Closeable {
         } catch (IOException failure) {
             failedSync = failure;
             throw new IOException(
-                    "cannot sync " + path + ", what was written last may be lost; look after its disk: "
-                            + failure.getMessage(),
+                    "cannot sync " + path + ", so the last writes may be lost; check its disk: " + failure.getMessage(),
                     failure);
         }
     }

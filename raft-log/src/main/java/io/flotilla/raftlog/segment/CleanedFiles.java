@@ -50,7 +50,7 @@ public final class CleanedFiles implements Closeable {
         totalBytes += batch.sizeInBytes();
         if (totalBytes > spaceBytesMax) {
             throw new IOException("compaction needs more than the " + spaceBytesMax + " bytes that the disk of "
-                    + directory + " can spare; make room there, or trim the partition to its end");
+                    + directory + " can spare; free some space there, or trim the partition to its end");
         }
         DiskFile target = file;
         if (target == null || bytes + (long) batch.sizeInBytes() > segmentBytesMax) {

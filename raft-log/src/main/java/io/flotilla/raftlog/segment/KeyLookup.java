@@ -83,7 +83,7 @@ public final class KeyLookup {
         throw new Refused(
                 ErrorCode.LEADER_NOT_READY,
                 "keys are indexed up to offset " + log.findKey(fingerprint).coveredUpTo() + " of "
-                        + log.end().endOffset() + "; try again, which goes on from there");
+                        + log.end().endOffset() + "; try again to continue from there");
     }
 
     private synchronized KeyIndex.Found findAfterStep(KeyFingerprint key, long end) throws IOException {

@@ -159,7 +159,7 @@ final class SegmentFile {
             try {
                 opened.close();
             } catch (IOException failure) {
-                log.warn("a segment's file was not closed well file={}", path, failure);
+                log.warn("a segment's file was not closed cleanly file={}", path, failure);
             }
         }
     }

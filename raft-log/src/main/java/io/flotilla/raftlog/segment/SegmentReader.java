@@ -355,6 +355,6 @@ final class SegmentReader {
                 return batch;
             }
         }
-        throw segment.corrupt("no batch holds offset " + offset + " behind byte " + from);
+        throw segment.corrupt("no batch holds offset " + offset + " after byte " + from);
     }
 }

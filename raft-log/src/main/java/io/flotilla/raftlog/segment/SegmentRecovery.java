@@ -202,7 +202,8 @@ final class SegmentRecovery {
         entries.write();
         index.mark(end.endOffset());
         if (end.endOffset() > 0) {
-            log.info("rebuilt index folder={} segments={} endOffset={}", directory, segments.size(), end.endOffset());
+            log.info(
+                    "rebuilt index directory={} segments={} endOffset={}", directory, segments.size(), end.endOffset());
         }
     }
 

@@ -71,7 +71,7 @@ public final class CaTrustManager implements X509TrustManager {
             if (now.isBefore(from) || now.isAfter(to)) {
                 return new CertificateException(
                         "the certificate of " + each.getSubjectX500Principal() + " is valid from " + from + " to " + to
-                                + ", and it is not now; renew it, or correct the clocks",
+                                + ", which does not include the current time; renew it, or correct the clocks",
                         refused);
             }
         }

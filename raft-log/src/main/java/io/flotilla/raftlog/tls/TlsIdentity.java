@@ -74,7 +74,7 @@ public record TlsIdentity(PrivateKey key, List<X509Certificate> chain, List<X509
             }
         } catch (CertificateException | IllegalArgumentException damaged) {
             throw new UnusableTlsFile(
-                    part, "a certificate in it is damaged (" + damaged.getMessage() + "); copy it anew", damaged);
+                    part, "a certificate in it is damaged (" + damaged.getMessage() + "); copy it again", damaged);
         }
         if (certificates.isEmpty()) {
             throw new UnusableTlsFile(
@@ -119,14 +119,13 @@ public record TlsIdentity(PrivateKey key, List<X509Certificate> chain, List<X509
         if (found.size() != 1) {
             throw new UnusableTlsFile(
                     Part.KEY,
-                    "it holds " + found.size()
-                            + " keys in PEM form, '-----BEGIN PRIVATE KEY-----', in place of 1; convert"
-                            + " a key of another form with openssl pkcs8 -topk8 -nocrypt",
+                    "it holds " + found.size() + " keys in PEM form, '-----BEGIN PRIVATE KEY-----', instead of 1;"
+                            + " convert a key of another form with openssl pkcs8 -topk8 -nocrypt",
                     null);
         }
         if (!KEY_ALGORITHMS.contains(of.getAlgorithm())) {
             throw new UnusableTlsFile(
-                    Part.CERTIFICATE, "its key is of kind " + of.getAlgorithm() + "; take RSA, EC or Ed25519", null);
+                    Part.CERTIFICATE, "its key is of kind " + of.getAlgorithm() + "; use RSA, EC or Ed25519", null);
         }
         try {
             return found.get(0).privateKeyOf(of).orElseThrow(() -> notTheKey(files, null));
@@ -156,7 +155,7 @@ public record TlsIdentity(PrivateKey key, List<X509Certificate> chain, List<X509
                     Part.CERTIFICATE,
                     "peers would not trust it (" + untrusted.getMessage() + "); have it signed by "
                             + caCertificates.get(0).getSubjectX500Principal()
-                            + ", the authority given, for TLS servers and TLS clients",
+                            + ", the configured CA, for TLS servers and TLS clients",
                     untrusted);
         }
     }

@@ -53,7 +53,7 @@ public enum TlsProvider {
             throw new UnusableTlsFile(
                     Part.CERTIFICATE,
                     "tls.provider=boringssl cannot use its " + key.getAlgorithm()
-                            + " key; take RSA, P-256 or P-384, or set tls.provider=jdk",
+                            + " key; use RSA, P-256 or P-384, or set tls.provider=jdk",
                     null);
         }
     }

@@ -50,7 +50,7 @@ public final class ChangeFeed implements RebalanceListener, AutoCloseable {
     public static void main(String[] arguments) {
         if (arguments.length != 1) {
             System.err.println(
-                    "usage: change-feed HOST:PORT,…; the topic inventory-changes must exist, the tables are made");
+                    "usage: change-feed HOST:PORT,…; the topic inventory-changes must exist, the tables are created");
             System.exit(2);
         }
         try (StopSignal signal = StopSignal.listen();

@@ -134,7 +134,7 @@ final class Inventory {
                     Long id = row.getObject(2, Long.class);
                     if (id == null || !List.of("c", "u", "d").contains(op)) {
                         ConsumerRecord record = records.get(changes.size());
-                        throw new SQLException(record.partition() + "@" + record.offset() + " is no change: op " + op
+                        throw new SQLException(record.partition() + "@" + record.offset() + " is not a change: op " + op
                                 + ", id " + id + "; op is one of c, u, d");
                     }
                     changes.add(new Change(op, id, row.getString(3), row.getObject(4, Long.class)));

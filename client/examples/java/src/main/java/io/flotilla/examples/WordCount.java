@@ -75,7 +75,7 @@ public final class WordCount implements RebalanceListener, AutoCloseable {
                 step();
             }
         } catch (WakeupException stopped) {
-            System.err.println("word-count: stopped; what is open is counted anew by the next start");
+            System.err.println("word-count: stopped; open windows are counted again at the next start");
         }
     }
 

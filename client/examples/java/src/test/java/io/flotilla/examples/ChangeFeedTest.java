@@ -90,7 +90,7 @@ class ChangeFeedTest {
                                     change(0, "{\"op\":\"c\",\"id\":1,\"name\":\"anchor\",\"quantity\":3}"),
                                     change(1, "{\"op\":\"x\",\"id\":1}"))))
                     .isInstanceOf(SQLException.class)
-                    .hasMessageContaining("inventory-changes-0@1 is no change: op x");
+                    .hasMessageContaining("inventory-changes-0@1 is not a change: op x");
             assertThat(rows(connection)).isEmpty();
             assertThat(inventory.nextOffset(CHANGES)).isEmpty();
         }

@@ -143,7 +143,7 @@ public final class FlotillaAccessAdmin implements AccessAdmin {
     @Override
     public AccessDecision check(String user, String host, AccessOperation operation, AccessResource resource) {
         if (resource.prefixed()) {
-            throw new IllegalArgumentException("'" + resource.name() + "' is a prefix; ask about one whole name");
+            throw new IllegalArgumentException("'" + resource.name() + "' is a prefix; check one complete name");
         }
         CheckAccessRequest request = CheckAccessRequest.newBuilder()
                 .setUser(user)

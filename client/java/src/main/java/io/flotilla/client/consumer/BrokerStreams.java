@@ -83,8 +83,8 @@ final class BrokerStreams {
     void closeSilent(long nowNanos, long silenceMaxNanos) {
         for (BrokerStream stream : List.copyOf(streams.values())) {
             if (stream.isSilent(nowNanos, silenceMaxNanos)) {
-                LOG.info("broker went silent broker={}", stream.broker);
-                closeFailed(stream, Failure.of(ErrorCode.TIMEOUT, "broker " + stream.broker + " went silent"));
+                LOG.info("broker stopped responding broker={}", stream.broker);
+                closeFailed(stream, Failure.of(ErrorCode.TIMEOUT, "broker " + stream.broker + " stopped responding"));
                 channels.reconnect(stream.broker);
             }
         }
@@ -154,7 +154,7 @@ final class BrokerStreams {
         @Override
         public void goAway(GoAway goAway) {
             loop.execute(() -> {
-                LOG.debug("told to go away broker={} reason={}", stream.broker, goAway.getReason());
+                LOG.debug("received GoAway broker={} reason={}", stream.broker, goAway.getReason());
                 onClosed(Failure.of(ErrorCode.BROKER_NOT_AVAILABLE, goAway.getMessage()));
             });
         }

@@ -99,8 +99,8 @@ final class FetchErrorHandler {
                     cursor,
                     new Refused(
                             ErrorCode.UNKNOWN_TOPIC,
-                            cursor.partition + ": the topic with id " + cursor.assignedTopicId + " is gone, the name "
-                                    + "has one with id " + newTopicId + " now",
+                            cursor.partition + ": the topic with id " + cursor.assignedTopicId
+                                    + " is gone, and the name now belongs to id " + newTopicId,
                             Map.of("topic_id", newTopicId)));
             retryLater(cursor, false);
             return;
@@ -110,16 +110,16 @@ final class FetchErrorHandler {
             fail(
                     cursor,
                     new OffsetOutOfRange(
-                            cursor.partition + ": offset " + offset + " is of the topic with id " + cursor.topicId()
-                                    + ", which is gone; the name has one with id " + newTopicId
-                                    + " now; seek to its beginning, or set outOfRange",
+                            cursor.partition + ": offset " + offset + " belongs to the topic with id "
+                                    + cursor.topicId() + ", which is gone; the name now belongs to id " + newTopicId
+                                    + "; seek to its beginning, or set outOfRange",
                             offset,
                             0,
                             0));
             return;
         }
         LOG.warn(
-                "topic was made anew, going on at its beginning partition={} offset={} topicId={} newTopicId={}",
+                "topic was recreated, continuing at its beginning partition={} offset={} topicId={} newTopicId={}",
                 cursor.partition,
                 offset,
                 cursor.topicId(),
@@ -160,8 +160,8 @@ final class FetchErrorHandler {
 
     private void reset(Cursor cursor, OffsetOutOfRange range, long target) {
         LOG.warn(
-                "offset out of range, going on elsewhere partition={} offset={} logStartOffset={} highWatermark={} "
-                        + "target={}",
+                "offset out of range, resetting the position partition={} offset={} logStartOffset={} highWatermark={}"
+                        + " target={}",
                 cursor.partition,
                 range.offset(),
                 range.logStartOffset(),

@@ -89,7 +89,7 @@ public final class FlotillaConsumer implements Consumer {
     }
 
     private void valueSkipped(TopicPartition partition, long offset, String why) {
-        LOG.warn("left out a value that is not complete partition={} offset={} cause={}", partition, offset, why);
+        LOG.warn("skipped an incomplete value partition={} offset={} cause={}", partition, offset, why);
         fetcher.metrics().valueLeftOut();
     }
 

@@ -19,7 +19,7 @@ record ReadProgress(
     ReadProgress {
         if (position > fetchOffset) {
             throw new IllegalArgumentException(
-                    "records are returned up to " + position + " and have come up to " + fetchOffset + " only");
+                    "records are returned up to " + position + " but were received only up to " + fetchOffset);
         }
     }
 

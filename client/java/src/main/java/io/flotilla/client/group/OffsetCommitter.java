@@ -105,7 +105,7 @@ final class OffsetCommitter {
                 done.completeExceptionally(new Refused(
                         ErrorCode.OVERLOADED,
                         WAITING_MAX + " commits of group " + group
-                                + " wait already; commit less often, or wait for them"));
+                                + " are already waiting; commit less often, or wait for them"));
                 return done;
             }
             waiting.add(new Commit(committer, Map.copyOf(offsets), done));

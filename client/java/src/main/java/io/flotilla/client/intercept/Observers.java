@@ -51,7 +51,7 @@ final class Observers<T> {
         long failures = countFailure();
         if (failures > 0) {
             LOG.warn(
-                    "an interceptor failed; the client goes on without it interceptor={} failures={}",
+                    "an interceptor failed; the client continues without it interceptor={} failures={}",
                     one.getClass().getName(),
                     failures,
                     failure);

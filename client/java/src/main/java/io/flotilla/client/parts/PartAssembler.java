@@ -71,7 +71,7 @@ public final class PartAssembler {
         if (before != null && before != resetCount) {
             incomplete
                     .of(partition)
-                    .forEach(value -> discard(value, "the rest of it was not there when it was to be read"));
+                    .forEach(value -> discard(value, "its remaining parts were missing when it was read"));
         }
     }
 
@@ -146,7 +146,7 @@ public final class PartAssembler {
             throw new Refused(
                     ErrorCode.RECORD_TOO_LARGE,
                     "a value of " + header.valueBytes() + " bytes is larger than this consumer's largeValueBytesMax "
-                            + bytesMax + "; raise that, or seek behind offset " + record.offset());
+                            + bytesMax + "; raise that, or seek past offset " + record.offset());
         }
         boolean isReread = before != null && before.needsRereading;
         if (before != null && isReread) {
@@ -190,7 +190,7 @@ public final class PartAssembler {
         incomplete.remove(value);
         ConsumerRecord whole = value.whole(last);
         if (whole == null) {
-            throw damaged(value, "its checksum or length is another one");
+            throw damaged(value, "its checksum or length does not match");
         }
         return whole;
     }

@@ -203,7 +203,7 @@ public final class FlotillaProducer implements Producer {
         if (partBytes < PART_BYTES_MIN) {
             throw SendOutcome.NOT_APPENDED.error(
                     ErrorCode.RECORD_TOO_LARGE,
-                    "key and headers leave no room for parts of the value: they take " + overheadBytes
+                    "key and headers leave no space for parts of the value: they take " + overheadBytes
                             + " bytes of the topic's " + BatchLimit.SETTING + " " + limit);
         }
         ValueSplitter parts = new ValueSplitter(
@@ -255,15 +255,14 @@ public final class FlotillaProducer implements Producer {
         } catch (TimeoutException late) {
             throw SendOutcome.NOT_APPENDED.error(
                     ErrorCode.TIMEOUT,
-                    "no broker told within blockTimeout, "
-                            + settings.blockTimeout().toMillis()
-                            + " ms, whether there is a partition "
+                    "no broker reported within blockTimeout, "
+                            + settings.blockTimeout().toMillis() + " ms, whether there is a partition "
                             + record.partition().orElse(0));
         } catch (ExecutionException failed) {
             if (failed.getCause() instanceof LogException failure) {
                 throw failure;
             }
-            throw new IllegalStateException("the look-up of topic " + name + " failed", failed.getCause());
+            throw new IllegalStateException("the lookup of topic " + name + " failed", failed.getCause());
         }
     }
 
@@ -283,7 +282,7 @@ public final class FlotillaProducer implements Producer {
         if (!budget.acquire(size, canWait ? blockNanosLeft(startNanos) : 0)) {
             throw SendOutcome.NOT_APPENDED.error(
                     ErrorCode.TIMEOUT,
-                    "no room for a record of topic " + record.topic()
+                    "no buffer space for a record of topic " + record.topic()
                             + (canWait
                                     ? " within blockTimeout, "
                                             + settings.blockTimeout().toMillis() + " ms: "
@@ -306,7 +305,7 @@ public final class FlotillaProducer implements Producer {
             Thread.currentThread().interrupt();
             throw new CancellationException("the flush was interrupted");
         } catch (ExecutionException impossible) {
-            throw new IllegalStateException("batches settle normally", impossible.getCause());
+            throw new IllegalStateException("unexpected failure while waiting for batches", impossible.getCause());
         }
     }
 
@@ -401,12 +400,12 @@ public final class FlotillaProducer implements Producer {
             flushed().get(Math.max(0, timeout.toNanos()), TimeUnit.NANOSECONDS);
         } catch (TimeoutException over) {
             LOG.warn(
-                    "not all was acknowledged in time batchesLeft={}",
+                    "not all batches were acknowledged in time batchesLeft={}",
                     tracker.incomplete().size());
         } catch (InterruptedException hurry) {
             return true;
         } catch (ExecutionException impossible) {
-            throw new IllegalStateException("batches settle normally", impossible.getCause());
+            throw new IllegalStateException("unexpected failure while waiting for batches", impossible.getCause());
         }
         return false;
     }

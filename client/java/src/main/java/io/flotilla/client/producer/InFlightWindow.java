@@ -142,7 +142,7 @@ final class InFlightWindow<B> {
     /** Adds a batch that was built with the next sequence number. */
     void add(B batch, int recordCount) {
         if (!hasCapacity()) {
-            throw new IllegalStateException("the window has no room");
+            throw new IllegalStateException("the window is full");
         }
         entries.add(new Entry<>(batch, nextSequence, nextNumber++));
         nextSequence = (nextSequence + recordCount) & Integer.MAX_VALUE;

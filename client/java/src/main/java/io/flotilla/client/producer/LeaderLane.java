@@ -82,7 +82,7 @@ final class LeaderLane {
 
     void send(long correlationId, ByteBuffer batch, long nowNanos) {
         if (lane == null) {
-            throw new IllegalStateException("the lane was left");
+            throw new IllegalStateException("the lane was closed");
         }
         if (inFlight++ == 0) {
             waitingSinceNanos = nowNanos;
@@ -115,11 +115,11 @@ final class LeaderLane {
         }
         BrokerAddress broker = watched.broker();
         if (now - waitingSinceNanos >= context.client().attemptTimeout().toNanos()) {
-            LOG.info("leader gave no answer partition={} broker={}", partition, broker);
+            LOG.info("leader did not respond partition={} broker={}", partition, broker);
             if (!watched.brokerRespondedSince(waitingSinceNanos)) {
                 context.streams().abort(broker);
             }
-            owner.lost(broker, Failure.of(ErrorCode.TIMEOUT, "broker " + broker + " gave no answer"));
+            owner.lost(broker, Failure.of(ErrorCode.TIMEOUT, "broker " + broker + " did not respond"));
             return;
         }
         long checkEvery = context.client().leaderCheckInterval().toNanos();
@@ -194,7 +194,7 @@ final class LeaderLane {
         @Override
         public void goAway(GoAway goAway) {
             ifCurrent(() -> {
-                LOG.debug("told to go away partition={} broker={} reason={}", partition, broker, goAway.getReason());
+                LOG.debug("received GoAway partition={} broker={} reason={}", partition, broker, goAway.getReason());
                 owner.lost(broker, Failure.of(ErrorCode.NOT_LEADER, goAway.getMessage()));
             });
         }

@@ -219,7 +219,7 @@ final class SendQueue {
                 ? sendOutcome.error(ErrorCode.TIMEOUT, message)
                 : sendOutcome.error(
                         ErrorCode.TIMEOUT,
-                        message + "; last answer: " + previous.code() + ", " + previous.getMessage(),
+                        message + "; last response: " + previous.code() + ", " + previous.getMessage(),
                         previous);
     }
 
@@ -247,7 +247,7 @@ final class SendQueue {
         }
         if (!resolution.requeued().isEmpty() || !resolution.failed().isEmpty()) {
             LOG.info(
-                    "sequence begins anew partition={} failed={} divided={} kept={} cause={}",
+                    "sequence restarted partition={} failed={} divided={} kept={} cause={}",
                     partition,
                     resolution.failed().size() - divided,
                     divided,

@@ -60,7 +60,7 @@ final class ShutdownFlusher {
                 Runtime.getRuntime().addShutdownHook(added);
                 hook = added;
             } catch (IllegalStateException endingAlready) {
-                LOG.debug("a producer was made while the process ends: close it, or its last records may be lost");
+                LOG.debug("a producer was created during JVM shutdown: close it, or its last records may be lost");
             }
         }
     }
@@ -73,7 +73,7 @@ final class ShutdownFlusher {
                 Runtime.getRuntime().removeShutdownHook(added);
                 hook = null;
             } catch (IllegalStateException running) {
-                LOG.debug("the last producer was closed while the process ends");
+                LOG.debug("the last producer was closed during JVM shutdown");
             }
         }
     }
@@ -108,7 +108,7 @@ final class ShutdownFlusher {
     private static void reportLost(int records, String reason) {
         if (records > 0) {
             report(records + " records may be lost: the program ended without close() of their producer, and " + reason
-                    + ". Close each producer before the end, and look at the futures of send");
+                    + ". Close each producer before the end, and check the futures of send");
         }
     }
 

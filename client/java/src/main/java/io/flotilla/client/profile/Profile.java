@@ -129,8 +129,8 @@ public final class Profile {
             Optional<ProfileValue> login = value(ProfileKey.USER).or(this::passwordSource);
             if (login.isPresent()) {
                 throw login.get()
-                        .error("needs TLS, since passwords are never sent in plain text; set tls.ca.file, or tls=true"
-                                + " to trust the system's authorities");
+                        .error("needs TLS, since passwords are never sent in plain text; set tls.ca.file,"
+                                + " or tls=true to trust the system's CAs");
             }
             return ClientSecurity.NONE;
         }

@@ -42,7 +42,7 @@ public final class TextFile {
                     closed);
         } catch (IOException unreadable) {
             throw new IllegalArgumentException(
-                    name + " cannot be read (" + unreadable.getMessage() + "); name a file of text", unreadable);
+                    name + " cannot be read (" + unreadable.getMessage() + "); name a text file", unreadable);
         }
     }
 

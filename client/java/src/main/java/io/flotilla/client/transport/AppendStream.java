@@ -166,9 +166,8 @@ final class AppendStream {
                 }
                 endAll(Failure.of(
                         ErrorCode.UNSUPPORTED_VERSION,
-                        "broker " + broker
-                                + " runs a release that takes one partition on a stream only, and is older than"
-                                + " this client; upgrade the brokers first, then clients"));
+                        "broker " + broker + " runs a release that supports only one partition per stream,"
+                                + " and is older than this client; upgrade the brokers first, then clients"));
                 return;
             }
             AppendLane lane = lanes.get(response.getLane());

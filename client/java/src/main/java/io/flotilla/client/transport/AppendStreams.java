@@ -63,7 +63,7 @@ public final class AppendStreams {
         channels.reconnect(broker);
         for (AppendStream stream : List.copyOf(streams)) {
             if (stream.broker().equals(broker)) {
-                stream.abort(Failure.of(ErrorCode.TIMEOUT, "broker " + broker + " gave no answer"));
+                stream.abort(Failure.of(ErrorCode.TIMEOUT, "broker " + broker + " did not respond"));
                 streams.remove(stream);
             }
         }

@@ -83,7 +83,7 @@ public final class Channels implements AutoCloseable {
         StreamConnection further = new StreamConnection(open(broker));
         connections.add(further);
         if (!further.tryReserve(STREAMS_PER_CONNECTION_MAX)) {
-            throw new IllegalStateException("a new connection has no room for a call");
+            throw new IllegalStateException("a new connection has no capacity for a call");
         }
         return further;
     }

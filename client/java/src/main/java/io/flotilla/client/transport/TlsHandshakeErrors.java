@@ -44,7 +44,7 @@ final class TlsHandshakeErrors {
             if (cause instanceof SSLException && alert.find()) {
                 return certificateError(
                         "broker " + broker + " refuses this client's certificate (" + alert.group(1)
-                                + "); show one that has not ended, from an authority in its tls.clients.ca.file",
+                                + "); use one that has not expired, from a CA in its tls.clients.ca.file",
                         broker,
                         thrown);
             }

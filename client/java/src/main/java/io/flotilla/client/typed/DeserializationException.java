@@ -18,8 +18,9 @@ public final class DeserializationException extends RuntimeException {
     DeserializationException(ConsumerRecord record, String part, RuntimeException cause) {
         super(
                 record.partition() + " at offset " + record.offset() + ": the " + part
-                        + " cannot be deserialized; read the topic with the deserializer it was written for, or seek to "
-                        + "offset " + (record.offset() + 1) + " to go on behind it: " + cause.getMessage(),
+                        + " cannot be deserialized; read the topic with the deserializer it was written for,"
+                        + " or seek to offset "
+                        + (record.offset() + 1) + " to skip it: " + cause.getMessage(),
                 cause);
         this.record = record;
     }

@@ -45,7 +45,7 @@ public final class JsonSerde<T> implements Serde<T> {
         try {
             return writer.writeValueAsBytes(data);
         } catch (JsonProcessingException unwritable) {
-            throw new IllegalArgumentException("no JSON: " + unwritable.getOriginalMessage(), unwritable);
+            throw new IllegalArgumentException("not JSON: " + unwritable.getOriginalMessage(), unwritable);
         }
     }
 

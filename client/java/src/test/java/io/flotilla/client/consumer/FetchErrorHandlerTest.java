@@ -137,9 +137,8 @@ class FetchErrorHandlerTest {
 
         assertThat(cursor.failureToThrow().orElseThrow())
                 .isInstanceOf(OffsetOutOfRange.class)
-                .hasMessage(
-                        "orders-0: offset 10 is of the topic with id 0a, which is gone; the name has one with id 0b now; "
-                                + "seek to its beginning, or set outOfRange");
+                .hasMessage("orders-0: offset 10 belongs to the topic with id 0a, which is gone;"
+                        + " the name now belongs to id 0b; " + "seek to its beginning, or set outOfRange");
     }
 
     @ParameterizedTest

@@ -158,7 +158,7 @@ class PartAssemblerTest {
         assembler.follow(P0, 1); // whose offsets say nothing about those before
 
         assertThat(assembler.firstOffset(P0)).isEmpty();
-        assertThat(leftOut).containsExactly("orders-0@50 the rest of it was not there when it was to be read");
+        assertThat(leftOut).containsExactly("orders-0@50 its remaining parts were missing when it was read");
         take(5, parts.get(0));
         take(6, parts.get(1));
         assertThat(take(7, parts.get(2))).isNotNull();
@@ -228,7 +228,7 @@ class PartAssemblerTest {
                 .isInstanceOfSatisfying(LogException.class, failure -> assertThat(failure.code())
                         .isEqualTo(ErrorCode.RECORD_TOO_LARGE))
                 .hasMessageContaining("1001 bytes is larger than this consumer's largeValueBytesMax 1000")
-                .hasMessageContaining("seek behind offset 4");
+                .hasMessageContaining("seek past offset 4");
     }
 
     @Test

@@ -16,7 +16,8 @@ public record HostPort(String host, int port) {
     public HostPort {
         host = withoutBrackets(host);
         if (host.isEmpty() || host.chars().anyMatch(c -> c <= ' ' || NO_PART_OF_A_HOST.indexOf(c) >= 0)) {
-            throw new IllegalArgumentException("'" + host + "' is no host name; write host:port, as in broker-1:9094");
+            throw new IllegalArgumentException(
+                    "'" + host + "' is not a host name; write host:port, as in broker-1:9094");
         }
         if (port < 1 || port > PORT_MAX) {
             throw new IllegalArgumentException(
@@ -63,7 +64,7 @@ public record HostPort(String host, int port) {
                     + address.substring(0, scheme + SCHEME_END.length()) + "'");
         }
         if (address.chars().anyMatch(c -> c <= ' ' || c == ';')) {
-            throw new IllegalArgumentException("'" + address + "' is no address; separate several by commas");
+            throw new IllegalArgumentException("'" + address + "' is not an address; separate several by commas");
         }
         if (!address.startsWith("[") && address.indexOf(':') != address.lastIndexOf(':')) {
             throw new IllegalArgumentException("'" + address + "': put an IPv6 address in brackets, as in [::1]:9094");
@@ -81,7 +82,7 @@ public record HostPort(String host, int port) {
         String host = address.substring(0, colon);
         if (host.startsWith("[") && !host.endsWith("]")) {
             throw new IllegalArgumentException(
-                    "'" + address + "' lacks the bracket behind the IPv6 address; write it as in [::1]:9094");
+                    "'" + address + "' lacks the bracket after the IPv6 address; write it as in [::1]:9094");
         }
         try {
             return new HostPort(host, Integer.parseInt(address.substring(colon + 1)));

@@ -27,7 +27,7 @@ public final class BrokerTarget {
         try {
             return new URI(SCHEME, "", "/" + broker, null).toString();
         } catch (URISyntaxException impossible) {
-            throw new IllegalArgumentException("'" + broker + "' cannot be named to gRPC", impossible);
+            throw new IllegalArgumentException("'" + broker + "' is not a valid gRPC target", impossible);
         }
     }
 

@@ -44,8 +44,8 @@ public final class OtherServer {
     public static @Nullable String explained(Status status) {
         String description = status.getDescription();
         return ENDED_AT_ONCE.equals(description)
-                ? "the connection was closed without an answer: the broker is stopping, or its port does not speak gRPC"
-                        + REMEDY
+                ? "the connection was closed without a response: the broker is stopping,"
+                        + " or its port does not speak gRPC" + REMEDY
                 : description;
     }
 }

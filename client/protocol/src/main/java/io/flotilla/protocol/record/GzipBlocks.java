@@ -106,7 +106,7 @@ final class GzipBlocks implements InflatedBlocks {
             require(Short.BYTES);
             int stored = input.getShort() & 0xffff;
             if (strict && stored != headerCrc(start, headerEnd)) {
-                throw new IOException("a member's header has another checksum than it says");
+                throw new IOException("a member's header does not match its checksum");
             }
         }
         withinMember = true;

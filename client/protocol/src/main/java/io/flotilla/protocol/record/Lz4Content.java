@@ -41,7 +41,7 @@ final class Lz4Content {
             throw new IOException("frame has " + sizeSoFar + " bytes of content, it says " + size.getAsLong());
         }
         if (checksum != null && checksum.getValue() != input.getInt()) {
-            throw new IOException("the frame's content has another checksum than it says");
+            throw new IOException("the frame's content does not match its checksum");
         }
     }
 }

@@ -77,7 +77,7 @@ final class SnappyBlocks implements InflatedBlocks {
         input.get(compressed, 0, length);
         int inflatedLength = Snappy.uncompressedLength(compressed, 0, length);
         if (inflatedLength < 0 || inflatedLength > (long) length * GROWTH_MAX) {
-            throw new IOException("block of " + length + " bytes declares to inflate to " + inflatedLength);
+            throw new IOException("block of " + length + " bytes declares an uncompressed size of " + inflatedLength);
         }
         block = atLeast(inflatedLength, block);
         int count = Snappy.uncompress(compressed, 0, length, block, 0);

@@ -31,7 +31,8 @@ record Amount(BigDecimal number, String unit) {
         if (WITH_COMMA.matcher(text).matches()) {
             throw new UnclearText(
                     text,
-                    "has a comma, which could part thousands or decimals; write 1.5 for one and a half, 1000 for a thousand");
+                    "has a comma, which could separate thousands or decimals; write 1.5 for one and a half,"
+                            + " 1000 for a thousand");
         }
         Matcher form = FORM.matcher(text);
         List<Amount> amounts = new ArrayList<>();

@@ -18,8 +18,7 @@ import java.util.regex.Pattern;
 public final class DurationText {
     private static final Pattern PLAIN = Pattern.compile("[+-]?[0-9]+");
 
-    private static final String EXAMPLES =
-            "write a number with ms, s, min, h, d or w behind it, such as 90s or 1h30min";
+    private static final String EXAMPLES = "write a number followed by ms, s, min, h, d or w, such as 90s or 1h30min";
 
     /** The longest duration whose milliseconds fit in a long. */
     private static final BigDecimal SECONDS_MAX =
@@ -59,7 +58,8 @@ public final class DurationText {
         if (counted[1].signum() != 0) {
             throw new UnclearText(
                     text,
-                    "is no whole number of " + unit.toString().toLowerCase(Locale.ROOT) + ", which are counted here");
+                    "is not a whole number of " + unit.toString().toLowerCase(Locale.ROOT)
+                            + ", which is the unit here");
         }
         return counted[0].longValueExact();
     }
@@ -93,11 +93,11 @@ public final class DurationText {
         } catch (DateTimeException notIso) {
             // One message for both.
         }
-        throw new UnclearText(text, "is no length of time; " + EXAMPLES);
+        throw new UnclearText(text, "is not a duration; " + EXAMPLES);
     }
 
     private static BigDecimal sum(String text) {
-        List<Amount> amounts = Amount.listIn(text, "is no length of time; " + EXAMPLES);
+        List<Amount> amounts = Amount.listIn(text, "is not a duration; " + EXAMPLES);
         Set<Duration> seen = new HashSet<>();
         BigDecimal seconds = BigDecimal.ZERO;
         for (Amount amount : amounts) {
@@ -122,7 +122,7 @@ public final class DurationText {
     }
 
     private static UnclearText tooLong(String text) {
-        return new UnclearText(text, "is longer than can be counted");
+        return new UnclearText(text, "is too long");
     }
 
     /** The length that a unit stands for. */
@@ -141,9 +141,10 @@ public final class DurationText {
             case "w", "week", "weeks" -> Duration.ofDays(7);
             case "mo", "month", "months", "y", "yr", "yrs", "year", "years" ->
                 throw new UnclearText(text, "has no fixed length; write days, such as 30d or 365d");
-            case "" -> throw new UnclearText(text, "does not say what " + number + " counts; " + EXAMPLES);
+            case "" -> throw new UnclearText(text, "has no unit after " + number + "; " + EXAMPLES);
             default ->
-                throw new UnclearText(text, "has the unit '" + amount.unit() + "', which is none of time; " + EXAMPLES);
+                throw new UnclearText(
+                        text, "has the unit '" + amount.unit() + "', which is not a unit of time; " + EXAMPLES);
         };
     }
 }

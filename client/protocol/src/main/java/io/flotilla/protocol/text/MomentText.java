@@ -83,7 +83,7 @@ public final class MomentText {
                     Integer.parseInt((fraction + "000000000").substring(0, 9)));
             return OffsetDateTime.of(day, time, zone(date.group("zone"))).toInstant();
         } catch (DateTimeException notInTheCalendar) {
-            throw new UnclearText(text, "is no day or time of the calendar; " + EXAMPLES);
+            throw new UnclearText(text, "is not a valid date or time; " + EXAMPLES);
         }
     }
 
@@ -103,20 +103,20 @@ public final class MomentText {
         if (yearLast.matches()) {
             List<String> readings = readings(yearLast);
             return readings.isEmpty()
-                    ? "is no day of the calendar; " + EXAMPLES
+                    ? "is not a valid date; " + EXAMPLES
                     : "could mean " + String.join(" or ", readings) + "; write the year first";
         }
         if (NUMBER.matcher(text).matches()) {
             return NumericTime.of(text)
-                    .map(time -> "is a number; if you mean the time " + time + ", write it so")
-                    .orElse("is a number and no time; " + EXAMPLES);
+                    .map(time -> "is a number; if you mean the time " + time + ", write it that way")
+                    .orElse("is a number, not a time; " + EXAMPLES);
         }
         if (ONLY_TIME.matcher(text).matches()) {
-            return "does not say on which day; write " + now.toString().substring(0, 10) + " " + text + " for today";
+            return "has no date; write " + now.toString().substring(0, 10) + " " + text + " for today";
         }
         return isDuration(text)
-                ? "is a length of time; write '" + text + " ago' for the moment so long before now"
-                : "is no time; " + EXAMPLES;
+                ? "is a duration; write '" + text + " ago' for that long before now"
+                : "is not a time; " + EXAMPLES;
     }
 
     private static List<String> readings(Matcher yearLast) {

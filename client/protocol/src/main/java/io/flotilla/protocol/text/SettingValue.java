@@ -61,8 +61,9 @@ public final class SettingValue {
 
     private static void requireNothingBehind(String value, boolean fromFile) {
         if (fromFile && COMMENT.matcher(value).find()) {
-            throw new IllegalArgumentException("a comment behind a value is taken for a part of it; put it on a line of"
-                    + " its own, which begins with #, or the value in quotation marks if # belongs to it");
+            throw new IllegalArgumentException(
+                    "a comment after a value is read as part of it; put it on a line of its own, which begins with #,"
+                            + " or the value in quotation marks if # belongs to it");
         }
         if (hasSeparatorAtItsEnd(value)) {
             throw new IllegalArgumentException("it ends in '" + value.charAt(value.length() - 1)

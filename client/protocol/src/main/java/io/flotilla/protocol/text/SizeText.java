@@ -34,17 +34,17 @@ public final class SizeText {
             try {
                 return Long.parseLong(text.strip());
             } catch (NumberFormatException beyondLong) {
-                throw new UnclearText(text, "is more bytes than can be counted");
+                throw new UnclearText(text, "is too large");
             }
         }
-        List<Amount> amounts = Amount.listIn(text, "is no size; " + EXAMPLES);
+        List<Amount> amounts = Amount.listIn(text, "is not a size; " + EXAMPLES);
         if (amounts.size() > 1) {
             throw new UnclearText(text, "is more than one size; " + EXAMPLES);
         }
         Amount amount = amounts.get(0);
         BigDecimal bytes = amount.number().multiply(bytesOf(text, amount));
         if (bytes.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
-            throw new UnclearText(text, "is more bytes than can be counted");
+            throw new UnclearText(text, "is too large");
         }
         return bytes.setScale(0, RoundingMode.DOWN).longValueExact();
     }
@@ -67,7 +67,7 @@ public final class SizeText {
                 return BigDecimal.valueOf(1024).pow(steps);
             }
         }
-        throw new UnclearText(text, "is no size; " + EXAMPLES);
+        throw new UnclearText(text, "is not a size; " + EXAMPLES);
     }
 
     private static UnclearText twoReadings(String text, Amount amount, int steps) {

@@ -43,8 +43,8 @@ class DurationTextTest {
         "10M, minutes or months; write 10min",
         "3 months, no fixed length",
         "1y, no fixed length",
-        "1h30, does not say what 30 counts",
-        "1.5, does not say what 1.5 counts",
+        "1h30, has no unit after 30",
+        "1.5, has no unit after 1.5",
         "'1,5h', has a comma",
         "5 parsecs, the unit 'parsecs'",
         "1h2h, the same unit twice",
@@ -53,8 +53,8 @@ class DurationTextTest {
         "soon, no length of time",
         "1:30, no length of time",
         "'', no length of time",
-        "99999999999999999999, longer than can be counted",
-        "9999999999999999d, longer than can be counted"
+        "99999999999999999999, too long",
+        "9999999999999999d, too long"
     })
     void shouldSayWhatIsUnclear(String text, String problem) {
         assertThatThrownBy(() -> DurationText.parse(text, ChronoUnit.SECONDS))
@@ -79,7 +79,7 @@ class DurationTextTest {
     @Test
     void shouldRefuseAFractionOfWhatIsCounted() {
         assertThatThrownBy(() -> DurationText.count("90s", ChronoUnit.MINUTES))
-                .hasMessageContaining("'90s' is no whole number of minutes");
+                .hasMessageContaining("'90s' is not a whole number of minutes");
     }
 
     @Test

@@ -43,8 +43,8 @@ class SizeTextTest {
         "-5MB, no size",
         "big, no size",
         "'', no size",
-        "99999999999999999999, more bytes than can be counted",
-        "9999999PB, more bytes than can be counted"
+        "99999999999999999999, too large",
+        "9999999PB, too large"
     })
     void shouldSayWhatIsUnclear(String text, String problem) {
         assertThatThrownBy(() -> SizeText.parse(text))

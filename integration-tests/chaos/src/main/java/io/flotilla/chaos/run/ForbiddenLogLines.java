@@ -7,7 +7,8 @@ import java.util.List;
 final class ForbiddenLogLines {
     private static final List<String> FORBIDDEN = List.of(
             "Exception in thread",
-            "ended by an error of its own",
+            "ended with an internal error",
+            "ended by an error of its own", // the wording of brokers up to 0.3.0
             "java.lang.OutOfMemoryError",
             "A fatal error has been detected by the Java Runtime Environment",
             "hs_err_pid",

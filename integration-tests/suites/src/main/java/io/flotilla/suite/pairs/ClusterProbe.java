@@ -29,7 +29,7 @@ import java.util.UUID;
  * <p>Threading: thread-safe.
  */
 final class ClusterProbe {
-    private static final List<String> MARKERS = List.of("purged the Raft log", "compacted folder", "Damaged");
+    private static final List<String> MARKERS = List.of("purged the Raft log", "compacted directory", "Damaged");
 
     private final ProcessCluster cluster;
     private final RoleResolver roleResolver;

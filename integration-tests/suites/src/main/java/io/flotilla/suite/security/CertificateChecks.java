@@ -97,7 +97,7 @@ final class CertificateChecks {
 
         Path late =
                 Files.writeString(carol.resolve("late.properties"), profile.replace("user.pem", "user-expired.pem"));
-        String ended = "refuses this client's certificate.* has not ended";
+        String ended = "refuses this client's certificate.* has not expired";
         requireMessage(
                 "the SDK has an expired certificate", securedCluster.commands.flotilla(NOT_ALLOWED, list, late), ended);
         requireMessage("Kafka's client has an expired certificate", kafkaError(late), "SslAuthenticationException");

@@ -17,14 +17,14 @@ final class AuditLines implements AccessChange.Cases<List<String>> {
 
     @Override
     public List<String> deleteUser(AccessChange.DeleteUser change) {
-        return List.of("deleted User:" + change.name() + " with its rules and quotas");
+        return List.of("deleted User:" + change.name() + " with its ACLs and quotas");
     }
 
     @Override
     public List<String> changeAcls(AccessChange.ChangeAcls change) {
         return Stream.concat(
-                        change.remove().stream().map(acl -> "removed the rule that " + describe(acl)),
-                        change.add().stream().map(acl -> "added the rule that " + describe(acl)))
+                        change.remove().stream().map(acl -> "removed the ACL that " + describe(acl)),
+                        change.add().stream().map(acl -> "added the ACL that " + describe(acl)))
                 .toList();
     }
 

@@ -100,7 +100,7 @@ public final class AuditLog {
                         changed(by, sanitize(what));
                     } else if (!(cause instanceof LogException refused)
                             || refused.code().retriable()) {
-                        changed(by, sanitize(what) + " (perhaps: the outcome is unknown)");
+                        changed(by, sanitize(what) + " (outcome unknown)");
                     }
                 })
                 .copy(); // cancelling the stage itself would skip the logging
@@ -152,7 +152,10 @@ public final class AuditLog {
         }
         again.forEach((line, count) -> LOG.warn("{} count={}", escaped(line), count));
         if (others > 0) {
-            LOG.warn("more refusals are not told, since {} different ones were count={}", DISTINCT_MAX, others);
+            LOG.warn(
+                    "further refusals are not logged, because {} distinct ones were already logged count={}",
+                    DISTINCT_MAX,
+                    others);
         }
     }
 

@@ -114,8 +114,8 @@ public final class PasswordAuthenticator {
                 ? queues.size() >= QUEUES_MAX || queuesByHost.getOrDefault(queueKey.host(), 0) >= HOST_QUEUES_MAX
                 : attemptQueue.attempts.size() >= ATTEMPTS_MAX;
         if (full) {
-            return CompletableFuture.failedFuture(
-                    new Refused(ErrorCode.OVERLOADED, "too many logins wait at this broker; retry after a pause"));
+            return CompletableFuture.failedFuture(new Refused(
+                    ErrorCode.OVERLOADED, "too many logins are pending at this broker; retry after a pause"));
         }
         CompletableFuture<Principal> same = attemptQueue == null ? null : attemptQueue.attempts.get(mark);
         return (same == null ? queue(queueKey, mark, check) : same).copy();

@@ -79,7 +79,7 @@ public final class UserSessions {
                 return opened;
             }
         }
-        String what = AuditLog.sanitize(principal.text()) + " has " + max + " connections to this broker already";
+        String what = AuditLog.sanitize(principal.text()) + " already has " + max + " connections to this broker";
         auditLog.refused(Reason.QUOTA, what);
         throw new Refused(ErrorCode.OVERLOADED, what + "; close some, or raise its quota connections_max");
     }

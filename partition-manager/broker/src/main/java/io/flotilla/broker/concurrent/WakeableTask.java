@@ -42,7 +42,7 @@ public final class WakeableTask {
             state.set(IDLE);
         } catch (Error noThread) { // the next wake tries again
             state.set(IDLE);
-            LOG.error("a stream's task found no thread", noThread);
+            LOG.error("no thread is available for a stream's task", noThread);
         }
     }
 

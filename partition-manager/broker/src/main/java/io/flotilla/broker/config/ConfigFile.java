@@ -47,11 +47,11 @@ final class ConfigFile {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(BYTES_MAX + 1);
             if (bytes.length > BYTES_MAX) {
-                throw new IOException("it is larger than a file of settings can be");
+                throw new IOException("it is too large for a configuration file");
             }
             return bytes;
         } catch (IOException unreadable) {
-            String reason = Files.isDirectory(file) ? "it is a folder" : FileErrors.describe(unreadable);
+            String reason = Files.isDirectory(file) ? "it is a directory" : FileErrors.describe(unreadable);
             throw new ConfigException(
                     new ConfigProblem(
                             "cannot read configuration file " + file.toAbsolutePath() + ": " + reason,
@@ -67,7 +67,7 @@ final class ConfigFile {
             entry = line.entry();
         } catch (IllegalArgumentException malformed) {
             problems.add(new ConfigProblem(
-                    "'" + line.text() + "' (" + origin + ") has a \\u without four hexadecimal digits behind it",
+                    "'" + line.text() + "' (" + origin + ") has a \\u without four hexadecimal digits after it",
                     BACKSLASH_REMEDY));
             return;
         }
@@ -75,7 +75,8 @@ final class ConfigFile {
             settings.add(new RawSetting(entry.name(), entry.value(), Source.FILE, origin, fault(line)));
         } else if (!entry.name().isEmpty()) {
             problems.add(new ConfigProblem(
-                    "'" + line.text() + "' (" + origin + ") is no setting", "write name=value, or # before a comment"));
+                    "'" + line.text() + "' (" + origin + ") is not a setting",
+                    "write name=value, or # before a comment"));
         }
     }
 
@@ -85,8 +86,8 @@ final class ConfigFile {
         }
         Matcher lost = LOST_BACKSLASH.matcher(line.text());
         return lost.find()
-                ? Optional.of(
-                        new ConfigProblem("the backslash of '" + lost.group(1) + "' would vanish", BACKSLASH_REMEDY))
+                ? Optional.of(new ConfigProblem(
+                        "the backslash of '" + lost.group(1) + "' would be dropped", BACKSLASH_REMEDY))
                 : Optional.empty();
     }
 }

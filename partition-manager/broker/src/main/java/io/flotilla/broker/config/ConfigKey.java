@@ -76,7 +76,7 @@ public record ConfigKey(
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException notANumber) {
-            throw new IllegalArgumentException("it is no such number; " + range(), notANumber);
+            throw new IllegalArgumentException("it is not a valid number; " + range(), notANumber);
         }
     }
 

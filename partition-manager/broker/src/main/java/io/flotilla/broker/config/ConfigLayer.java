@@ -49,7 +49,7 @@ final class ConfigLayer {
             return;
         }
         boolean counts = rank <= otherRank;
-        warnings.add(describe(counts ? setting : other) + " beats " + describe(counts ? other : setting));
+        warnings.add(describe(counts ? setting : other) + " overrides " + describe(counts ? other : setting));
         if (counts) {
             put(key, setting, rank);
         }

@@ -171,9 +171,9 @@ public final class ConfigSources {
                 written.add(new RawSetting(name, value, Source.SHELL, "environment " + variable));
             } else {
                 NearestName.of(name, BrokerKeys.BY_NAME.keySet())
-                        .ifPresent(nearest -> warnings.add("environment variable " + variable
-                                + " is no setting of the broker; did you mean " + ConfigKey.environmentName(nearest)
-                                + "?"));
+                        .ifPresent(nearest -> warnings.add(
+                                "environment variable " + variable + " is not a setting of the broker; did you mean "
+                                        + ConfigKey.environmentName(nearest) + "?"));
             }
         });
         return written;
@@ -274,7 +274,7 @@ public final class ConfigSources {
             return setting;
         }
         if (key.type() == ConfigKey.Type.DIRECTORY && setting.value().contains(",")) {
-            return setting.unusable("a broker has one data folder", "name one, without a comma");
+            return setting.unusable("a broker has one data directory", "name one, without a comma");
         }
         try {
             Path path = setting.written().source() == Source.PROGRAM

@@ -29,9 +29,10 @@ public record DataPath(Path path, Optional<String> warning) {
                 .filter(earlier -> !hasData.test(meant))
                 .map(earlier -> new DataPath(
                         earlier,
-                        Optional.of(
-                                "the data lie in '" + earlier + "', where an earlier release put them; stop what runs"
-                                        + " there and move that folder to " + meant)))
+                        Optional.of("the data is in '" + earlier
+                                + "', where an earlier release put them; stop what runs there and move that"
+                                + " directory to "
+                                + meant)))
                 .orElseGet(() -> new DataPath(meant, Optional.empty()));
     }
 
@@ -50,11 +51,11 @@ public record DataPath(Path path, Optional<String> warning) {
         if (literal(written)
                 .filter(path -> !path.isAbsolute() && absolute(path).equals(meant))
                 .isPresent()) {
-            return Optional.of("the folder is " + meant + " now, and another one when the broker is started elsewhere;"
-                    + " write the whole path");
+            return Optional.of("the path resolves to " + meant
+                    + " now, but depends on the broker's working directory; use an absolute path");
         }
         return meant.startsWith(EMPTIED)
-                ? Optional.of("the system empties " + EMPTIED + " now and then; choose a folder that lasts")
+                ? Optional.of("the system periodically empties " + EMPTIED + "; choose a persistent directory")
                 : Optional.empty();
     }
 
@@ -63,9 +64,11 @@ public record DataPath(Path path, Optional<String> warning) {
         return setting.fault()
                 .flatMap(fault -> earlier(setting.written().value(), DataPath::hasBroker)
                         .map(earlier -> setting.withFault(new ConfigProblem(
-                                fault.why() + "; the broker's data lie in '" + earlier + "'",
-                                "first move '" + earlier + "' to the folder that you are going to name, or the broker"
-                                        + " begins empty; then correct the value: " + fault.remedy()))))
+                                fault.why() + "; the broker's data is in '" + earlier + "'",
+                                "first move '" + earlier
+                                        + "' to the directory that you are going to name, or the broker starts empty;"
+                                        + " then correct the value: "
+                                        + fault.remedy()))))
                 .orElse(setting);
     }
 

@@ -96,7 +96,7 @@ record KafkaSeeds(Setting metadata, String node, boolean combined) {
         }
         return new Setting("cluster.seeds", "", origin)
                 .unusable(
-                        "that does not tell which brokers form the cluster",
+                        "that does not specify which brokers form the cluster",
                         "write cluster.seeds=" + alone
                                 + " for a cluster of this broker alone, else the same 1, 3 or 5 brokers on"
                                 + " all of them, as in 1@a:9094,2@b:9094,3@c:9094");

@@ -34,7 +34,7 @@ final class KafkaSettings {
             } catch (IllegalArgumentException unclear) {
                 return written.unusable(unclear);
             } catch (ArithmeticException tooLong) {
-                return written.unusable("it is longer than can be counted", "write -1, which keeps all records");
+                return written.unusable("it is too long", "write -1, which keeps all records");
             }
         }
     }
@@ -73,8 +73,8 @@ final class KafkaSettings {
 
     private static final String METADATA = "the brokers named in cluster.seeds hold the metadata";
     private static final String MAJORITY =
-            "a record is acknowledged when a majority of its replicas has fsynced it, always";
-    private static final String PUSH_REPLICATION = "followers are fed by the leader, they do not fetch";
+            "a record is always acknowledged when a majority of its replicas has fsynced it";
+    private static final String PUSH_REPLICATION = "the leader pushes entries to its followers, which do not fetch";
 
     /** Why settings have no effect, by name. A trailing asterisk matches any suffix. */
     private static final Map<String, String> WITHOUT_EFFECT = byName(Map.ofEntries(
@@ -90,46 +90,50 @@ final class KafkaSettings {
                     replica.fetch.backoff.ms replica.fetch.max.bytes replica.fetch.min.bytes
                     replica.fetch.response.max.bytes replica.fetch.wait.max.ms replication.quota.* alter.log.dirs.*
                     follower.* leader.replication.* replica.alter.log.dirs.*"""),
-            Map.entry("brokers talk over the GRPC and INTERNAL listeners", """
+            Map.entry("brokers communicate over the GRPC and INTERNAL listeners", """
                     inter.broker.listener.name inter.broker.protocol.version control.plane.listener.name"""),
             Map.entry("all listeners share the broker's limits, certificates and users", "listener.*"),
-            Map.entry("TLS and logins go by the settings security and tls.*, and rights by `flotilla acl`", """
+            Map.entry(
+                    "TLS and logins are configured with security and tls.*, and permissions with `flotilla acl`", """
                     ssl.* sasl.* security.providers super.users allow.everyone.if.no.acl.found principal.builder.class
                     password.encoder.* delegation.token.* connection.failed.authentication.delay.ms
                     authorizer.class.name security.inter.broker.protocol"""),
-            Map.entry("threads follow the number of processors, and request.threads", """
+            Map.entry("the number of threads depends on the number of processors and on request.threads", """
                     num.network.threads num.io.threads num.recovery.threads.per.data.dir background.threads"""),
-            Map.entry("connections are bounded by other settings, of which --print-config shows all", """
+            Map.entry("connections are limited by other settings, which --print-config lists", """
                     socket.* queued.max.* max.connection.creation.rate max.connections.per.ip.overrides
                     max.request.partition.size.limit request.timeout.ms fetch.* delete.records.*
                     producer.purgatory.*"""),
-            Map.entry("groups are of one kind, those of consumers", "share.* group.share.* group.streams.*"),
+            Map.entry("only consumer groups are supported", "share.* group.share.* group.streams.*"),
             Map.entry("quotas are set with `flotilla quota` or kafka-configs", "quota.* client.quota.*"),
-            Map.entry("there are no policies of topics", """
+            Map.entry("topic policies are not supported", """
                     create.topic.policy.class.name alter.config.policy.class.name"""),
-            Map.entry("partitions start new files by log.segment.bytes and log.roll.ms alone", "log.roll.*"),
+            Map.entry("only log.segment.bytes and log.roll.ms determine when a segment is rolled", "log.roll.*"),
             Map.entry("one thread compacts, with up to an eighth of the heap", "log.cleaner.*"),
-            Map.entry("a disk that fails stops what is on it at once", "log.dir.failure.timeout.ms cordoned.log.dirs"),
+            Map.entry(
+                    "a disk failure immediately stops the replicas on that disk",
+                    "log.dir.failure.timeout.ms cordoned.log.dirs"),
             Map.entry("files and their indexes need no tuning", """
                     log.index.* log.preallocate log.segment.delete.delay.ms log.initial.task.delay.ms"""),
             Map.entry("all records are on the broker's disk", "log.local.* remote.*"),
             Map.entry("all records have Kafka's current format", "log.message.*"),
             Map.entry("compression levels are settings of a topic", "compression.*"),
-            Map.entry("leaders are spread and handed over by themselves", """
+            Map.entry("leadership is balanced and transferred automatically", """
                     auto.leader.rebalance.enable leader.imbalance.* controlled.shutdown.*
                     unclean.leader.election.interval.ms"""),
             Map.entry("groups and transactions are kept in the cluster metadata, not in topics", """
                     offsets.topic.* transaction.* transactional.* add.partitions.to.txn.* offsets.load.buffer.size
                     offsets.commit.timeout.ms offsets.commit.required.acks producer.id.*"""),
             Map.entry("a leader without all acknowledged records is never elected", "unclean.leader.election.enable"),
-            Map.entry("members of groups go by group.min.session.timeout.ms and group.max.session.timeout.ms", """
+            Map.entry(
+                    "group members are limited by group.min.session.timeout.ms and group.max.session.timeout.ms", """
                     group.consumer.min.* group.consumer.max.* group.consumer.assignment.interval.ms
                     group.consumer.assignors group.consumer.assignor.*
                     group.consumer.regex.refresh.interval.ms group.coordinator.*"""),
             Map.entry("the HTTP listener shows the metrics", """
                     metric.reporters kafka.metrics.* metrics.num.samples metrics.recording.level
                     metrics.sample.window.ms metrics.jmx.* telemetry.* auto.include.jmx.reporter"""),
-            Map.entry("there is nothing of the kind", "config.providers config.providers.* unstable.* confluent.*")));
+            Map.entry("Flotilla has no such feature", "config.providers config.providers.* unstable.* confluent.*")));
 
     private KafkaSettings() {}
 
@@ -160,7 +164,7 @@ final class KafkaSettings {
     static Optional<ConfigProblem> refusal(String name, String value, boolean secured) {
         if (name.equals("process.roles") && value.equals("controller")) {
             return Optional.of(new ConfigProblem(
-                    "no broker holds the metadata alone", "start brokers only, and name 1, 3 or 5 in cluster.seeds"));
+                    "there are no dedicated controllers", "start brokers only, and name 1, 3 or 5 in cluster.seeds"));
         }
         return secured || hasFixedValue(name, value) ? Optional.empty() : Optional.ofNullable(REFUSALS.get(name));
     }

@@ -55,7 +55,7 @@ record KafkaVariables(List<RawSetting> settings, List<String> httpListeners) {
             return UNUSED;
         }
         if (!unknown.isEmpty()) {
-            warnings.add("these environment variables are no broker settings and have no effect: "
+            warnings.add("these environment variables are not broker settings and have no effect: "
                     + String.join(", ", unknown));
         }
         if (advertised != null) {

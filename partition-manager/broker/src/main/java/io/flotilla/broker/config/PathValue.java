@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 public final class PathValue {
     private static final Pattern VARIABLE = Pattern.compile("\\$(?:\\{(\\w+)}|([A-Za-z_]\\w*))");
     private static final Pattern WINDOWS = Pattern.compile("[A-Za-z]:[/\\\\].*|.*\\\\.*");
-    private static final String WHOLE = "; write the whole path, which begins with /";
+    private static final String WHOLE = "; use an absolute path, which begins with /";
 
     private PathValue() {}
 
@@ -30,7 +30,7 @@ public final class PathValue {
         }
         if (!Path.of("/").getFileSystem().getSeparator().equals("\\")
                 && WINDOWS.matcher(text).matches()) {
-            throw new IllegalArgumentException("it is a path of Windows, which this system does not have" + WHOLE);
+            throw new IllegalArgumentException("it is a Windows path, which is not valid on this system" + WHOLE);
         }
         String expanded = VARIABLE.matcher(text)
                 .replaceAll(variable -> Matcher.quoteReplacement(value(variable.group(), environment)));
@@ -39,7 +39,7 @@ public final class PathValue {
         }
         Path path = path(expanded);
         if ((expanded.startsWith("~") || expanded.contains("$(")) && !Files.exists(path)) {
-            throw new IllegalArgumentException("only a shell would know what that is" + WHOLE);
+            throw new IllegalArgumentException("only a shell can expand it" + WHOLE);
         }
         return path;
     }
@@ -57,7 +57,7 @@ public final class PathValue {
         return Optional.ofNullable(environment.get("HOME"))
                 .or(() -> Optional.ofNullable(System.getProperty("user.home")))
                 .filter(home -> home.startsWith("/") || home.contains(":"))
-                .orElseThrow(() -> new IllegalArgumentException("the user has no home folder" + WHOLE));
+                .orElseThrow(() -> new IllegalArgumentException("the user has no home directory" + WHOLE));
     }
 
     /**
@@ -70,7 +70,7 @@ public final class PathValue {
         try {
             return Path.of(text).toAbsolutePath().normalize();
         } catch (InvalidPathException invalid) {
-            throw new IllegalArgumentException("it is no path: " + invalid.getReason() + WHOLE, invalid);
+            throw new IllegalArgumentException("it is not a path: " + invalid.getReason() + WHOLE, invalid);
         }
     }
 }

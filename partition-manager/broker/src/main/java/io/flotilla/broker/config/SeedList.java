@@ -49,8 +49,9 @@ public record SeedList(List<Seed> seeds) {
             String seed = part.strip();
             int at = seed.indexOf('@');
             if (at < 1) {
-                throw new IllegalArgumentException("'" + seed
-                        + "' is not of the form <node id>@host:port; write all brokers so, with commas between");
+                throw new IllegalArgumentException(
+                        "'" + seed + "' is not of the form <node id>@host:port; list all brokers in that form,"
+                                + " separated by commas");
             }
             seeds.add(new Seed(nodeId(seed, seed.substring(0, at)), HostPort.parse(seed.substring(at + 1))));
         }

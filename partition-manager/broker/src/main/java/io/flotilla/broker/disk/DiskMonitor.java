@@ -111,7 +111,8 @@ public final class DiskMonitor implements AutoCloseable {
         return Optional.of(new Refused(
                 ErrorCode.DISK_FULL,
                 "the leader's disk has " + free + " MiB left, less than the reserve of " + reserve
-                        + " MiB; make room, shorten retention, or lower disk.reserve.bytes; appends go on by themselves",
+                        + " MiB; free some space, shorten retention, or lower disk.reserve.bytes;"
+                        + " appends resume automatically",
                 Map.of("free_mib", Long.toString(free), "reserve_mib", Long.toString(reserve))));
     }
 
@@ -142,13 +143,13 @@ public final class DiskMonitor implements AutoCloseable {
             freeBytes = Files.getFileStore(directory).getUsableSpace();
         } catch (IOException unreadable) {
             return Optional.of(
-                    new IOException("the disk of " + directory + " cannot be asked for its space", unreadable));
+                    new IOException("cannot determine the free space on the disk of " + directory, unreadable));
         }
         SpaceLevel before = level;
         level = before.next(freeBytes, reserveBytes);
         if (level != before) {
             LOG.warn(
-                    "disk space changed level={} free={} reserve={} folder={}",
+                    "disk space changed level={} free={} reserve={} directory={}",
                     level,
                     freeBytes,
                     reserveBytes,

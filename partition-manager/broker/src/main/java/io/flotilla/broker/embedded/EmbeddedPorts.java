@@ -64,7 +64,7 @@ final class EmbeddedPorts {
                 probe.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
                 return port;
             } catch (IOException taken) {
-                LOG.warn("port {} is taken: this broker has none for Kafka's clients", port);
+                LOG.warn("port {} is in use, so this broker has no Kafka listener", port);
             }
         }
         return NO_PORT;
@@ -94,8 +94,9 @@ final class EmbeddedPorts {
             return Integer.parseInt(line);
         } catch (NumberFormatException damaged) {
             throw new IOException(
-                    file + " holds '" + line
-                            + "', which is no port; correct it, since the data know the brokers by their ports",
+                    file + " contains '" + line
+                            + "', which is not a port; correct it, because the stored data identifies the brokers by"
+                            + " their ports",
                     damaged);
         }
     }

@@ -38,7 +38,7 @@ final class TemporaryDirectory {
                 }
             });
         } catch (IOException failure) {
-            throw new UncheckedIOException("cannot delete the cluster's temporary folder " + root, failure);
+            throw new UncheckedIOException("cannot delete the cluster's temporary directory " + root, failure);
         }
     }
 }

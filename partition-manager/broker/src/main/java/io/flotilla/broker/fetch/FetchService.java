@@ -186,7 +186,7 @@ public final class FetchService {
                 ? outside
                 : new Refused(
                         ErrorCode.LEADER_NOT_READY,
-                        "offset " + outside.offset() + " has come within reach meanwhile; try again");
+                        "offset " + outside.offset() + " has just become available; try again");
     }
 
     /**

@@ -98,7 +98,7 @@ public final class ClusterDiscovery {
         }
         FormationRules.foreignTo(own.get(), responses()).ifPresent(reason -> {
             throw new ConfigException(
-                    "data folder " + directory.path() + " belongs to cluster "
+                    "data directory " + directory.path() + " belongs to cluster "
                             + own.get().clusterId() + ", but " + reason,
                     "correct data.dir or cluster.seeds");
         });
@@ -149,7 +149,7 @@ public final class ClusterDiscovery {
             try {
                 responses.put(nodeId, asking.join());
             } catch (CompletionException unreachable) {
-                LOG.debug("seed {} does not answer", nodeId, unreachable);
+                LOG.debug("seed {} does not respond", nodeId, unreachable);
                 if (OtherServer.isBehind(unreachable)) {
                     config.seeds().find(nodeId).ifPresent(nonGrpcSeeds::add);
                 }

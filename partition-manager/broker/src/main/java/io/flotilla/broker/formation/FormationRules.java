@@ -48,9 +48,8 @@ final class FormationRules {
             int reportedId = response.getValue().self().id().nodeId();
             if (reportedId != response.getKey()) {
                 return new Blocked("seed "
-                        + seeds.find(response.getKey()).map(Seed::toString).orElse("?") + " answers as node "
-                        + reportedId
-                        + "; correct cluster.seeds or that broker's node.id");
+                        + seeds.find(response.getKey()).map(Seed::toString).orElse("?") + " identifies itself as node "
+                        + reportedId + "; correct cluster.seeds or that broker's node.id");
             }
         }
         Map<String, Membership> clusters = new TreeMap<>();
@@ -87,7 +86,7 @@ final class FormationRules {
                                 .orElseThrow())
                 .collect(Collectors.joining(", "));
         return new Blocked("the seeds belong to different clusters: " + found
-                + "; correct cluster.seeds, or empty the data folders of the broker that is wrong");
+                + "; correct cluster.seeds, or empty the data directories of the broker that is wrong");
     }
 
     private static FormationDecision decideAmongEmpty(
@@ -100,8 +99,8 @@ final class FormationRules {
                 .filter(seed -> !responses.containsKey(seed.nodeId()))
                 .toList();
         if (!missing.isEmpty()) {
-            return new Wait(
-                    "no answer yet from " + missing.stream().map(Seed::toString).collect(Collectors.joining(", ")));
+            return new Wait("no response yet from "
+                    + missing.stream().map(Seed::toString).collect(Collectors.joining(", ")));
         }
         if (seeds.find(selfNodeId).isEmpty()) {
             return new Wait("the seeds have not formed a cluster yet");

@@ -58,7 +58,7 @@ final class CommitBatcher {
             if (positionsWaiting + commit.positions().size() > positionsMax) {
                 return CompletableFuture.failedFuture(new Refused(
                         ErrorCode.OVERLOADED,
-                        "commits of " + positionsWaiting + " partitions wait already, of at most " + positionsMax
+                        "commits of " + positionsWaiting + " partitions are already waiting, of at most " + positionsMax
                                 + " (offsets.commits.waiting.max); retry after a pause",
                         Map.of("waiting", Integer.toString(positionsWaiting))));
             }

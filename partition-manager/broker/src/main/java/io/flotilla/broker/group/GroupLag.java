@@ -81,7 +81,7 @@ public final class GroupLag implements AutoCloseable {
 
     /** Starts refreshing {@link #lags} periodically. */
     public void refresh(ScheduledExecutorService timer) {
-        BackgroundTask task = new BackgroundTask("looking at the lag of consumer groups", this::refresh);
+        BackgroundTask task = new BackgroundTask("measuring the lag of consumer groups", this::refresh);
         refreshing =
                 timer.scheduleWithFixedDelay(task, INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }

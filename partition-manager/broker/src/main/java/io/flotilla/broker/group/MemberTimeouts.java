@@ -148,11 +148,11 @@ final class MemberTimeouts {
                 : its.pendingSinceMillis + member.info().revocationTimeoutMillis();
         checks.schedule(key, Math.min(sessionEndMillis, stepEndMillis));
         if (nowMillis >= sessionEndMillis) {
-            return Optional.of(member.id() + (member.away() ? " has been away for " : " has been silent for ")
+            return Optional.of(member.id() + (member.away() ? " has been away for " : " has sent no heartbeat for ")
                     + seconds(nowMillis - its.lastHeartbeatMillis) + " s");
         }
         if (nowMillis >= stepEndMillis) {
-            String step = rejoins ? "rejoined" : "given up " + member.revoking().size() + " partitions";
+            String step = rejoins ? "rejoined" : "released " + member.revoking().size() + " partitions";
             return Optional.of(
                     member.id() + " has not " + step + " within " + seconds(nowMillis - its.pendingSinceMillis) + " s");
         }

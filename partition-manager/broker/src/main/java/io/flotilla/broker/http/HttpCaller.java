@@ -14,6 +14,6 @@ public record HttpCaller(String host, Optional<SSLSession> session, Optional<Str
     /** The header must not reach a log. */
     @Override
     public String toString() {
-        return "visitor from " + host;
+        return "HTTP client at " + host;
     }
 }

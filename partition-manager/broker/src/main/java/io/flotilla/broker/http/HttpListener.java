@@ -181,7 +181,7 @@ public final class HttpListener implements AutoCloseable {
             return new PageResponse(
                     404,
                     PageResponse.PLAIN_TEXT,
-                    "there is no " + path + "; ask for one of\n" + String.join("\n", pages.keySet()) + "\n");
+                    "there is no " + path + "; request one of\n" + String.join("\n", pages.keySet()) + "\n");
         }
         if (!METHODS.contains(method)) {
             return new PageResponse(405, PageResponse.PLAIN_TEXT, path + " takes GET and HEAD, not " + method + "\n");
@@ -189,7 +189,7 @@ public final class HttpListener implements AutoCloseable {
         try {
             return page.apply(caller);
         } catch (RuntimeException bug) { // the client must learn that something is wrong
-            LOG.error("a page could not be made path={}", path, bug);
+            LOG.error("could not render a page path={}", path, bug);
             return new PageResponse(
                     500, PageResponse.PLAIN_TEXT, "internal error: " + bug + "; the broker's log has the cause\n");
         }

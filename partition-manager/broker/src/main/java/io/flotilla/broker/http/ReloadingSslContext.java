@@ -60,7 +60,7 @@ final class ReloadingSslContext extends SSLContext {
         }
 
         private static UnsupportedOperationException onlyEngines() {
-            return new UnsupportedOperationException("this context makes engines and nothing else");
+            return new UnsupportedOperationException("this context only creates SSL engines");
         }
     }
 }

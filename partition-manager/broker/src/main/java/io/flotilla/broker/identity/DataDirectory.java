@@ -70,8 +70,8 @@ public final class DataDirectory implements AutoCloseable {
             lockFile = lock(path);
         } catch (IOException unusable) {
             throw new IOException(
-                    "cannot use data folder " + path + ": " + FileErrors.describe(unusable)
-                            + "; check data.dir, and who may write there",
+                    "cannot use data directory " + path + ": " + FileErrors.describe(unusable)
+                            + "; check data.dir and its permissions",
                     unusable);
         }
         try {
@@ -91,7 +91,7 @@ public final class DataDirectory implements AutoCloseable {
             }
         } catch (IOException | UnsupportedOperationException notOurs) {
             LOG.warn(
-                    "others may read the data folder; have its owner run chmod 700 on it path={}: {}",
+                    "others may read the data directory; have its owner run chmod 700 on it path={}: {}",
                     path,
                     notOurs.toString());
         }
@@ -102,8 +102,8 @@ public final class DataDirectory implements AutoCloseable {
         try {
             if (tryLock(channel) == null) {
                 throw new ConfigException(
-                        "data folder " + path + " is in use by another broker",
-                        "stop that one or set data.dir to a folder of its own");
+                        "data directory " + path + " is in use by another broker",
+                        "stop that one or set data.dir to a directory of its own");
             }
             return channel;
         } catch (Throwable failure) { // an unlocked channel must not leak its file descriptor
@@ -127,7 +127,8 @@ public final class DataDirectory implements AutoCloseable {
             Identity identity = readEither(path);
             if (identity.nodeId() != nodeId) {
                 throw new ConfigException(
-                        "data folder " + path + " belongs to node " + identity.nodeId() + ", but node.id is " + nodeId,
+                        "data directory " + path + " belongs to node " + identity.nodeId() + ", but node.id is "
+                                + nodeId,
                         "correct node.id or data.dir");
             }
             return identity;
@@ -144,25 +145,27 @@ public final class DataDirectory implements AutoCloseable {
         Path copy = path.resolve(META_COPY);
         if (!Files.exists(copy) && isKafkas(file)) {
             throw new ConfigException(
-                    "data folder " + path + " holds the data of a Kafka broker, which this one cannot read",
-                    "set data.dir to a folder of its own");
+                    "data directory " + path + " holds the data of a Kafka broker, which this one cannot read",
+                    "set data.dir to a directory of its own");
         }
         Optional<Identity> first = read(file);
         Optional<Identity> second = read(copy);
         if (first.isEmpty() && second.isEmpty()) {
-            throw new IOException(
-                    file + " and " + copy
-                            + " are damaged; restore one from a backup, or empty the data folder so that the broker joins anew");
+            throw new IOException(file + " and " + copy
+                    + " are damaged; restore one from a backup, or empty the data directory so that the broker"
+                    + " joins as a new one");
         }
         if (first.isPresent()
                 && second.isPresent()
                 && !first.get().directoryId().equals(second.get().directoryId())) {
-            throw new IOException(file + " tells directory id " + first.get().directoryId() + ", its copy "
-                    + second.get().directoryId() + ": one of them is another folder's; remove that one");
+            throw new IOException(file + " has directory id " + first.get().directoryId() + ", but its copy has "
+                    + second.get().directoryId() + ": one of them belongs to another data directory; remove that one");
         }
         Identity identity = first.orElseGet(second::orElseThrow);
         if (!first.equals(second)) {
-            LOG.error("wrote the identity anew, one of its two files was damaged, missing or behind file={}", file);
+            LOG.error(
+                    "rewrote the identity, because one of its two files was damaged, missing or outdated file={}",
+                    file);
             writeBoth(path, identity);
         }
         return identity;
@@ -188,9 +191,9 @@ public final class DataDirectory implements AutoCloseable {
             Optional<Path> data = entries.filter(entry -> Files.isDirectory(entry) && !entry.endsWith("lost+found"))
                     .findFirst();
             if (data.isPresent()) {
-                throw new IOException(
-                        "data folder " + path + " holds " + data.get().getFileName() + " but no " + META_FILE
-                                + "; restore " + file + " or empty the folder so that the broker joins anew");
+                throw new IOException("data directory " + path + " holds "
+                        + data.get().getFileName() + " but no " + META_FILE + "; restore " + file
+                        + " or empty the directory so that the broker joins as a new one");
             }
         }
     }
@@ -219,8 +222,8 @@ public final class DataDirectory implements AutoCloseable {
         Optional<Membership> known = identity.membership();
         if (known.isPresent() && !known.get().clusterId().equals(membership.clusterId())) {
             throw new ConfigException(
-                    "data folder " + path + " belongs to cluster " + known.get().clusterId() + ", not to "
-                            + membership.clusterId(),
+                    "data directory " + path + " belongs to cluster "
+                            + known.get().clusterId() + ", not to " + membership.clusterId(),
                     "correct data.dir or cluster.seeds");
         }
         if (known.isEmpty()) {

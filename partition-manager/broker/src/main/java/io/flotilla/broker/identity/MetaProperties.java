@@ -73,7 +73,7 @@ final class MetaProperties {
         }
         String version = required(values, "format.version");
         if (!VERSIONS.contains(version)) {
-            throw new IOException("the data folder's meta.properties has format.version " + version
+            throw new IOException("the data directory's meta.properties has format.version " + version
                     + ", and this release knows " + String.join(", ", VERSIONS) + " only; start a newer release");
         }
         return new Identity(

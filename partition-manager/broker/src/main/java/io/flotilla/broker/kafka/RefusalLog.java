@@ -30,7 +30,7 @@ public final class RefusalLog {
         String text = reason.substring(0, Math.min(reason.length(), REASON_LENGTH_MAX))
                 .replaceAll("\\p{Cc}", "?");
         if (isNew(host + " " + text)) {
-            LOG.warn("refusing a Kafka client: {} (told once a minute) client={}", text, host);
+            LOG.warn("refusing a Kafka client: {} (logged once a minute) client={}", text, host);
         }
     }
 

@@ -81,8 +81,8 @@ public final class RequestAuthorizer {
         if (id.equals(Uuid.ZERO_UUID) || mayDescribeTopic(name)) {
             throw denial.get().asFailure();
         }
-        String withoutName = "the topic with the id " + id + " takes the right " + operation
-                + "; ask who administers the cluster for it";
+        String withoutName = "the topic with the id " + id + " requires the " + operation
+                + " permission; ask an administrator to grant it";
         throw new Denial(denial.get().error(), withoutName).asFailure();
     }
 

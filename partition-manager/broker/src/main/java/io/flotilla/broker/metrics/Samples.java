@@ -107,6 +107,6 @@ public final class Samples {
             return gauge.build();
         }
         throw new IllegalArgumentException(
-                metric.name() + " is a " + metric.kind() + ", which cannot be told in one number");
+                metric.name() + " is a " + metric.kind() + ", which cannot be reported as one number");
     }
 }

@@ -20,7 +20,7 @@ final class BlockingCalls {
             throw new IOException(String.valueOf(failure.getCause()), failure.getCause());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while another broker was asked");
+            throw new InterruptedIOException("interrupted during a call to another broker");
         }
     }
 }

@@ -36,7 +36,7 @@ public final class BrokerHeartbeats implements AutoCloseable {
             ClusterClock clock,
             Duration interval,
             ScheduledExecutorService timer) {
-        BackgroundTask beat = new BackgroundTask("telling the metadata's leader that this broker is alive", () -> {
+        BackgroundTask beat = new BackgroundTask("sending a heartbeat to the metadata leader", () -> {
             Optional<Integer> leader = metadata.quorum().leader();
             if (leader.isEmpty()) {
                 return;

@@ -63,20 +63,20 @@ public final class ChangePeerHandler {
             throw new Refused(
                     ErrorCode.INVALID_REQUEST,
                     "the peers of group " + id + " cannot change from " + current + " to " + wanted
-                            + ": its leader stays");
+                            + ": its leader cannot be removed");
         }
         LOG.warn(
                 "{} asks to be {} group={} peers={}",
                 peer.id(),
-                request.getVoter() ? "a voter" : "taken out, since its member is damaged",
+                request.getVoter() ? "a voter" : "removed, since its member is damaged",
                 id,
                 current);
         CompletableFuture<Void> changed = group.changePeers(current, wanted);
         if (request.getVoter() && !wanted.contains(peer)) {
             return changed.thenCompose(done -> CompletableFuture.failedFuture(new Refused(
                     ErrorCode.LEADER_NOT_READY,
-                    "group " + id + " has made room for peer " + peer.id() + ", its voters are " + wanted
-                            + "; ask again")));
+                    "group " + id + " has removed a voter so that peer " + peer.id() + " can join, and its voters are "
+                            + wanted + "; try again")));
         }
         return changed.thenApply(done -> ChangePeerResponse.getDefaultInstance());
     }

@@ -94,7 +94,7 @@ public final class FollowedMetadata implements BrokerMetadata, MetadataFeed {
         try {
             followNext();
         } catch (RuntimeException | Error bug) { // nothing else would retry
-            LOG.error("could not follow the metadata, tries again in {}", RETRY_PAUSE, bug);
+            LOG.error("could not follow the metadata, retrying in {}", RETRY_PAUSE, bug);
             followLater();
         }
     }
@@ -155,7 +155,7 @@ public final class FollowedMetadata implements BrokerMetadata, MetadataFeed {
     @Override
     public synchronized void onDivergence(int brokerId, String reason) {
         LOG.error(
-                "the metadata stream is out of step, a whole image is asked for from={} version={} reason={}",
+                "the metadata stream is out of sync, requesting a full image from={} version={} reason={}",
                 brokerId,
                 image.version(),
                 reason);

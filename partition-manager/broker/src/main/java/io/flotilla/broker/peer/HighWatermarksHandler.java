@@ -158,7 +158,7 @@ public final class HighWatermarksHandler {
                 throw new Refused(
                         ErrorCode.INVALID_REQUEST,
                         topic.getPartitionsCount() + " partitions and " + topic.getOffsetsCount()
-                                + " offsets are no positions: name an offset for each partition");
+                                + " offsets do not match; give an offset for each partition");
             }
             for (int i = 0; i < topic.getPartitionsCount(); i++) {
                 positions.add(new RecordPosition(new PartitionId(id, topic.getPartitions(i)), topic.getOffsets(i)));

@@ -21,7 +21,7 @@ final class InternalRequests {
         try {
             return new GroupId(UUID.fromString(id));
         } catch (IllegalArgumentException malformed) {
-            throw new Refused(ErrorCode.INVALID_REQUEST, "'" + id + "' is no id of a Raft group", Map.of(), malformed);
+            throw new Refused(ErrorCode.INVALID_REQUEST, "'" + id + "' is not a Raft group id", Map.of(), malformed);
         }
     }
 

@@ -51,7 +51,7 @@ final class MetadataReader implements StreamObserver<FollowMetadataResponse> {
             next = next(response);
         } catch (IOException | IllegalArgumentException misfit) {
             feed.onDivergence(brokerId, String.valueOf(misfit.getMessage()));
-            end("what it sent does not lead on from version " + version);
+            end("its delta does not apply to version " + version);
             stop.run();
             return;
         }
@@ -63,13 +63,13 @@ final class MetadataReader implements StreamObserver<FollowMetadataResponse> {
     private MetadataImage next(FollowMetadataResponse response) throws IOException {
         if (response.getImage().isEmpty()) {
             MetadataImage before = image.orElseThrow(
-                    () -> new IllegalArgumentException("a delta came where a whole image was asked for"));
+                    () -> new IllegalArgumentException("received a delta instead of the requested full image"));
             return DeltaFormat.decode(response.getDelta().toByteArray()).applyTo(before);
         }
         MetadataImage whole = ImageFormat.decode(response.getImage().toByteArray());
         if (whole.version() < version) {
             throw new IllegalArgumentException(
-                    "a whole image of version " + whole.version() + " came, older than version " + version);
+                    "received a full image of version " + whole.version() + ", which is older than version " + version);
         }
         return whole;
     }

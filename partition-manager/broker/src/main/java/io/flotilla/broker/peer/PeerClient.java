@@ -160,7 +160,7 @@ public final class PeerClient implements AutoCloseable {
         } catch (IOException undecodable) {
             throw new Refused(
                     ErrorCode.INTERNAL,
-                    "broker " + brokerId + " answered what this release does not understand: " + undecodable,
+                    "broker " + brokerId + " sent a response that this release does not understand: " + undecodable,
                     Map.of(),
                     undecodable);
         }
@@ -466,7 +466,7 @@ public final class PeerClient implements AutoCloseable {
         @Override
         public void onCompleted() {
             future.completeExceptionally(
-                    new Refused(ErrorCode.BROKER_NOT_AVAILABLE, broker + " ended the call without an answer"));
+                    new Refused(ErrorCode.BROKER_NOT_AVAILABLE, broker + " ended the call without a response"));
         }
     }
 }

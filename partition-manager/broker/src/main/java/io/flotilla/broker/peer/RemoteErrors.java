@@ -79,6 +79,6 @@ final class RemoteErrors {
         String reason = failure instanceof StatusRuntimeException call
                 ? call.getStatus().getCode() + " " + call.getStatus().getDescription()
                 : failure.toString();
-        return new Refused(ErrorCode.BROKER_NOT_AVAILABLE, broker + " does not answer: " + reason, Map.of(), failure);
+        return new Refused(ErrorCode.BROKER_NOT_AVAILABLE, broker + " does not respond: " + reason, Map.of(), failure);
     }
 }

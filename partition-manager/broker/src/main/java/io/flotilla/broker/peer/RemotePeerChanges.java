@@ -53,7 +53,7 @@ public final class RemotePeerChanges implements PeerChanges {
     private void change(GroupId group, boolean voter, Duration deadline) throws IOException {
         LeaderSearch order = new LeaderSearch(self.id().nodeId(), brokers.of(group));
         IOException refusal = new IOException("no other broker is known that has group " + group
-                + (voter ? ": nobody can make this one a voter again" : ": nobody can take this one out of it"));
+                + (voter ? ", so this one cannot become a voter again" : ", so this one cannot be removed from it"));
         for (OptionalInt next = order.next(); next.isPresent(); next = order.next()) {
             int broker = next.getAsInt();
             try {

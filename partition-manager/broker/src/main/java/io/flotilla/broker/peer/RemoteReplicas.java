@@ -102,7 +102,7 @@ public final class RemoteReplicas implements ReplicaSource {
                         "broker " + broker,
                         DigestMessages.decode(BlockingCalls.await(peerClient.digests(broker, brokers.image(), group))));
             } catch (IOException unavailable) {
-                LOG.debug("broker {} does not tell its segments group={}", broker, group, unavailable);
+                LOG.debug("broker {} did not report its segments group={}", broker, group, unavailable);
             }
         }
         return known;

@@ -62,7 +62,7 @@ public final class RemoteVoters {
             } catch (InterruptedIOException stopped) {
                 throw stopped;
             } catch (IOException unavailable) {
-                LOG.debug("broker {} does not tell who votes on the metadata", broker, unavailable);
+                LOG.debug("broker {} did not report the metadata voters", broker, unavailable);
             }
         }
         return Optional.empty();

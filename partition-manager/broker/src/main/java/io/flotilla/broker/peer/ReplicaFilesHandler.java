@@ -131,7 +131,7 @@ public final class ReplicaFilesHandler implements AutoCloseable {
         } catch (RejectedExecutionException full) {
             response.completeExceptionally(new Refused(
                     ErrorCode.OVERLOADED,
-                    WAITING_MAX + " calls for replicas' files wait already; try again",
+                    WAITING_MAX + " calls for replicas' files are already waiting; try again",
                     Map.of(),
                     full));
         }

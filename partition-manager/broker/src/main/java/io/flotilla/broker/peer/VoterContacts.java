@@ -115,7 +115,7 @@ public final class VoterContacts {
         try {
             directory.contacts(voters);
         } catch (IOException failure) {
-            LOG.warn("cannot write down who votes on the metadata voters={}", voters, failure);
+            LOG.warn("cannot save the metadata voters voters={}", voters, failure);
         }
     }
 }

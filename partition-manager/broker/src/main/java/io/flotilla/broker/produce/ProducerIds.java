@@ -53,7 +53,8 @@ public final class ProducerIds {
             }
             if (waiting.size() >= WAITING_MAX) {
                 return CompletableFuture.failedFuture(new Refused(
-                        ErrorCode.OVERLOADED, waiting.size() + " producers already wait for an id; retry later"));
+                        ErrorCode.OVERLOADED,
+                        waiting.size() + " producers are already waiting for an id; retry later"));
             }
             waiting.add(id);
             if (reserving) {

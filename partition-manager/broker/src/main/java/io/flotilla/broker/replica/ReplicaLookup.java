@@ -118,8 +118,8 @@ public final class ReplicaLookup {
         Optional<Integer> leader = replicaKnowsMore ? leadership.leader().map(PeerId::nodeId) : assignment.leader();
         return new NotLeader(
                 "this broker does not lead " + name
-                        + leader.map(id -> "; broker " + id + " does, as far as is known")
-                                .orElse("; nobody is known to lead it at the moment"),
+                        + leader.map(id -> "; the last known leader is broker " + id)
+                                .orElse("; no leader is known at the moment"),
                 epoch,
                 leader);
     }

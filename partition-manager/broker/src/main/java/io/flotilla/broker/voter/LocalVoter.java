@@ -137,7 +137,7 @@ public final class LocalVoter implements AutoCloseable {
                             + directory.path().resolve("raft").resolve(group.toString())
                             + " are gone or were refused, as the log says. Starting empty could lose the cluster's metadata"
                             + (alone ? ", and it is the only voter, so no other broker can help" : "")
-                            + "; restore them, or empty the whole data folder so that the broker joins anew",
+                            + "; restore them, or empty the whole data directory so that the broker joins as a new one",
                     refusal.orElse(null));
         }
         return voter(prepared, admission(host, prepared));

@@ -138,7 +138,7 @@ public final class MetadataRole implements MetadataGroup, AutoCloseable {
         try {
             return localVoter.open(host);
         } catch (NotAVoterException refused) {
-            LOG.info("this broker follows the metadata, of which it is no voter: {}", refused.getMessage());
+            LOG.info("this broker follows the metadata and is not a voter: {}", refused.getMessage());
             localVoter.leave(host);
             return null;
         }
@@ -182,9 +182,9 @@ public final class MetadataRole implements MetadataGroup, AutoCloseable {
                 try {
                     step();
                 } catch (IOException obstacle) {
-                    LOG.warn("could not take a new place among the metadata's voters, tries again", obstacle);
+                    LOG.warn("could not join or leave the metadata voters, retrying", obstacle);
                 } catch (RuntimeException | Error bug) {
-                    LOG.error("a step of the metadata's voters failed, tries again", bug);
+                    LOG.error("could not update this broker's metadata role, retrying", bug);
                 }
             }
         } catch (InterruptedException interrupted) {
@@ -236,12 +236,12 @@ public final class MetadataRole implements MetadataGroup, AutoCloseable {
     }
 
     private void join() throws IOException, InterruptedException {
-        LOG.info("this broker is to vote on the metadata");
+        LOG.info("this broker will become a metadata voter");
         VoterMetadata joined;
         try {
             joined = localVoter.join(host);
         } catch (NotAVoterException refused) {
-            LOG.info("this broker is not to vote on the metadata any more: {}", refused.getMessage());
+            LOG.info("this broker will stop being a metadata voter: {}", refused.getMessage());
             host.remove(localVoter.group());
             return;
         }
@@ -249,7 +249,7 @@ public final class MetadataRole implements MetadataGroup, AutoCloseable {
             ImageAwaiter.atLeast(joined, metadata.image().version(), CAUGHT_UP_MAX)
                     .get();
         } catch (ExecutionException bug) {
-            throw new IllegalStateException("waiting for an image does not fail", bug);
+            throw new IllegalStateException("unexpected failure while waiting for a metadata image", bug);
         }
         leaderSeenNanos = System.nanoTime();
         BrokerMetadata followed = metadata.switchTo(joined);
@@ -257,11 +257,12 @@ public final class MetadataRole implements MetadataGroup, AutoCloseable {
         internal.serve(joined);
         followed.close();
         LOG.info(
-                "this broker votes on the metadata version={}", metadata.image().version());
+                "this broker is now a metadata voter version={}",
+                metadata.image().version());
     }
 
     private void leave(VoterMetadata present, List<PeerId> voters) throws IOException {
-        LOG.info("this broker votes on the metadata no more voters={}", voters);
+        LOG.info("this broker is no longer a metadata voter voters={}", voters);
         localVoter.leave(host);
         FollowedMetadata followed = follow(present.image());
         metadata.switchTo(followed);
@@ -298,7 +299,7 @@ public final class MetadataRole implements MetadataGroup, AutoCloseable {
 
     private CompletableFuture<Void> noVoter() {
         return CompletableFuture.failedFuture(
-                new IllegalStateException("broker " + self.nodeId() + " votes on the metadata no more"));
+                new IllegalStateException("broker " + self.nodeId() + " is no longer a metadata voter"));
     }
 
     @Override

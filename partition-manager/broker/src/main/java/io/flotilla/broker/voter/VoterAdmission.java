@@ -115,7 +115,7 @@ final class VoterAdmission {
             return host.rejoin(group);
         } catch (DamagedState damage) {
             Path place = quarantine.resolve("metadata.snapshot-" + System.currentTimeMillis());
-            LOG.error("the snapshot of the metadata is damaged and goes to {}", place, damage);
+            LOG.error("the snapshot of the metadata is damaged and is moved to {}", place, damage);
             replica.quarantineSnapshot(place);
             return host.rejoin(group);
         }

@@ -102,15 +102,15 @@ class ConfigFileTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "broker.rack=r1 # the cellar | line 7 | a comment behind a value",
+                "broker.rack=r1 # the cellar | line 7 | a comment after a value",
                 "broker.rack=r1; | line 7 | remove that",
                 "broker.rack=\"r1 | line 7 | quotation mark",
                 "raft.tls.key.file=C:\\new\\tls.pem | line 7 | control character",
                 "raft.tls.key.file=C:\\data\\key.pem | line 7 | backslash",
                 "raft.tls.key.file=C:\\users\\key.pem | line 7 | hexadecimal",
-                "raft.tls.key.file=C:/data/key.pem | line 7 | path of Windows",
+                "raft.tls.key.file=C:/data/key.pem | line 7 | Windows path",
                 "raft.tls.key.file=$NOWHERE/key.pem | line 7 | no variable NOWHERE",
-                "raft.tls.key.file=~ann/key.pem | line 7 | whole path",
+                "raft.tls.key.file=~ann/key.pem | line 7 | absolute path",
                 "Settings of our brokers | line 7 | # before a comment",
                 "[broker] | line 7 | # before a comment",
                 "num.partition=3 | line 7 | did you mean 'num.partitions'?",
@@ -144,7 +144,7 @@ class ConfigFileTest {
 
         assertThatThrownBy(this::load)
                 .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("a comment behind a value");
+                .hasMessageContaining("a comment after a value");
     }
 
     /** Earlier releases made a directory of the whole text, which the corrected one does not name any more. */
@@ -218,7 +218,7 @@ class ConfigFileTest {
         Loaded loaded = load();
 
         assertThat(loaded.config().rack()).isEqualTo("bonn");
-        assertThat(loaded.warnings()).singleElement().asString().contains("line 7", "beats", "line 4");
+        assertThat(loaded.warnings()).singleElement().asString().contains("line 7", "overrides", "line 4");
     }
 
     private Loaded load() {

@@ -170,7 +170,7 @@ class KafkaListenersConfigTest {
             delimiter = '|',
             value = {
                 "HOST://h:1 | OTHER:PLAINTEXT | name any further Kafka listener in listener.security.protocol.map",
-                "HOST://h:1 | HOST:SASL | is no security protocol",
+                "HOST://h:1 | HOST:SASL | is not a security protocol",
                 "HOST://h:1,KAFKA://h:1 | HOST:PLAINTEXT | its own port",
                 "KAFKA://h:1,HOST://h:2 | HOST:SSL | security=required",
                 "KAFKA://h:1 | KAFKA:SASL_SSL | security=required",

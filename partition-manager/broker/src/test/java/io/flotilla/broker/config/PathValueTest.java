@@ -48,12 +48,15 @@ class PathValueTest {
 
         Loaded loaded = load(settings);
         assertThat(loaded.config().dataDirectory()).isEqualTo(literal);
-        assertThat(loaded.warnings()).anySatisfy(note -> assertThat(note).contains("move that folder to " + meant));
+        assertThat(loaded.warnings()).anySatisfy(note -> assertThat(note).contains("move that directory to " + meant));
     }
 
     @Test
     void shouldWarnOfADataDirectoryThatMovesOrVanishes() {
-        assertThat(warningsFor("data")).singleElement().asString().contains("when the broker is started elsewhere");
+        assertThat(warningsFor("data"))
+                .singleElement()
+                .asString()
+                .contains("depends on the broker's working directory");
         assertThat(warningsFor("/tmp/kafka-logs")).singleElement().asString().contains("empties /tmp");
         assertThat(warningsFor("~/data")).isEmpty();
     }

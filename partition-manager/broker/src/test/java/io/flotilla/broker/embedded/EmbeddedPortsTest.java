@@ -33,6 +33,6 @@ class EmbeddedPortsTest {
 
         assertThatThrownBy(() -> EmbeddedPorts.of(new EmbeddedSettings(1, directory, 0)))
                 .isInstanceOf(IOException.class)
-                .hasMessageContainingAll(directory.resolve("ports").toString(), "no port");
+                .hasMessageContainingAll(directory.resolve("ports").toString(), "not a port");
     }
 }

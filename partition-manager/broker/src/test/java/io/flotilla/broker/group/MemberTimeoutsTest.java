@@ -49,7 +49,7 @@ class MemberTimeoutsTest {
         assertThat(clock.overdue(groups(), 50_000)).isEmpty();
         assertThat(clock.overdue(groups(), 50_000 + SESSION - 1)).isEmpty();
         assertThat(clock.overdue(groups(), 50_000 + SESSION))
-                .containsExactly(new MemberTimeouts.Overdue(A, "a has been silent for 1.0 s"));
+                .containsExactly(new MemberTimeouts.Overdue(A, "a has sent no heartbeat for 1.0 s"));
     }
 
     @Test
@@ -102,7 +102,7 @@ class MemberTimeoutsTest {
         clock.heartbeat(new MemberKey("g", "b"), told + REVOCATION);
 
         assertThat(clock.overdue(groups(), told + REVOCATION))
-                .containsExactly(new MemberTimeouts.Overdue(A, "a has not given up 2 partitions within 5.0 s"));
+                .containsExactly(new MemberTimeouts.Overdue(A, "a has not released 2 partitions within 5.0 s"));
     }
 
     @Test

@@ -200,7 +200,7 @@ class DataDirectoryTest {
                 path().resolve("meta.properties"),
                 StandardCopyOption.REPLACE_EXISTING);
 
-        assertThatThrownBy(() -> DataDirectory.open(path(), 1)).hasMessageContaining("another folder's");
+        assertThatThrownBy(() -> DataDirectory.open(path(), 1)).hasMessageContaining("another data directory");
     }
 
     @Test

@@ -153,7 +153,7 @@ class MetadataUpdatesTest {
 
         assertThat(follower.images).isEmpty();
         assertThat(follower.events)
-                .anySatisfy(event -> assertThat(event).contains("whole image was asked for"))
+                .anySatisfy(event -> assertThat(event).contains("instead of the requested full image"))
                 .anySatisfy(event -> assertThat(event).contains("older than version 4"));
     }
 

@@ -41,8 +41,8 @@ public final class MetadataVoterAdmission {
         if (leaving || (!inItsFormerPlace && voters.size() >= seeds)) {
             throw new Refused(
                     ErrorCode.CONFLICT,
-                    "peer " + joining + " is not to vote on the metadata, whose voters are " + voters
-                            + (target.isEmpty() ? "" : " and shall be " + target),
+                    "peer " + joining + " is not assigned to vote on the metadata, whose voters are " + voters
+                            + (target.isEmpty() ? "" : " and will be " + target),
                     Map.of("peer", joining.value()));
         }
         return Stream.concat(voters.stream(), Stream.of(joining)).toList();

@@ -123,7 +123,7 @@ final class MetadataVoterSteps {
 
     private void begin(
             String what, Object wanted, long nowMillis, Runnable done, Supplier<CompletableFuture<Void>> change) {
-        LOG.info("changes the {} of the metadata to={}", what, wanted);
+        LOG.info("changing the {} of the metadata to={}", what, wanted);
         backoffUntilMillis = nowMillis + settings.retryDelay().toMillis();
         inFlight = change.get().handle((nothing, failure) -> {
             if (failure == null) {

@@ -55,7 +55,7 @@ public record AppendEntry(
                 }
                 RecordBatch batch = RecordBatch.at(body.slice(body.position(), size), 0);
                 if (batch.sizeInBytes() != size || batch.lastOffsetDelta() < 0) {
-                    throw new IOException("entry has a batch of " + size + " bytes whose own header tells "
+                    throw new IOException("entry has a batch of " + size + " bytes whose own header says "
                             + batch.sizeInBytes() + " and last offset delta " + batch.lastOffsetDelta());
                 }
                 if (checksCrcs) {

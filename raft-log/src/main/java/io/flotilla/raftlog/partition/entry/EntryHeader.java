@@ -107,7 +107,7 @@ record EntryHeader(
         entry.position(BYTES);
         if (header.bodyBytes != entry.remaining()) {
             throw new IOException(
-                    "entry has " + entry.remaining() + " bytes behind its header, expected " + header.bodyBytes);
+                    "entry has " + entry.remaining() + " bytes after its header, expected " + header.bodyBytes);
         }
         return header;
     }
@@ -119,7 +119,7 @@ record EntryHeader(
         crc.update(fields.duplicate());
         if (!fields.hasRemaining() || body.getInt(BYTES + fields.limit()) != (int) crc.getValue()) {
             throw new IOException(
-                    "the " + bodyBytes + " bytes of an entry of kind " + kind + " do not agree with their CRC-32C");
+                    "the " + bodyBytes + " bytes of an entry of kind " + kind + " do not match their CRC-32C");
         }
         return fields;
     }

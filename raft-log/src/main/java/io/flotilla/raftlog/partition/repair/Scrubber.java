@@ -106,7 +106,7 @@ public final class Scrubber implements AutoCloseable {
             verifySegments(replica);
             verifyLog(replica.groupId());
         } catch (RuntimeException | Error bug) { // the other replicas and the next pass must still run
-            log.error("could not look for damage, tried again at the next round partition={}", replica.name(), bug);
+            log.error("could not scrub a replica, retrying in the next pass partition={}", replica.name(), bug);
         }
     }
 
@@ -207,10 +207,10 @@ public final class Scrubber implements AutoCloseable {
             case RIGHT -> {}
             case WRONG ->
                 throw new CorruptLog("segment " + own + " of partition " + replica.name()
-                        + " is not what most of the other replicas have: " + origins + " have " + same.get(0));
+                        + " differs from that of most other replicas: " + origins + " have " + same.get(0));
             case UNDECIDED ->
                 log.error(
-                        "replicas differ and nobody can tell which is right; compare them and empty the wrong one"
+                        "replicas differ and no majority shows which is right; compare them and empty the wrong one"
                                 + " partition={} here={} on {}={}",
                         replica.name(),
                         own,

@@ -203,7 +203,7 @@ final class BatchCoalescer {
     private static void complete(List<Pending> batches, List<ProposedBatch> stamped, AppendOutcomes outcome) {
         int count = outcome.ofBatches().size();
         if (count != batches.size()) {
-            String bug = count + " verdicts are not an answer to " + batches.size() + " batches";
+            String bug = count + " results do not match " + batches.size() + " batches";
             fail(batches, ProposalErrors.asLogException(new IllegalStateException(bug)));
             return;
         }

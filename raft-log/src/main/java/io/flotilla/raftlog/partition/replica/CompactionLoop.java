@@ -61,7 +61,7 @@ final class CompactionLoop implements AutoCloseable {
 
     void start(Duration interval) {
         var unused = thread.scheduleWithFixedDelay(
-                new BackgroundTask("looking for what to compact", this::check),
+                new BackgroundTask("checking for partitions to compact", this::check),
                 interval.toMillis(),
                 interval.toMillis(),
                 TimeUnit.MILLISECONDS);
@@ -75,7 +75,7 @@ final class CompactionLoop implements AutoCloseable {
                     settings.apply(replica.id()).ifPresent(wanted -> check(replica, wanted));
                 }
             } catch (LogException closed) {
-                LOG.debug("cleanup has to wait partition={}", replica.id(), closed);
+                LOG.debug("cleanup is postponed partition={}", replica.id(), closed);
             }
         }
     }
@@ -97,7 +97,7 @@ final class CompactionLoop implements AutoCloseable {
                 .whenComplete((done, failure) -> {
                     proposing.remove(id);
                     if (failure != null) {
-                        LOG.info("cleanup has to wait partition={}: {}", id, failure.getMessage());
+                        LOG.info("cleanup is postponed partition={}: {}", id, failure.getMessage());
                     }
                 });
     }

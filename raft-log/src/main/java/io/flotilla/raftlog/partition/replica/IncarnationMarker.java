@@ -78,11 +78,11 @@ record IncarnationMarker(int incarnation, int sourceIncarnation, long recoveredE
                 && file.getInt() == VERSION
                 && file.getInt() == BODY_BYTES;
         if (!whole) {
-            throw new CorruptLog(path + " is corrupt: it is no mark of version 1 of " + FILE_BYTES + " bytes");
+            throw new CorruptLog(path + " is corrupt: it is not a version 1 marker of " + FILE_BYTES + " bytes");
         }
         IncarnationMarker mark = new IncarnationMarker(file.getInt(), file.getInt(), file.getLong());
         if (crcOf(file) != file.getInt()) {
-            throw new CorruptLog(path + " is corrupt: its bytes do not agree with its CRC-32C");
+            throw new CorruptLog(path + " is corrupt: its bytes do not match its CRC-32C");
         }
         return mark;
     }

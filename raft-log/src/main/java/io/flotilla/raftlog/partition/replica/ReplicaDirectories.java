@@ -51,7 +51,7 @@ final class ReplicaDirectories {
         for (PartitionId id : directories.replicas()) {
             if (directories.isDeleted(id) || directories.isUnfinished(id)) {
                 directories.delete(id);
-                log.info("cleared away what a crash left of a replica partition={}", id);
+                log.info("deleted an incomplete replica left by a crash partition={}", id);
             }
         }
         return directories;

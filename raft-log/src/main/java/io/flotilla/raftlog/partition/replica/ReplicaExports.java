@@ -65,7 +65,8 @@ public final class ReplicaExports implements AutoCloseable {
         if (checkpoint.position().index() < minIndex) {
             replica.requestCheckpoint();
             throw new IOException("the newest checkpoint of partition " + replica.id() + " here is at index "
-                    + checkpoint.position().index() + ", asked for was " + minIndex + "; a newer one is on its way");
+                    + checkpoint.position().index() + ", but " + minIndex
+                    + " was requested; a newer one is being written");
         }
         requireFilesOf(checkpoint, replica);
         if (checkpoint.isCompacted()) {
@@ -82,7 +83,7 @@ public final class ReplicaExports implements AutoCloseable {
 
     private static void requireFilesOf(Checkpoint checkpoint, PartitionReplica replica) throws IOException {
         if (!replica.applied().hasFilesOf(checkpoint.cleaned())) {
-            throw new IOException("the files of partition " + replica.id() + " here are being replaced; ask again");
+            throw new IOException("the files of partition " + replica.id() + " here are being replaced; try again");
         }
     }
 

@@ -50,7 +50,7 @@ final class RetentionLoop implements AutoCloseable {
 
     @SuppressWarnings("FutureReturnValueIgnored") // ends with the thread
     void start(Duration interval) {
-        BackgroundTask task = new BackgroundTask("looking for records that need not be kept", this::check);
+        BackgroundTask task = new BackgroundTask("checking for segments to delete", this::check);
         thread.scheduleWithFixedDelay(task, interval.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
     }
 
@@ -89,7 +89,7 @@ final class RetentionLoop implements AutoCloseable {
             }
         } catch (ExecutionException failed) {
             log.info(
-                    "retention has to wait partition={} logStartOffset={} wanted={}: {}",
+                    "retention is postponed partition={} logStartOffset={} wanted={}: {}",
                     replica.id(),
                     before,
                     wanted,

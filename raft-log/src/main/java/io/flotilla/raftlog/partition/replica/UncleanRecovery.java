@@ -64,7 +64,7 @@ final class UncleanRecovery {
                 new IncarnationMarker(incarnation, mark.sourceIncarnation(), IncarnationMarker.UNKNOWN);
         begun.write(directories.of(id));
         host.suspend(lost); // first, so that its last checkpoint is that of a healthy replica
-        before.pause(new IOException("its partition goes on as incarnation " + incarnation));
+        before.pause(new IOException("its partition continues as incarnation " + incarnation));
         PartitionReplica replica = before.groupId().equals(successor) ? before : owner.replace(before, incarnation);
         replica.clearFailure();
         try {
@@ -90,8 +90,8 @@ final class UncleanRecovery {
         long end = CheckpointFile.read(directories.of(id), id).end().endOffset();
         mark.finished(end).write(directories.of(id));
         log.warn(
-                "recovered a partition from this replica alone: what only others had is lost partition={}"
-                        + " incarnation={} logEndOffset={}",
+                "recovered a partition from this replica alone: records that only other replicas had are lost"
+                        + " partition={} incarnation={} logEndOffset={}",
                 id,
                 mark.incarnation(),
                 end);
@@ -101,11 +101,11 @@ final class UncleanRecovery {
     void quarantine(PartitionReplica replica, RaftHost host) throws IOException {
         PartitionId id = replica.id();
         host.suspend(replica.groupId());
-        replica.pause(new IOException("its partition goes on without it"));
+        replica.pause(new IOException("its partition continues without it"));
         Path quarantine = directories.quarantine(id); // first: without the replica the Raft files are orphans
         log.warn(
-                "a replica was given up when its partition was recovered from another one, its files go to {}"
-                        + " partition={} highWatermark={}",
+                "a replica was abandoned when its partition was recovered from another one;"
+                        + " its files are moved to {} partition={} highWatermark={}",
                 quarantine,
                 id,
                 replica.highWatermark());
@@ -147,6 +147,6 @@ final class UncleanRecovery {
     /** Returns the failure that a replica reports until its interrupted recovery resumes. */
     static IOException interrupted(PartitionReplica replica) {
         return new IOException("the recovery of partition " + replica.id()
-                + " from this replica was interrupted; it goes on as soon as the cluster's metadata is here");
+                + " from this replica was interrupted; it resumes as soon as the cluster's metadata is available");
     }
 }

@@ -75,16 +75,16 @@ public record AppendOutcomes(List<AppendOutcome> ofBatches, int leaderEpoch, lon
         if (reason == ErrorCode.OVERLOADED) {
             return new Refused(
                     reason,
-                    "the partition remembers " + actual
-                            + " producers that wrote within the last hour, as many as it can, to"
-                            + " know what they send again; send again later, or have fewer producers write for longer",
+                    "the partition tracks " + actual
+                            + " producers that wrote within the last hour, which is the limit for detecting duplicates;"
+                            + " retry later, or use fewer, longer-lived producers",
                     Map.of("producers", Integer.toString(actual), "producers_max", Integer.toString(expected)));
         }
         if (reason == ErrorCode.UNKNOWN_PRODUCER && expected == AppendOutcome.Refusal.FORGOTTEN) {
             return new Refused(
                     reason,
-                    "the partition has forgotten the producer, which goes on at sequence " + actual
-                            + ": it was silent for an hour while thousands of others wrote; begin with a new producer id",
+                    "the partition has forgotten the producer, which continues at sequence " + actual
+                            + ": it was idle for an hour while thousands of others wrote; begin with a new producer id",
                     Map.of("expected_sequence", "0", "actual_sequence", Integer.toString(actual), "forgotten", "true"));
         }
         if (reason == ErrorCode.TRANSACTION_ABORTABLE) {
@@ -94,8 +94,8 @@ public record AppendOutcomes(List<AppendOutcome> ofBatches, int leaderEpoch, lon
         if (reason == ErrorCode.INVALID_TRANSACTION_STATE) {
             return new Refused(
                     reason,
-                    "the producer has an open transaction in this partition, and the batch is not part of it; end that one first,"
-                            + " or look for it with 'flotilla transaction list'");
+                    "the producer has an open transaction in this partition, and the batch is not part of it;"
+                            + " end that one first, or find it with 'flotilla transaction list'");
         }
         String what = reason == ErrorCode.PRODUCER_FENCED ? "epoch" : "sequence";
         return new Refused(

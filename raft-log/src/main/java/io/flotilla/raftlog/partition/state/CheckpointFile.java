@@ -300,7 +300,7 @@ public final class CheckpointFile {
         }
         int crc = crcOf(file.duplicate().position(file.limit() - CRC_BYTES));
         if (crc != file.getInt(file.limit() - CRC_BYTES)) {
-            throw new IllegalArgumentException("its bytes do not agree with its CRC-32C");
+            throw new IllegalArgumentException("its bytes do not match its CRC-32C");
         }
         return version;
     }

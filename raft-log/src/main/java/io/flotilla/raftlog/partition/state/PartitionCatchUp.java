@@ -188,7 +188,7 @@ public final class PartitionCatchUp implements CatchUp {
         if (staged.isRepair()) {
             sideloader.inlineAfter(fetchedIndex);
             Path quarantine = quarantine();
-            log.error("a damaged replica is replaced, its files go to {} partition={}", quarantine, partition);
+            log.error("a damaged replica is replaced; its files are moved to {} partition={}", quarantine, partition);
             discardCompactions(complete.get(), index);
             staged.install(own.isPresent(), Optional.of(quarantine));
         } else if (own.isEmpty() || fetchedIndex > own.get().index()) {
@@ -254,7 +254,7 @@ public final class PartitionCatchUp implements CatchUp {
         try {
             return staged.complete();
         } catch (IOException damaged) {
-            log.warn("dropped what was fetched, it cannot be read partition={}", partition, damaged);
+            log.warn("discarded the fetched files, because they cannot be read partition={}", partition, damaged);
             staged.discard();
             return Optional.empty();
         }

@@ -46,7 +46,7 @@ final class AsyncStop {
         try {
             over.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException failure) {
-            throw new IOException(what + " did not stop well", failure.getCause());
+            throw new IOException(what + " did not stop cleanly", failure.getCause());
         } catch (TimeoutException late) {
             LOG.warn("{} has not stopped within {}; its threads are at{}", what, timeout, stacks());
             throw new IOException(what + " did not stop within " + timeout, late);

@@ -61,7 +61,7 @@ final class LeadershipTracker {
         this.lifecycle = lifecycle;
         this.threads = threads;
         this.observer = observer;
-        this.announcements = new BackgroundTask("telling who leads group " + id, this::announce);
+        this.announcements = new BackgroundTask("reporting the leader of group " + id, this::announce);
     }
 
     Leadership current() {

@@ -66,7 +66,7 @@ final class MemberLifecycle {
     /** Stops the member because of a failure. The first cause counts. */
     void fail(Throwable failure) {
         if (cause.compareAndSet(null, failure)) {
-            LOG.error("member stops group={}", id, failure);
+            LOG.error("member is stopping group={}", id, failure);
             // On a worker, because closing waits for the threads that report failures.
             run(threads.work(), () -> requireDivision().close());
         }
@@ -88,7 +88,7 @@ final class MemberLifecycle {
     void logFailed(IOException failure) {
         boolean isFirst = !DiskFullErrors.isCauseOf(failure) && logFailure.compareAndSet(null, failure);
         if (isFirst && cause.get() != null) {
-            LOG.error("the log of a member that stops has failed too group={}", id, failure);
+            LOG.error("the log of a stopping member has failed too group={}", id, failure);
         }
         fail(failure);
     }
@@ -103,11 +103,7 @@ final class MemberLifecycle {
      */
     void threadEnded(Thread thread, Throwable failure) {
         if (stopping || stopped || cause.get() != null) {
-            LOG.info(
-                    "thread {} of a member that stops met its end group={}: {}",
-                    thread.getName(),
-                    id,
-                    failure.toString());
+            LOG.info("thread {} of a stopping member failed group={}: {}", thread.getName(), id, failure.toString());
         } else {
             fail(StopReasons.ofThread(thread, failure));
         }

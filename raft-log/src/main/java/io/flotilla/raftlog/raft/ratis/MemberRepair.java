@@ -40,7 +40,7 @@ final class MemberRepair {
                 if (store.isRejoining(id)) {
                     return open;
                 }
-                throw new IOException("group " + id + " is open and has nothing to come back from");
+                throw new IOException("group " + id + " is open and does not need to rejoin");
             }
             registry.stop(id, false);
             store.beginRejoin(id);
@@ -49,7 +49,7 @@ final class MemberRepair {
                 return registry.open(id, registry.newState(id), List.of(), store::openRejoining);
             } catch (IOException | RuntimeException failure) {
                 registry.refuse(
-                        id, new DamagedMember("group " + id + " did not come back: " + failure.getMessage(), failure));
+                        id, new DamagedMember("group " + id + " did not rejoin: " + failure.getMessage(), failure));
                 throw failure;
             }
         } finally {
@@ -63,10 +63,10 @@ final class MemberRepair {
         try {
             RatisMember member = registry.get(id);
             if (member == null || member.leadership().role() == Leadership.Role.STOPPED) {
-                throw new IOException("group " + id + " is not open, so it has not come back");
+                throw new IOException("group " + id + " is not open, so it has not rejoined");
             }
             store.endRejoin(id);
-            LOG.info("member came back group={}", id);
+            LOG.info("member rejoined group={}", id);
         } finally {
             lock.unlock();
         }
@@ -78,8 +78,8 @@ final class MemberRepair {
         lock.lock();
         try {
             if (registry.isOpen(lost) || registry.isOpen(successor)) {
-                throw new IOException(
-                        "group " + successor + " cannot go on from group " + lost + " while one of them is open");
+                throw new IOException("group " + successor + " cannot be recovered from group " + lost
+                        + " while one of them is open");
             }
             store.inherit(lost, successor, self.get(), () -> registry.newState(successor), termMin);
             registry.clearRefusal(lost);

@@ -105,7 +105,7 @@ final class MembershipChange {
         return new Refused(
                 ErrorCode.INVALID_REQUEST,
                 "the peers of group " + group + " are not changed from " + before + " to " + after
-                        + ": add one, or take one out, at a time",
+                        + ": add or remove one at a time",
                 Map.of("group", group.toString()));
     }
 
@@ -113,7 +113,7 @@ final class MembershipChange {
         return new Refused(
                 ErrorCode.NO_QUORUM,
                 "the peers of group " + group + " are not changed from " + before + " to " + after
-                        + ": it could not be committed, since only " + answering + " answer",
+                        + ": it could not be committed, since only " + answering + " respond",
                 Map.of("group", group.toString()));
     }
 }

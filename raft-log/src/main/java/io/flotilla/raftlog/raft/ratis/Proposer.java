@@ -56,7 +56,7 @@ final class Proposer {
         this.storage = storage;
         this.threads = threads;
         this.timeouts =
-                new BackgroundTask("ending late proposals to group " + id, () -> proposals.expire(System.nanoTime()));
+                new BackgroundTask("expiring proposals to group " + id, () -> proposals.expire(System.nanoTime()));
     }
 
     /** Implements {@link ReplicatedGroup#propose}. */

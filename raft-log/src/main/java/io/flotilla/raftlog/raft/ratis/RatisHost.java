@@ -149,7 +149,7 @@ public final class RatisHost implements RaftHost {
         server.setElectionsPaused(true); // after a restart of all hosts, most would find no voter yet
         new StartupRecovery(registry, factory, store, firstElectionTimeout).run(threads.work());
         server.setElectionsPaused(false);
-        BackgroundTask poll = new BackgroundTask("looking at the members of the groups", this::tick);
+        BackgroundTask poll = new BackgroundTask("checking the members of the groups", this::tick);
         threads.timer().scheduleWithFixedDelay(poll, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
         LOG.info(
                 "raft host started peer={} port={} groups={} refused={}",
@@ -167,7 +167,8 @@ public final class RatisHost implements RaftHost {
     @Override
     public ReplicatedGroup create(GroupId id, List<Peer> peers) throws IOException {
         if (peers.stream().noneMatch(peer -> peer.id().equals(self))) {
-            throw new IllegalArgumentException("group " + id + " has no place for " + self + " among " + peers);
+            throw new IllegalArgumentException(
+                    "group " + id + " does not include " + self + " among its peers " + peers);
         }
         ReentrantLock lock = registry.lockOf(id);
         lock.lock();
@@ -178,9 +179,9 @@ public final class RatisHost implements RaftHost {
             }
             registry.requireTrusted(id);
             if (store.exists(id)) {
-                throw new IOException(
-                        "group " + id + " has files in " + store.placeOf(id) + " that were not there at start"
-                                + " or could not be removed; stop the broker, look at them and remove them");
+                throw new IOException("group " + id + " has files in " + store.placeOf(id)
+                        + " that were not there at start or could not be removed; stop the broker,"
+                        + " inspect them and remove them");
             }
             ReplicatedState state = registry.newState(id);
 

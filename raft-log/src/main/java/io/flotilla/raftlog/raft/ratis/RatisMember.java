@@ -84,7 +84,7 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
         this.stateMachine = new GroupStateMachine(id, state, initialPeers, proposals, storage, this);
         this.checkpointer = new Checkpointer(id, settings, state, stateMachine, lifecycle, storage, threads);
         this.polls = threads.polls()
-                .newItem(new BackgroundTask("looking at the member of group " + id, () -> tick(System.nanoTime())));
+                .newItem(new BackgroundTask("checking the member of group " + id, () -> tick(System.nanoTime())));
     }
 
     // The caller's requests.

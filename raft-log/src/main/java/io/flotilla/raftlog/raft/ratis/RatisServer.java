@@ -121,7 +121,7 @@ final class RatisServer {
         StateMachine stateMachine = starting.get(group);
         if (stateMachine == null) {
             // Ratis's admin API lets any caller add a group.
-            throw new IllegalStateException("group " + group.getUuid() + " was not asked for by this process");
+            throw new IllegalStateException("group " + group.getUuid() + " was not requested by this process");
         }
         return stateMachine;
     }

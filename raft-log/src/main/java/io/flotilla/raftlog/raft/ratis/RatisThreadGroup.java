@@ -40,7 +40,7 @@ final class RatisThreadGroup extends ThreadGroup {
     public void uncaughtException(Thread thread, Throwable failure) {
         Owner owner = ownerOf(thread.getThreadGroup());
         if (owner == null) {
-            LOG.error("thread {} of Ratis ended by an error of its own", thread.getName(), failure);
+            LOG.error("Ratis thread {} ended with an internal error", thread.getName(), failure);
         } else {
             owner.threadEnded(thread, failure);
         }

@@ -14,7 +14,7 @@ final class StopReasons {
 
     /** Returns the reason for a member whose thread or task has thrown. */
     static IOException ofThread(Thread thread, Throwable failure) {
-        String reason = "work on thread " + thread.getName() + " ended by an error of its own: " + failure;
+        String reason = "a task on thread " + thread.getName() + " ended with an internal error: " + failure;
         return isDiskFailure(failure) ? new IOException(reason, failure) : new StoppedMember(reason, failure);
     }
 
@@ -41,7 +41,7 @@ final class StopReasons {
                 .anyMatch(peer -> peer.getId().equals(stopped.getId()));
         return isPeer && !stopped.getInfo().isCandidate()
                 ? new StoppedMember("Ratis stopped the member of group " + id + " " + whatStoppedIt(stopped))
-                : new DamagedMember("the member of group " + id + " stopped, since it was taken out of the group");
+                : new DamagedMember("the member of group " + id + " stopped, since it was removed from the group");
     }
 
     /** Ratis only logs the cause. If it can, it applies all committed entries before it stops. */
@@ -49,8 +49,8 @@ final class StopReasons {
         long applied = stopped.getInfo().getLastAppliedIndex();
         long committed = stopped.getRaftLog().getLastCommittedIndex();
         return applied < committed
-                ? "when it could not go on behind entry " + applied + " of " + committed
-                        + " committed ones; the line \"caught a Throwable\" before this one in the log tells why"
-                : "for an error of its own; the line \"hit exception\" before this one in the log tells which";
+                ? "when it could not continue after entry " + applied + " of " + committed
+                        + " committed ones; the line \"caught a Throwable\" before this one in the log has the cause"
+                : "because of an internal error; the line \"hit exception\" before this one in the log has the cause";
     }
 }

@@ -100,7 +100,7 @@ final class Applier {
             return true;
         } catch (IOException | RuntimeException | Error failure) {
             ended = true;
-            LOG.error("{} caught a Throwable behind entry {}", member.getMemberId(), applied, failure);
+            LOG.error("{} caught a Throwable after entry {}", member.getMemberId(), applied, failure);
             return false;
         }
     }

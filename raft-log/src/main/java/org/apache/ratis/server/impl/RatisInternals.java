@@ -130,7 +130,7 @@ public final class RatisInternals {
                     var unused = member.changeToFollowerAndPersistMetadata(
                             term, false, new LeaderElection.ResultAndTerm(LeaderElection.Result.TIMEOUT, term));
                 } catch (IOException impossible) {
-                    throw new UncheckedIOException("nothing is written, since the term stays", impossible);
+                    throw new UncheckedIOException("nothing is written, since the term is unchanged", impossible);
                 }
             }
         }

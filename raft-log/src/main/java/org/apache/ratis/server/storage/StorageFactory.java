@@ -44,7 +44,7 @@ public final class StorageFactory {
             return new WithoutDirectory(directory, option, settings, external.get());
         }
         if (option == RaftStorage.StartupOption.FORMAT && directory.exists()) {
-            throw new IOException("cannot create " + directory + ", which exists already");
+            throw new IOException("cannot create " + directory + ", which already exists");
         }
         RaftStorageImpl storage = new RaftStorageImpl(
                 directory,

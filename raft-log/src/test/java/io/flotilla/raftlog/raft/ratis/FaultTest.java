@@ -85,7 +85,7 @@ class FaultTest {
             await().atMost(PATIENCE).until(() -> hosts.state(follower, GROUP).failure() != null);
             assertThat(hosts.state(follower, GROUP).failure())
                     .isInstanceOf(DamagedMember.class)
-                    .hasMessageContaining("taken out of the group");
+                    .hasMessageContaining("removed from the group");
         }
     }
 
@@ -113,7 +113,7 @@ class FaultTest {
             await().atMost(PATIENCE).until(() -> hosts.state(follower, GROUP).failure() != null);
             assertThat(hosts.state(follower, GROUP).failure())
                     .isInstanceOf(DamagedMember.class)
-                    .hasMessageContaining("taken out of the group");
+                    .hasMessageContaining("removed from the group");
         }
     }
 
@@ -133,7 +133,7 @@ class FaultTest {
 
             await().atMost(PATIENCE).until(() -> hosts.state(leader, group).failure() != null);
             assertThat(hosts.state(leader, group).failure())
-                    .hasMessageContaining("ended by an error of its own")
+                    .hasMessageContaining("ended with an internal error")
                     .hasRootCauseMessage("no such state");
             assertThat(hosts.awaitLeader(group)).isNotEqualTo(leader);
         }

@@ -111,7 +111,7 @@ class MemberRejoinTest {
 
             assertThat(hosts.host(damaged).refusal(GROUP)).hasValueSatisfying(reason -> assertThat(reason)
                     .isInstanceOf(DamagedMember.class)
-                    .hasMessageContaining("was coming back when the process ended"));
+                    .hasMessageContaining("was rejoining when the process ended"));
             assertThatThrownBy(() -> hosts.host(damaged).create(GROUP, all)).isInstanceOf(DamagedMember.class);
             assertThatThrownBy(() -> hosts.host(damaged).resume(GROUP)).isInstanceOf(DamagedMember.class);
             assertThatThrownBy(() -> hosts.host(damaged).rejoined(GROUP)).isInstanceOf(IOException.class);

@@ -43,7 +43,7 @@ public final class TopicPattern {
      */
     public static TopicPattern compile(String text) {
         if (text.length() > LENGTH_MAX) {
-            throw refused(text, "it has " + text.length() + " characters, at most " + LENGTH_MAX + " are taken");
+            throw refused(text, "it has " + text.length() + " characters, at most " + LENGTH_MAX + " are allowed");
         }
         if (ProgramSize.exceeds(text, ESTIMATE_MAX)) {
             throw refused(text, "its repetitions expand to more than " + PROGRAM_MAX + " instructions; repeat less");
@@ -54,7 +54,7 @@ public final class TopicPattern {
                 throw refused(
                         text,
                         "its program has " + compiled.programSize() + " instructions, at most " + PROGRAM_MAX
-                                + " are taken; repeat less");
+                                + " are allowed; repeat less");
             }
             return new TopicPattern(compiled);
         } catch (PatternSyntaxException malformed) {
@@ -68,7 +68,7 @@ public final class TopicPattern {
         String quoted = text.length() > QUOTED_LENGTH_MAX ? text.substring(0, QUOTED_LENGTH_MAX) + "..." : text;
         return new Refused(
                 ErrorCode.INVALID_REQUEST,
-                "the topic pattern '" + quoted + "' is refused, give a regular expression of RE2: " + why,
+                "the topic pattern '" + quoted + "' is refused; give an RE2 regular expression: " + why,
                 Map.of(REFUSED, quoted));
     }
 

@@ -135,8 +135,8 @@ public final class ControlRequests {
                 && image.metadataVoters().voters().isEmpty()) {
             throw new Refused(
                     ErrorCode.LEADER_NOT_READY,
-                    "the leader of the cluster's metadata has not told yet who votes on it, so broker "
-                            + leaving.brokerId() + " cannot be taken out; try again");
+                    "the metadata leader has not reported its voters yet, so broker " + leaving.brokerId()
+                            + " cannot be removed; try again");
         }
         return new StartOperation(id, job, clock.millis());
     }

@@ -97,12 +97,10 @@ final class OperationDescriptions {
                 .filter(peer -> !image.metadataVoters().voters().contains(peer))
                 .map(PeerId::nodeId)
                 .toList();
-        return "the broker still votes on the cluster's metadata; "
+        return "the broker is still a metadata voter; "
                 + (image.metadataVoters().target().isEmpty()
-                        ? "it waits for a broker in service that can take its place"
-                        : successors.isEmpty()
-                                ? "it is being taken out"
-                                : "brokers " + successors + " are to follow it");
+                        ? "it is waiting for a broker in service that can replace it"
+                        : successors.isEmpty() ? "it is being removed" : "brokers " + successors + " will replace it");
     }
 
     private static OperationState stateOf(io.flotilla.metadata.Operation.State state) {

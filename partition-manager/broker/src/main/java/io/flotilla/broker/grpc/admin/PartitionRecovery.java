@@ -222,10 +222,10 @@ public final class PartitionRecovery {
         if (!obstacle.isEmpty() && !survivor.getSalvageable()) {
             throw new Refused(
                     ErrorCode.INVALID_REQUEST,
-                    "partition " + name + " cannot go on from broker " + survivor.getBrokerId()
-                            + ", whose replica is of" + " no use now: " + obstacle
-                            + "; nothing was changed. Fix that or name another broker; if no replica is usable, restart the"
-                            + " partition without its records with --empty-on",
+                    "partition " + name + " cannot be recovered from broker " + survivor.getBrokerId()
+                            + ", whose replica is not usable: " + obstacle
+                            + "; nothing was changed. Fix that or name another broker; if no replica is usable,"
+                            + " restart the partition without its records with --empty-on",
                     Map.of("broker_id", Integer.toString(survivor.getBrokerId())));
         }
     }

@@ -45,7 +45,7 @@ public final class CallAuthorizer {
 
     /** Returns the authorizer of the current call. Asynchronous work must capture it before the method returns. */
     public static CallAuthorizer current() {
-        return Objects.requireNonNull(KEY.get(), "the call has not passed the gate");
+        return Objects.requireNonNull(KEY.get(), "the call has not been authenticated");
     }
 
     public Requester requester() {
@@ -115,7 +115,7 @@ public final class CallAuthorizer {
         if (!pause.isZero()) {
             throw new Refused(
                     ErrorCode.OVERLOADED,
-                    "the caller is past its quota " + key.text() + "; retry in " + (pause.toMillis() + 1) + " ms");
+                    "the caller has exceeded its quota " + key.text() + "; retry in " + (pause.toMillis() + 1) + " ms");
         }
     }
 

@@ -42,7 +42,7 @@ final class DeferredCallListener<Q> extends ServerCall.Listener<Q> {
     @Override
     public synchronized void onMessage(Q message) {
         if (begun == null) {
-            throw new IllegalStateException("a message has come that nobody requested");
+            throw new IllegalStateException("received a message that was not requested");
         }
         begun.onMessage(message);
     }

@@ -44,7 +44,7 @@ public final class PermissionTable {
         String name = method.getMethodDescriptor().getFullMethodName();
         BiConsumer<CallAuthorizer, Object> check = checks.get(name);
         if (check == null) {
-            throw new IllegalStateException("nothing says what " + name + " needs of its caller");
+            throw new IllegalStateException("no required permissions are declared for " + name);
         }
         if (method.getMethodDescriptor().getType() != MethodDescriptor.MethodType.UNARY) {
             return method;

@@ -157,7 +157,7 @@ public final class RequiredPermissions {
                 throw new Refused(
                         ErrorCode.NOT_AUTHORIZED,
                         "the topic with the id " + nameOrId
-                                + " takes the right Delete; ask who administers the cluster for it");
+                                + " requires the Delete permission; ask an administrator to grant it");
             }
             throw refusal.get();
         }

@@ -173,15 +173,15 @@ final class AppendSession implements StreamObserver<AppendStreamRequest>, OpenSt
     private void requireLaneAvailable(int number) {
         AppendLane same = lanes.get(number);
         if (same != null) {
-            throw invalid("lane " + number + " of the stream is open already, for " + same.name()
+            throw invalid("lane " + number + " of the stream is already open, for " + same.name()
                     + "; open another lane for another partition");
         }
         if (number < 0) {
             throw invalid("lane " + number + " is negative; choose a number from 0");
         }
         if (lanes.size() >= lanesMax) {
-            throw invalid("the stream has " + lanesMax
-                    + " lanes already (append.stream.partitions.max); close some, or open another stream");
+            throw invalid("the stream already has " + lanesMax
+                    + " lanes (append.stream.partitions.max); close some, or open another stream");
         }
     }
 

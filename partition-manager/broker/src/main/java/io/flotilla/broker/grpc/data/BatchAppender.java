@@ -60,7 +60,7 @@ public final class BatchAppender {
             Refused overloaded = new Refused(
                     ErrorCode.OVERLOADED,
                     "the broker holds " + budget.bytesTaken() + " of " + budget.bytesMax()
-                            + " bytes of unanswered batches (append.in.flight.bytes.max); retry after a pause");
+                            + " bytes of unacknowledged batches (append.in.flight.bytes.max); retry after a pause");
             metrics.appended(beganNanos, bytes, null, overloaded);
             throw overloaded;
         }

@@ -131,7 +131,8 @@ public final class ConsumerEndpoint extends ConsumerServiceImplBase {
         if (request.getQueriesCount() > QUERIES_MAX) {
             throw new Refused(
                     ErrorCode.INVALID_REQUEST,
-                    request.getQueriesCount() + " queries are more than " + QUERIES_MAX + "; ask in several calls");
+                    request.getQueriesCount() + " queries exceed the limit of " + QUERIES_MAX
+                            + "; split them over several calls");
         }
         List<CompletableFuture<OffsetAnswer>> all = request.getQueriesList().stream()
                 .map(query -> result(query, Isolation.of(request.getReadUncommitted())))

@@ -203,7 +203,7 @@ final class ReadSession implements StreamObserver<ReadStreamRequest>, OpenStream
 
     private void open(ReadOpen wanted) {
         if (open != null) {
-            throw invalid("the stream is open already");
+            throw invalid("the stream is already open");
         }
         open = wanted;
         chunkBytesMax = FetchService.readBytes(ConsumerEndpoint.maxBytes(wanted.getMaxChunkBytes()));
@@ -231,8 +231,8 @@ final class ReadSession implements StreamObserver<ReadStreamRequest>, OpenStream
             sendEnd(
                     name,
                     wanted.getAssignmentId(),
-                    invalid("the stream reads " + partitionsMax
-                            + " partitions already (read.stream.partitions.max); open another one"));
+                    invalid("the stream already reads " + partitionsMax
+                            + " partitions (read.stream.partitions.max); open another one"));
             return;
         }
         try {

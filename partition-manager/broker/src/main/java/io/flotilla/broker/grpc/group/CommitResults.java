@@ -52,8 +52,8 @@ final class CommitResults {
                     new Refused(
                             ErrorCode.FENCED_MEMBER_EPOCH,
                             "member '" + request.getMemberId() + "' at epoch " + request.getMemberEpoch()
-                                    + " does not hold the partition, or has not held it since then; another member"
-                                    + " goes on from what is committed",
+                                    + " does not hold the partition, or has not held it since then;"
+                                    + " another member continues from the committed offset",
                             Map.of("member_epoch", Integer.toString(request.getMemberEpoch()))));
         }
         CommitOffsetsResponse.Builder response = CommitOffsetsResponse.newBuilder();
@@ -74,14 +74,14 @@ final class CommitResults {
         String group = "group '" + request.getGroup() + "'";
         return switch (code) {
             case UNKNOWN_MEMBER ->
-                "'" + request.getMemberId() + "' is no member of " + group
+                "'" + request.getMemberId() + "' is not a member of " + group
                         + " (any more): stop reading, and join again under a new member id";
             case GROUP_NOT_EMPTY ->
                 group + " has members, and only they may commit for it; name the member, or stop them first";
             case OFFSET_METADATA_TOO_LARGE ->
                 "metadata of an offset is longer than " + GroupLimits.METADATA_BYTES_MAX + " bytes; shorten it";
             case CONFLICT ->
-                "there is no room for more consumer groups and offsets; delete groups, or commit shorter metadata";
+                "there is no capacity for more consumer groups and offsets; delete groups, or commit shorter metadata";
             default ->
                 "the name of " + group + " must have 1 to " + GroupLimits.NAME_LENGTH_MAX
                         + " characters, none of them a control character";

@@ -134,13 +134,13 @@ final class GroupSession implements StreamObserver<JoinGroupRequest>, OpenStream
     public void replaced() {
         leave(
                 GoAwayReason.GO_AWAY_REASON_REPLACED,
-                "the member has opened another stream, which takes the place of this one",
+                "the member has opened another stream, which replaces this one",
                 Optional.empty());
     }
 
     @Override
     public void moved(Optional<Integer> leader) {
-        leave(GoAwayReason.GO_AWAY_REASON_LEADER_CHANGED, "this broker coordinates consumer groups no more", leader);
+        leave(GoAwayReason.GO_AWAY_REASON_LEADER_CHANGED, "this broker no longer coordinates consumer groups", leader);
     }
 
     private void leave(GoAwayReason reason, String message, Optional<Integer> leader) {
@@ -260,7 +260,7 @@ final class GroupSession implements StreamObserver<JoinGroupRequest>, OpenStream
         MemberKey member = key;
         if (request.hasOpen()) {
             if (member != null) {
-                throw GroupRequests.invalid("the stream is open already");
+                throw GroupRequests.invalid("the stream is already open");
             }
             return open(request.getOpen());
         }

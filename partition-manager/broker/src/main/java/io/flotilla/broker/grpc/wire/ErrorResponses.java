@@ -91,7 +91,7 @@ public final class ErrorResponses {
         if (cause instanceof LogException known) {
             return known;
         }
-        LOG.error("a request failed by a bug", cause);
+        LOG.error("a request failed with an internal error", cause);
         return new Refused(ErrorCode.INTERNAL, "internal error: " + cause + "; the broker's log has the cause");
     }
 

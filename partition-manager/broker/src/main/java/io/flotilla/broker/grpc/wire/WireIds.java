@@ -25,7 +25,7 @@ public final class WireIds {
         return parse(text)
                 .orElseThrow(() -> new Refused(
                         ErrorCode.INVALID_REQUEST,
-                        "'" + text + "' is no id of an operation, which has " + DIGITS
+                        "'" + text + "' is not an operation id, which has " + DIGITS
                                 + " hexadecimal digits; list the operations to find it",
                         Map.of("operation_id", text)));
     }
@@ -43,8 +43,9 @@ public final class WireIds {
         if (id.isEmpty()) {
             throw new Refused(
                     ErrorCode.INVALID_REQUEST,
-                    "request_id '" + text + "' has not " + DIGITS + " hexadecimal digits; draw them at random, once for"
-                            + " all attempts of a call, or send none",
+                    "request_id '" + text + "' does not have " + DIGITS
+                            + " hexadecimal digits; generate them at random, once for all attempts of a call,"
+                            + " or send none",
                     Map.of("request_id", text));
         }
         return id;
@@ -63,7 +64,7 @@ public final class WireIds {
         if (id.isEmpty()) {
             throw new Refused(
                     ErrorCode.INVALID_REQUEST,
-                    "'" + text + "' is no id of a topic, which has " + DIGITS
+                    "'" + text + "' is not a topic id, which has " + DIGITS
                             + " hexadecimal digits; describe the topic to find it, or send none",
                     Map.of("topic_id", text));
         }

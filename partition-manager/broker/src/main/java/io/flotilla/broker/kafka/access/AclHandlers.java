@@ -113,7 +113,7 @@ final class AclHandlers {
     }
 
     private static ApiError noRule(AclCreation creation) {
-        return ApiError.invalid("there is no rule to " + AclPermissionType.fromCode(creation.permissionType()) + " "
+        return ApiError.invalid("there is no ACL to " + AclPermissionType.fromCode(creation.permissionType()) + " "
                 + AclOperation.fromCode(creation.operation()) + " on a "
                 + PatternType.fromCode(creation.resourcePatternType()) + " "
                 + ResourceType.fromCode(creation.resourceType()) + "; allow or deny one of "

@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class DisabledAclHandlers {
     private static final short DISABLED = Errors.SECURITY_DISABLED.code();
-    private static final String WHY = "there are no access rules: whoever reaches a broker may do everything";
+    private static final String WHY = "there are no ACLs: anyone who reaches a broker may do everything";
 
     private DisabledAclHandlers() {}
 

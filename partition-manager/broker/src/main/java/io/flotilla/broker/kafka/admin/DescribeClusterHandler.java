@@ -37,7 +37,7 @@ public final class DescribeClusterHandler implements Handler<DescribeClusterRequ
                     ? Errors.MISMATCHED_ENDPOINT_TYPE
                     : Errors.UNSUPPORTED_ENDPOINT_TYPE;
             return CompletableFuture.completedFuture(Response.of(response.setErrorCode(error.code())
-                    .setErrorMessage("there are no controllers beside the brokers; connect with bootstrap.servers")));
+                    .setErrorMessage("there are no dedicated controllers; connect with bootstrap.servers")));
         }
         MetadataImage image = metadata.image();
         response.setClusterId(image.clusterId()).setControllerId(self);

@@ -132,8 +132,8 @@ public final class ElectLeadersHandler implements Handler<ElectLeadersRequestDat
                     electionType == PREFERRED
                             ? Errors.PREFERRED_LEADER_NOT_AVAILABLE
                             : Errors.ELIGIBLE_LEADERS_NOT_AVAILABLE,
-                    name
-                            + " elects a leader as soon as a majority of its replicas is there; if they are lost, see 'flotilla partition recover'");
+                    name + " elects a leader as soon as a majority of its replicas is available; if they are lost,"
+                            + " see 'flotilla partition recover'");
         }
         PeerId preferred = partition.wanted().get(0);
         if (electionType != PREFERRED || leader.get() == preferred.nodeId()) {
@@ -145,7 +145,7 @@ public final class ElectLeadersHandler implements Handler<ElectLeadersRequestDat
                 ? result(Errors.NONE, null)
                 : result(
                         Errors.PREFERRED_LEADER_NOT_AVAILABLE,
-                        "broker " + preferred.nodeId() + " is away or drained; start or undrain it");
+                        "broker " + preferred.nodeId() + " is down or drained; start or undrain it");
     }
 
     private static PartitionResult result(Errors error, @Nullable String message) {

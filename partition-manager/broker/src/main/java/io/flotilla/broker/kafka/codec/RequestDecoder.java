@@ -46,21 +46,20 @@ public final class RequestDecoder {
     public static KafkaRequest read(ByteBuffer frame) throws InvalidRequestException {
         if (frame.remaining() < START_BYTES + Integer.BYTES) {
             throw new InvalidRequestException(
-                    "a request of " + frame.remaining() + " bytes has no room for its header");
+                    "a request of " + frame.remaining() + " bytes is too short for its header");
         }
         ByteBuffer bytes = frame.slice();
         short key = bytes.getShort(KEY_AT);
         short version = bytes.getShort(VERSION_AT);
         Api api = Api.of(key)
-                .orElseThrow(
-                        () -> new InvalidRequestException("requests of the kind " + key + " are not offered here"));
+                .orElseThrow(() -> new InvalidRequestException("requests of type " + key + " are not supported"));
         if (!api.serves(version)) {
             if (api == Api.API_VERSIONS) { // it asks in order to learn which it may use
                 int correlationId = bytes.getInt(CORRELATION_AT);
                 return new KafkaRequest(
                         api, (short) 0, correlationId, "", api.type().newRequest(), false);
             }
-            throw new InvalidRequestException("version " + version + " of " + api + " is not offered here, "
+            throw new InvalidRequestException("version " + version + " of " + api + " is not supported; versions "
                     + api.oldest() + " to " + api.newest() + " are");
         }
         try {

@@ -18,6 +18,6 @@ public record SpanRecords(List<LogSlice> spans) implements BaseRecords {
 
     @Override
     public RecordsSend<? extends BaseRecords> toSend() {
-        throw new UnsupportedOperationException("the connection is not one of Kafka's");
+        throw new UnsupportedOperationException("the connection is not a Kafka connection");
     }
 }

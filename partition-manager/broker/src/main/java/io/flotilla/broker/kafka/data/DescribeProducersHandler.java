@@ -51,7 +51,7 @@ public final class DescribeProducersHandler implements Handler<DescribeProducers
                         ? describe(new PartitionName(topic.name(), partition), context)
                         : failure(
                                 Errors.MESSAGE_TOO_LARGE,
-                                "the response has " + listed + " producers already; describe fewer partitions at once");
+                                "the response already has " + listed + " producers; describe fewer partitions at once");
                 listed += result.activeProducers().size();
                 topicResponse.partitions().add(result.setPartitionIndex(partition));
             }

@@ -112,10 +112,9 @@ final class AuthenticationHandler extends ChannelInboundHandlerAdapter {
     }
 
     private static String whyFailed(Throwable failure) {
-        return "the handshake of TLS has failed: " + HandshakeFailures.reasonOf(failure)
-                + "; see that the client trusts tls.ca.file and"
-                + " dials a host that tls.certificate.file names, and that tls.clients.ca.file has signed its"
-                + " certificate, if it has one";
+        return "the TLS handshake has failed: " + HandshakeFailures.reasonOf(failure)
+                + "; check that the client trusts tls.ca.file and connects to a host that tls.certificate.file names,"
+                + " and that tls.clients.ca.file has signed its certificate, if it has one";
     }
 
     @Override
@@ -144,7 +143,7 @@ final class AuthenticationHandler extends ChannelInboundHandlerAdapter {
         var unused = CompletableFuture.completedFuture(frame.bytes())
                 .thenComposeAsync(serverAuthenticator::handle, threads)
                 .exceptionally(bug -> {
-                    LOG.error("closing a Kafka connection: its login was not answered client={}", host, bug);
+                    LOG.error("closing a Kafka connection: could not respond to its login client={}", host, bug);
                     return ServerAuthenticator.Reply.END;
                 })
                 .thenAccept(reply -> {

@@ -181,7 +181,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
         Response response = known;
         if (response == null) {
             if (!future.isCancelled()) {
-                LOG.error("closing a Kafka connection: {} was not answered client={}", request.api(), host, failure);
+                LOG.error(
+                        "closing a Kafka connection: could not respond to {} client={}", request.api(), host, failure);
             }
             response = future.isCancelled() ? Response.NONE : Response.CLOSE;
         }
@@ -190,7 +191,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             outgoing =
                     new Outgoing(response, response.message().map(message -> ResponseEncoder.write(request, message)));
         } catch (RuntimeException | Error bug) { // the client must not wait forever
-            LOG.error("closing a Kafka connection: an answer could not be written {}", request.api(), bug);
+            LOG.error("closing a Kafka connection: a response could not be written {}", request.api(), bug);
             outgoing = new Outgoing(new Response(Optional.empty(), true, response.onSent()), Optional.empty());
         }
         synchronized (this) {
@@ -296,7 +297,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
             end();
         } else if (idle.state() == IdleState.WRITER_IDLE && writing && fetched.isExhausted()) {
             LOG.warn(
-                    "closing a Kafka connection: it does not take its answer, and others wait for the memory client={}",
+                    "closing a Kafka connection: it does not read its response, and others are waiting for the memory"
+                            + " client={}",
                     host);
             end();
         }

@@ -61,7 +61,7 @@ final class ExpiringSession implements Dispatcher {
             return request.body() instanceof SaslAuthenticateRequestData token
                             && token.authBytes().length <= FrameDecoder.LOGIN_BYTES_MAX
                     ? begun.take(token.authBytes()).thenApply(this::onStep).exceptionally(this::onFailure)
-                    : close("it has sent " + request.api() + " in place of a login token");
+                    : close("it has sent " + request.api() + " instead of a login token");
         }
         if (request.body() instanceof SaslHandshakeRequestData handshake
                 && request.version() != ServerAuthenticator.BARE_TOKENS) {

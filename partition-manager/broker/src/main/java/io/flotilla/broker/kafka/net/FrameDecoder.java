@@ -198,8 +198,8 @@ final class FrameDecoder extends ChannelInboundHandlerAdapter {
         int received = begun.received() - seenBytes;
         if (seen == number && isOpen() && budget.isExhausted() && received < PROGRESS_BYTES_MIN) {
             LOG.warn(
-                    "closing a Kafka connection: of a request of {} bytes {} came in {} s, and others wait for the memory"
-                            + " client={}",
+                    "closing a Kafka connection: a request has {} bytes, only {} arrived in {} s,"
+                            + " and others are waiting for the memory client={}",
                     begun.size(),
                     received,
                     PROGRESS_CHECK_INTERVAL.toSeconds(),
@@ -212,8 +212,8 @@ final class FrameDecoder extends ChannelInboundHandlerAdapter {
 
     private void refuse(ChannelHandlerContext context, int size) {
         String taken = loginOnly
-                ? LOGIN_BYTES_MAX + " are taken before a login (check its security.protocol)"
-                : FRAME_BYTES_MIN + " to " + frameBytesMax + " are taken (setting socket.request.max.bytes)";
+                ? LOGIN_BYTES_MAX + " are allowed before a login (check its security.protocol)"
+                : FRAME_BYTES_MIN + " to " + frameBytesMax + " are allowed (setting socket.request.max.bytes)";
         LOG.warn(
                 "closing a Kafka connection: {} client={}",
                 OtherProtocols.nameOf(size)

@@ -13,7 +13,7 @@ public final class TopicIds {
         try {
             return UUID.fromString(text);
         } catch (IllegalArgumentException malformed) {
-            throw new Refused(ErrorCode.INVALID_REQUEST, "'" + text + "' is no topic's id");
+            throw new Refused(ErrorCode.INVALID_REQUEST, "'" + text + "' is not a topic id");
         }
     }
 }

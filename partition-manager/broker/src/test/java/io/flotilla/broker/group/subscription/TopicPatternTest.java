@@ -67,13 +67,13 @@ class TopicPatternTest {
     @Test
     void shouldRefuseALongText() {
         assertThatThrownBy(() -> TopicPattern.compile("a".repeat(163_840)))
-                .hasMessageContaining("it has 163840 characters, at most 16384 are taken");
+                .hasMessageContaining("it has 163840 characters, at most 16384 are allowed");
     }
 
     @Test
     void shouldBoundTheProgram() {
         assertThatThrownBy(() -> TopicPattern.compile("(abcdefghijklmnopqrstuvwxyz){1000}"))
-                .hasMessageContaining("at most 20000 are taken; repeat less");
+                .hasMessageContaining("at most 20000 are allowed; repeat less");
     }
 
     /** Nested repetition, which makes matchers that try all ways take for ever. */

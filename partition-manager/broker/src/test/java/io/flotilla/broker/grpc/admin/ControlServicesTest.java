@@ -255,9 +255,9 @@ class ControlServicesTest {
     @Test
     void shouldRefuseIdsOfNoOperation() {
         assertRefused(() -> operation(client, UNKNOWN_ID), "UNKNOWN_OPERATION", "no operation " + UNKNOWN_ID);
-        assertRefused(() -> operation(client, "17"), "INVALID_REQUEST", "'17' is no id");
+        assertRefused(() -> operation(client, "17"), "INVALID_REQUEST", "'17' is not an operation id");
         assertRefused(() -> cancel(UNKNOWN_ID), "UNKNOWN_OPERATION", "there is no operation");
-        assertRefused(() -> cancel(""), "INVALID_REQUEST", "'' is no id");
+        assertRefused(() -> cancel(""), "INVALID_REQUEST", "'' is not an operation id");
         assertRefused(
                 () -> client.operations()
                         .getOperation(GetOperationRequest.newBuilder()

@@ -202,7 +202,7 @@ class RequiredPermissionsTest {
     void shouldRefuseEverythingButHealthWithoutALogin() throws IOException {
         try (WireClient plain = new WireClient(closed.cluster().brokers().get(0))) {
             for (ManagedChannel stranger : List.of(plain.channel(), closed.connect())) {
-                String remedy = stranger == plain.channel() ? "this port wants TLS" : "wants a login";
+                String remedy = stranger == plain.channel() ? "this port requires TLS" : "requires a login";
 
                 assertThat(rows().map(row -> row.askedBy(stranger)))
                         .allSatisfy(answer -> assertThat(answer).contains("NOT_AUTHENTICATED", remedy));

@@ -266,7 +266,7 @@ class GroupServicesTest {
 
         assertThat(reasonOf(silent)).isEqualTo("ERROR_REASON_UNKNOWN_MEMBER");
         assertThat(describe("silence").getRebalancesList())
-                .anyMatch(rebalance -> rebalance.getReason().startsWith("mute has been silent for"));
+                .anyMatch(rebalance -> rebalance.getReason().startsWith("mute has sent no heartbeat for"));
         WireMember back = new WireMember(
                 coordinator(),
                 WireMember.open("silence", "mute", "silent").toBuilder()
@@ -289,7 +289,7 @@ class GroupServicesTest {
 
         second.settled(PARTITIONS);
         assertThat(describe("sticking").getRebalancesList())
-                .anyMatch(rebalance -> rebalance.getReason().startsWith("a has not given up 2 partitions"));
+                .anyMatch(rebalance -> rebalance.getReason().startsWith("a has not released 2 partitions"));
     }
 
     @Test

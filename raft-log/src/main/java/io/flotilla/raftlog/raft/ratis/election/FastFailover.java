@@ -117,7 +117,7 @@ public final class FastFailover implements AutoCloseable {
     public void start() {
         long millis = detector.checkIntervalMillis();
         BackgroundTask look = new BackgroundTask(
-                "looking for silent leaders",
+                "checking for unresponsive leaders",
                 () -> detector.checkSilentPeers(peer -> blocking.accept(() -> scheduleElections(peer))));
         timer.scheduleWithFixedDelay(look, millis, millis, TimeUnit.MILLISECONDS);
     }
@@ -178,7 +178,7 @@ public final class FastFailover implements AutoCloseable {
                     members.add(member);
                 }
             } catch (IOException removed) { // skip only this group; the others still need an election
-                LOG.debug("group {} went while those of {} were looked for", group, peer, removed);
+                LOG.debug("group {} was removed while listing the groups of {}", group, peer, removed);
             }
         }
         return members;
@@ -334,12 +334,12 @@ public final class FastFailover implements AutoCloseable {
                             .setLeaderLastEntry(requireNonNull(view.last()).toProto())
                             .build());
             LOG.info(
-                    "stands for election, since the leader is lost group={} leader={} started={}",
+                    "starting an election, since the leader is lost group={} leader={} started={}",
                     groupOf(member),
                     lost,
                     reply.getServerReply().getSuccess());
         } catch (IOException | RuntimeException failure) { // the election timeout is the fallback
-            LOG.debug("could not stand for election group={}", groupOf(member), failure);
+            LOG.debug("could not start an election group={}", groupOf(member), failure);
         }
     }
 
@@ -399,7 +399,7 @@ public final class FastFailover implements AutoCloseable {
         try {
             timer.schedule(task, millis, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException closed) {
-            LOG.debug("closed before its turn came");
+            LOG.debug("closed before the task could run");
         }
     }
 

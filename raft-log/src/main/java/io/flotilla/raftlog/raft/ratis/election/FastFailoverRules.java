@@ -70,7 +70,7 @@ public final class FastFailoverRules {
         order.sort((one, other) -> one.toString().compareTo(other.toString()));
         int place = order.indexOf(self);
         if (place < 0) {
-            throw new IllegalArgumentException(self + " is none of " + left);
+            throw new IllegalArgumentException(self + " is not one of " + left);
         }
         return Math.floorMod(place - group.hashCode(), order.size());
     }

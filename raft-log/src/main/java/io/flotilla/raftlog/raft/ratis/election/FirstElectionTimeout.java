@@ -55,7 +55,7 @@ public final class FirstElectionTimeout {
             return;
         }
         usesNormalTimeout = many;
-        LOG.debug("first elections patient={} waiting={}", many, waiting.size());
+        LOG.debug("first election timeouts extended={} waiting={}", many, waiting.size());
         if (many) {
             timeouts.accept(elections.timeoutMin(), elections.timeoutMax());
         } else {

@@ -59,7 +59,7 @@ public final class AppendEntriesFilter {
         }
         if (!begin(member, request)) {
             return CompletableFuture.failedFuture(new IOException("entries from "
-                    + request.getEntries(0).getIndex() + " on are being written; they are taken again afterwards"));
+                    + request.getEntries(0).getIndex() + " on are being written; they are accepted again afterwards"));
         }
         CompletableFuture<AppendEntriesReplyProto> response;
         try {

@@ -99,13 +99,14 @@ public final class InstallSnapshotFetcher {
         }
         failPending(
                 position != null
-                        ? "the state at index " + position.index() + " is here and is installed at the next notice"
+                        ? "the state at index " + position.index()
+                                + " has been fetched and will be installed at the next InstallSnapshot request"
                         : "the state could not be fetched: " + failure);
     }
 
     /** Reports that the member follows another leader, or none. */
     public void leaderChanged() {
-        failPending("the leader changed; the next one gives notice itself if it must");
+        failPending("the leader changed; the next one sends InstallSnapshot if it is needed");
     }
 
     private void failPending(String message) {

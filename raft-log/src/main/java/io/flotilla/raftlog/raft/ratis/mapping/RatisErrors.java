@@ -47,10 +47,10 @@ public final class RatisErrors {
             return refused(ErrorCode.LEADER_NOT_READY, group, "the leader has not applied an entry of its term", cause);
         }
         if (cause instanceof LeaderSteppingDownException) {
-            return refused(ErrorCode.LEADER_NOT_READY, group, "the leader is handing its leadership over", cause);
+            return refused(ErrorCode.LEADER_NOT_READY, group, "the leader is transferring its leadership", cause);
         }
         if (cause instanceof TransferLeadershipException) {
-            return refused(ErrorCode.LEADER_NOT_READY, group, "leadership was not handed over", cause);
+            return refused(ErrorCode.LEADER_NOT_READY, group, "leadership was not transferred", cause);
         }
         // A member that has just stepped down sends ReadIndex to its successor, which may not respond.
         if (cause instanceof ReadException
@@ -65,10 +65,10 @@ public final class RatisErrors {
             return refused(ErrorCode.LEADER_NOT_READY, group, "its peers are not those expected", cause);
         }
         if (cause instanceof ReconfigurationTimeoutException) {
-            return refused(ErrorCode.TIMEOUT, group, "a new peer did not answer while it should catch up", cause);
+            return refused(ErrorCode.TIMEOUT, group, "a new peer did not respond while it was catching up", cause);
         }
         if (cause instanceof TimeoutIOException) {
-            return refused(ErrorCode.TIMEOUT, group, "no answer in time", cause);
+            return refused(ErrorCode.TIMEOUT, group, "no response in time", cause);
         }
         if (cause instanceof ServerNotReadyException
                 || cause instanceof AlreadyClosedException
@@ -104,7 +104,7 @@ public final class RatisErrors {
     public static Refused timeout(GroupId group, long millis) {
         return new Refused(
                 ErrorCode.TIMEOUT,
-                "no majority of group " + group + " answered within " + millis + " ms; the outcome is unknown",
+                "no majority of group " + group + " responded within " + millis + " ms; the outcome is unknown",
                 Map.of("group", group.toString(), "timeout_millis", Long.toString(millis)));
     }
 
@@ -112,7 +112,7 @@ public final class RatisErrors {
     public static Refused unconfirmed(GroupId group, long millis) {
         return new Refused(
                 ErrorCode.LEADER_NOT_READY,
-                "the leader of group " + group + " could not confirm its leadership: no majority answered within "
+                "the leader of group " + group + " could not confirm its leadership: no majority responded within "
                         + millis + " ms",
                 Map.of("group", group.toString(), "timeout_millis", Long.toString(millis)));
     }
@@ -125,7 +125,7 @@ public final class RatisErrors {
     public static Refused notApplied(GroupId group) {
         return new Refused(
                 ErrorCode.TIMEOUT,
-                "the member of group " + group + " stopped before it could answer; the outcome is unknown",
+                "the member of group " + group + " stopped before it could respond; the outcome is unknown",
                 Map.of("group", group.toString()));
     }
 

@@ -216,20 +216,20 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameRead
         if (!ready) {
             int expected = dialed ? Control.WELCOME : Control.HELLO;
             if (header.code() != expected || header.length() > Hello.BYTES_MAX) {
-                throw new BadFrameException(Reason.MALFORMED, "code " + header.code() + " before the greeting");
+                throw new BadFrameException(Reason.MALFORMED, "code " + header.code() + " before the handshake");
             }
             peerCodeMax = Math.max(header.call(), MessageType.CODE_MAX_UNANNOUNCED);
             return true;
         }
         if (header.code() == Control.PING || header.code() == Control.PONG) {
             if (header.length() != 0) {
-                throw new BadFrameException(Reason.MALFORMED, "a sign of life of " + header.length() + " bytes");
+                throw new BadFrameException(Reason.MALFORMED, "a keepalive frame of " + header.length() + " bytes");
             }
             return true;
         }
         if (header.length() > context.contentBytesMax()) {
             throw new BadFrameException(
-                    Reason.TOO_LONG, header.length() + " bytes, at most " + context.contentBytesMax() + " are taken");
+                    Reason.TOO_LONG, header.length() + " bytes, at most " + context.contentBytesMax() + " are allowed");
         }
         MessageType messageType = kindOf(header);
         if (messageType.lane() != requireHello().lane()) {
@@ -286,7 +286,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameRead
     private void onWelcome(Hello theirs) throws BadFrameException {
         verifyPeer(theirs);
         if (!theirs.from().equals(peer()) || theirs.lane() != requireHello().lane()) {
-            throw new BadFrameException(Reason.OTHER_TARGET, theirs.from() + " answers in place of " + peer());
+            throw new BadFrameException(Reason.OTHER_TARGET, theirs.from() + " responded instead of " + peer());
         }
         ready = true;
         context.ready(this, theirs.from(), theirs.lane());
@@ -299,11 +299,11 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameRead
         }
         if (!theirs.to().equals(context.self())) {
             throw new BadFrameException(
-                    Reason.OTHER_TARGET, "it looks for " + theirs.to() + ", this is " + context.self());
+                    Reason.OTHER_TARGET, "it expects " + theirs.to() + ", but this is " + context.self());
         }
         Channel open = channel;
         if (open == null) {
-            throw new IllegalStateException("greeted before it was active");
+            throw new IllegalStateException("received a handshake before the connection was active");
         }
         context.authenticate(open, theirs.from());
     }
@@ -324,7 +324,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameRead
     private Hello requireHello() {
         Hello known = hello;
         if (known == null) {
-            throw new IllegalStateException("asked before the greeting");
+            throw new IllegalStateException("the handshake has not completed");
         }
         return known;
     }

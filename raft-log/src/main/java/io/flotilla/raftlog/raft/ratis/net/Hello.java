@@ -47,8 +47,7 @@ record Hello(String realm, RaftPeerId from, RaftPeerId to, Lane lane) {
             throw new BadFrameException(RejectionCounter.Reason.MALFORMED, "a hello of " + encoded.length + " bytes");
         }
         Lane lane = Lane.ofCode(in.get())
-                .orElseThrow(
-                        () -> new BadFrameException(RejectionCounter.Reason.MALFORMED, "a lane that is not known"));
+                .orElseThrow(() -> new BadFrameException(RejectionCounter.Reason.MALFORMED, "an unknown lane"));
         return new Hello(realm, RaftPeerId.valueOf(from), RaftPeerId.valueOf(to), lane);
     }
 

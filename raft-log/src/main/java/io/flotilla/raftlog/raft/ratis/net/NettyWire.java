@@ -249,7 +249,7 @@ public final class NettyWire implements Wire, WireContext {
     @Override
     public void ready(Connection connection, RaftPeerId peer, Lane lane) {
         if (!peers.containsKey(peer) && peers.size() >= PEERS_MAX) {
-            rejectionCounter.record(RejectionCounter.Reason.OVERLOADED, peer, PEERS_MAX + " peers are known already");
+            rejectionCounter.record(RejectionCounter.Reason.OVERLOADED, peer, PEERS_MAX + " peers are already known");
             connection.close();
             return;
         }

@@ -48,7 +48,7 @@ public final class HeartbeatScheduler implements AutoCloseable {
 
     @SuppressWarnings("FutureReturnValueIgnored") // ends with the timer
     public void start() {
-        BackgroundTask beat = new BackgroundTask("a beat of the leaders here", this::tick);
+        BackgroundTask beat = new BackgroundTask("sending the heartbeats of this broker's leaders", this::tick);
         timer.scheduleAtFixedRate(beat, tickMillis, tickMillis, TimeUnit.MILLISECONDS);
     }
 

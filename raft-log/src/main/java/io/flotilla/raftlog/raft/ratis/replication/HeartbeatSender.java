@@ -150,7 +150,7 @@ final class HeartbeatSender {
             return Optional.of(request);
         } catch (IOException | RuntimeException failure) {
             if (appender.isRunning()) {
-                LOG.warn("{} could not make a heartbeat", appender, failure);
+                LOG.warn("{} could not create a heartbeat", appender, failure);
             }
             return Optional.empty();
         }

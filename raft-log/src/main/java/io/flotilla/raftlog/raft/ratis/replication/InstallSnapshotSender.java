@@ -45,7 +45,7 @@ final class InstallSnapshotSender {
         }
         if (first) {
             lastLogged = firstAvailable.getIndex();
-            LOG.info("{} tells the follower at {} to catch up by files to {}", appender, next(), firstAvailable);
+            LOG.info("{} notifies the follower at {} to fetch files up to {}", appender, next(), firstAvailable);
         }
         call = appender.nextCallId();
         sentAt = Timestamp.currentTime();
@@ -100,13 +100,13 @@ final class InstallSnapshotSender {
                 resumeFromLog(follower);
             }
             case IN_PROGRESS -> {}
-            default -> LOG.warn("{} cannot make sense of {}", appender, reply.getResult());
+            default -> LOG.warn("{} received the unexpected result {}", appender, reply.getResult());
         }
         appender.notifyLogAppender();
     }
 
     private void onInstalled(FollowerInfo follower, long snapshotIndex) {
-        LOG.info("{}: the follower has caught up by files to {}", appender, snapshotIndex);
+        LOG.info("{}: the follower has fetched files up to {}", appender, snapshotIndex);
         follower.setSnapshotIndex(snapshotIndex);
         follower.setAttemptedToInstallSnapshot();
         appender.getLeaderState().onFollowerCommitIndex(follower, snapshotIndex);

@@ -113,7 +113,7 @@ public final class Responder {
             case READ_INDEX -> MessageType.READ_INDEX_REPLY;
             case START_ELECTION -> MessageType.START_ELECTION_REPLY;
             case LEADER_LOST -> MessageType.LEADER_LOST_REPLY;
-            default -> throw new IllegalArgumentException(request + " is no request with an answer");
+            default -> throw new IllegalArgumentException(request + " is not a request that has a response");
         };
     }
 

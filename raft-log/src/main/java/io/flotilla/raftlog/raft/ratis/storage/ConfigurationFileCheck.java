@@ -60,7 +60,7 @@ final class ConfigurationFileCheck {
         LogPosition recorded = watermark == null ? LogPosition.NONE : watermark.configuration();
         LogPosition position = peers == null ? LogPosition.NONE : peers.position();
         if (position.term() > 0 && position.index() > end.index()) {
-            throw refusal(group, file, "is of index " + position.index() + ", behind the end of its log " + end);
+            throw refusal(group, file, "is at index " + position.index() + ", beyond the end of its log " + end);
         }
         if (peers != null
                 && watermark != null
@@ -74,7 +74,10 @@ final class ConfigurationFileCheck {
         // A start applies the entries after the checkpoint again, and each configuration among them rewrites the file.
         boolean replaying = position.term() > 0 && held.isPresent() && recorded.index() > durable.index();
         if (isBefore(position, recorded) && !installed && !replaying) {
-            throw refusal(group, file, "is of index " + position.index() + ", but the member had peers of " + recorded);
+            throw refusal(
+                    group,
+                    file,
+                    "is at index " + position.index() + ", but the member had the configuration at " + recorded);
         }
         boolean purged = position.term() > 0 && held.isEmpty();
         if (watermark != null
@@ -84,14 +87,15 @@ final class ConfigurationFileCheck {
             throw refusal(
                     group,
                     file,
-                    "is of " + position + ", which is not in its log, but the member had peers of " + recorded);
+                    "is at " + position + ", which is not in its log, but the member had the configuration at "
+                            + recorded);
         }
         boolean repeated = held.isEmpty() || (peers != null && held.getAsInt() == peers.crc());
         if (position.term() > 0 && !repeated && !isReplacedBeginning(log, position)) {
             throw refusal(
                     group,
                     file,
-                    "is of " + position + ", but is not what the log holds there, of term "
+                    "is at " + position + ", but differs from the log's entry there, which has term "
                             + log.termAt(position.index()).orElse(0));
         }
     }
@@ -121,7 +125,7 @@ final class ConfigurationFileCheck {
     }
 
     private static DamagedMember refusal(GroupId group, Path file, String found) {
-        return new DamagedMember("the peers of group " + group + " are not what they were: " + file + " " + found
+        return new DamagedMember("the stored peers of group " + group + " have changed: " + file + " " + found
                 + ". This member stays closed");
     }
 }

@@ -96,7 +96,7 @@ public final class HardStateTracker {
             write(division, flushed.of(log).orElse(written.flushed()));
             flushIndex = index;
         } catch (IllegalStateException closing) {
-            LOG.debug("the log closed while its guard was brought up to date group={}", group, closing);
+            LOG.debug("the log closed while its hard state watermark was being updated group={}", group, closing);
         }
     }
 
@@ -114,7 +114,7 @@ public final class HardStateTracker {
         try {
             file.sync();
         } catch (IOException failure) {
-            LOG.error("the guard of a member cannot be synced; check the disk group={}", group, failure);
+            LOG.error("the hard state watermark of a member cannot be synced; check the disk group={}", group, failure);
         }
     }
 
@@ -144,7 +144,7 @@ public final class HardStateTracker {
             try {
                 file.close();
             } catch (IOException failure) {
-                LOG.warn("the guard of a member was not closed well group={}", group, failure);
+                LOG.warn("the hard state watermark of a member was not closed cleanly group={}", group, failure);
             }
         }
     }
@@ -179,7 +179,7 @@ public final class HardStateTracker {
             }
             // The older watermark is still valid, and the update is retried.
             if (failureLogged.compareAndSet(false, true)) {
-                LOG.error("the guard of a member cannot be written group={}", group, failure);
+                LOG.error("the hard state watermark of a member cannot be written group={}", group, failure);
             }
         }
     }

@@ -82,7 +82,7 @@ final class HardStateWatermarkFile implements AutoCloseable {
             return Optional.empty();
         }
         if (!newest.group.equals(group)) {
-            throw new DamagedMember("the folder " + directory + " of group " + group + " holds files of group "
+            throw new DamagedMember("the directory " + directory + " of group " + group + " holds files of group "
                     + newest.group + ". This member stays closed");
         }
         return Optional.of(newest.watermark);

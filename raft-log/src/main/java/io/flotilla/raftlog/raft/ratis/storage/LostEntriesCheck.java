@@ -90,7 +90,7 @@ final class LostEntriesCheck {
         }
         DurableFiles.syncDirectory(current);
         LOG.warn(
-                "deleted a Raft log that the fetched state has overtaken group={} logEnd={} fetched={}",
+                "deleted a Raft log that the fetched state supersedes group={} logEnd={} fetched={}",
                 group,
                 log.last(),
                 durable);
@@ -100,7 +100,7 @@ final class LostEntriesCheck {
         return new DamagedMember(
                 "the Raft log of group " + group + " " + found + ", but its state is durable up to index "
                         + durable.index() + " of term " + durable.term()
-                        + ": entries were lost or the folders do not belong together. This member stays closed, since it"
-                        + " could vote for a history without acknowledged entries");
+                        + ": entries were lost or the directories do not belong together. This member stays closed,"
+                        + " since it could vote for a history without acknowledged entries");
     }
 }

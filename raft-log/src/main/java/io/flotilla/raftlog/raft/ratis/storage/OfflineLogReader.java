@@ -55,10 +55,9 @@ public final class OfflineLogReader {
             });
             int more = LogFileReader.nextEntry(bytes, end, entryBytesMax);
             if (more >= 0) {
-                throw new DamagedMember("the file " + file.path() + " of the Raft log of group " + group
-                        + " is damaged at byte " + end
-                        + ": that is no crash's work, since a whole entry follows at byte "
-                        + more);
+                throw new DamagedMember(
+                        "the file " + file.path() + " of the Raft log of group " + group + " is damaged at byte " + end
+                                + ": a crash cannot have caused this, since a complete entry follows at byte " + more);
             }
         }
         return List.copyOf(entries);

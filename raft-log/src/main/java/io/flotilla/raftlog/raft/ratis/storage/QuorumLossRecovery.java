@@ -52,14 +52,14 @@ public final class QuorumLossRecovery {
                     .quarantineIfPresent(lost)
                     .orElseThrow(
                             () -> new IOException("group " + lost + " has left no files in " + directories.directory()
-                                    + " or its quarantine from which group " + successor + " could go on"));
+                                    + " or its quarantine from which group " + successor + " could be recovered"));
             LogPosition end = applyRest(lost, oldDirectory, states);
             long voted = VoteFile.read(GroupDirectories.metaFile(oldDirectory))
                     .map(VoteFile::term)
                     .orElse(0L);
             warnOfLoss(lost, oldDirectory, end);
             write(successor, self, end, Math.max(termMin, Math.max(voted, end.term())));
-            LOG.warn("group {} goes on from what this member of group {} had, up to {}", successor, lost, end);
+            LOG.warn("group {} continues from this member's log of group {}, up to {}", successor, lost, end);
         }
         directories.setAside(lost);
     }
@@ -87,8 +87,8 @@ public final class QuorumLossRecovery {
                 HardStateWatermarkFile.read(lost, oldDirectory).map(HardStateWatermark::flushed);
         if (flushed.isPresent() && flushed.get().index() > end.index()) {
             LOG.error(
-                    "the log of group {} could be read up to {} only, though it was synced up to {}: what is behind is"
-                            + " lost",
+                    "the log of group {} could be read up to {} only, though it was synced up to {}:"
+                            + " later entries are lost",
                     lost,
                     end,
                     flushed.get());

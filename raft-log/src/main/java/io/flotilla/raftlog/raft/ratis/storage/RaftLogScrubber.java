@@ -29,8 +29,8 @@ public final class RaftLogScrubber {
             // It may have been purged or truncated during the read. A truncation is announced first, so check it last.
             if (Files.exists(file.path()) && !mayBeTruncating.test(file.last())) {
                 throw new DamagedMember("the file " + file.path() + " of the Raft log of group " + group
-                        + " is damaged: entries in it cannot be read any more. This member stops, since it could not"
-                        + " give them to others nor find them again at its next start");
+                        + " is damaged: entries in it cannot be read any more. This member stops,"
+                        + " since it could not replicate them or read them at its next start");
             }
         }
     }

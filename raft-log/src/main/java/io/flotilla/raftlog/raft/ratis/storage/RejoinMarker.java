@@ -48,8 +48,8 @@ public final class RejoinMarker {
     public static void refuseUnfinished(GroupId group, Path directory) throws DamagedMember {
         if (exists(directory)) {
             throw new DamagedMember("the member of group " + group
-                    + " was coming back when the process ended, and it is not known whether it is a voter again."
-                    + " It stays closed until it comes back anew");
+                    + " was rejoining when the process ended, and it is not known whether it is a voter again."
+                    + " It stays closed until it rejoins again");
         }
     }
 }

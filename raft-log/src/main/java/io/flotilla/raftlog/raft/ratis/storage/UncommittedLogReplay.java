@@ -72,7 +72,10 @@ final class UncommittedLogReplay {
         if (same ? position.term() != reached.term() : !follows) {
             ended = true;
             LOG.error(
-                    "the log of group {} is left out from {} on: it does not go on from {}", group, position, reached);
+                    "the log of group {} is skipped from {} on: it does not continue from {}",
+                    group,
+                    position,
+                    reached);
             return;
         }
         if (same) {

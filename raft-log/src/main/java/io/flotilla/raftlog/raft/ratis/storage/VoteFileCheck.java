@@ -31,13 +31,13 @@ final class VoteFileCheck {
             long term = watermark.get().term();
             String votedFor = watermark.get().votedFor();
             if (vote.term() < term) {
-                throw refusal(group, file, "is of term " + vote.term() + ", but the member was in term " + term);
+                throw refusal(group, file, "has term " + vote.term() + ", but the member was in term " + term);
             }
             if (vote.term() == term && !votedFor.isEmpty() && !votedFor.equals(vote.votedFor())) {
                 throw refusal(
                         group,
                         file,
-                        "tells of a vote for '" + vote.votedFor() + "' in term " + term + ", but the member voted for "
+                        "records a vote for '" + vote.votedFor() + "' in term " + term + ", but the member voted for "
                                 + votedFor);
             }
         }
@@ -53,12 +53,12 @@ final class VoteFileCheck {
             throw refusal(
                     group,
                     GroupDirectories.metaFile(directory),
-                    "is of term " + term + ", but its log has entries of term " + newestTerm);
+                    "has term " + term + ", but its log has entries of term " + newestTerm);
         }
     }
 
     private static DamagedMember refusal(GroupId group, Path file, String found) {
-        return new DamagedMember("the vote of group " + group + " is not what it was: " + file + " " + found
+        return new DamagedMember("the stored vote of group " + group + " has changed: " + file + " " + found
                 + ". This member stays closed, since it could vote twice");
     }
 }

@@ -56,7 +56,7 @@ final class DirectoryStorage implements MemberStorage {
         this.entryBytesMax = entryBytesMax;
         this.tracker = new HardStateTracker(group, directory, start.base());
         this.watermarkUpdates = new BackgroundTask(
-                "guarding the member of group " + group, () -> tracker.update(requireNonNull(division)));
+                "updating the hard state watermark of group " + group, () -> tracker.update(requireNonNull(division)));
     }
 
     @Override

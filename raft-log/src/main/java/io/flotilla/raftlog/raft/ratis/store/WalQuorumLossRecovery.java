@@ -56,13 +56,13 @@ final class WalQuorumLossRecovery {
                         .withVote(term, "")
                         .withConfiguration(InitialConfiguration.entryOf(List.of(self))),
                 reached);
-        LOG.warn("group {} goes on from what this member of group {} had, up to {}", successor, lost, reached);
+        LOG.warn("group {} continues from this member's log of group {}, up to {}", successor, lost, reached);
     }
 
     private static LogPosition applyRest(GroupId lost, MemberLog log, ReplicatedState state) throws IOException {
         LogPosition reached = state.open();
         if (!reached.isNone() && !log.has(reached)) {
-            LOG.error("the log of group {} is left out: it does not go on from {}", lost, reached);
+            LOG.error("the log of group {} is skipped: it does not continue from {}", lost, reached);
             return reached;
         }
         for (Optional<LogEntryProto> next = after(lost, log, reached);

@@ -73,7 +73,7 @@ final class RequestDispatcher implements AutoCloseable {
             case LEADER_LOST -> handleBlocking(from, request, votes::fastFailoverPreVote);
             case START_ELECTION -> handleBlocking(from, request, votes::timeoutNow);
             case READ_INDEX -> handleBlocking(from, request, reads::readIndex);
-            default -> throw new IllegalArgumentException(request.kind() + " is no request");
+            default -> throw new IllegalArgumentException(request.kind() + " is not a request");
         }
     }
 

@@ -97,7 +97,7 @@ final class MemberState {
             case TRUNCATE -> between(record.index(), end()).clear();
             case SKIP -> skipTo(new LogPosition(record.term(), record.index()));
             case COMMIT -> commit(record.index());
-            case CREATE, REMOVE -> throw new IllegalArgumentException(record + " is no change of a member");
+            case CREATE, REMOVE -> throw new IllegalArgumentException(record + " is not a change of a member");
         }
     }
 

@@ -125,7 +125,8 @@ final class Recovery {
     }
 
     private void lostUpTo(long position) {
-        LOG.error("rounds of the write-ahead log up to {} are lost, so no member can be trusted", place(position));
+        LOG.error(
+                "group commits of the write-ahead log up to {} are lost, so no member can be trusted", place(position));
         members.all().forEach(MemberState::markDamaged);
     }
 

@@ -94,7 +94,8 @@ class ConfigurationFileCheckTest {
         ConfigurationFileCheck peers = ConfigurationFileCheck.read(GROUP, directory, watermark);
 
         assertThatCode(() -> peers.check(log, LogPosition.NONE)).doesNotThrowAnyException();
-        assertThatThrownBy(() -> peers.check(log, newest)).hasMessageContaining("but the member had peers of");
+        assertThatThrownBy(() -> peers.check(log, newest))
+                .hasMessageContaining("but the member had the configuration at");
     }
 
     @Test
@@ -124,7 +125,7 @@ class ConfigurationFileCheckTest {
         assertThatThrownBy(() -> ConfigurationFileCheck.read(GROUP, directory, Optional.empty())
                         .check(log, log.last()))
                 .isInstanceOf(DamagedMember.class)
-                .hasMessageContaining("is not what the log holds there");
+                .hasMessageContaining("differs from the log's entry there");
     }
 
     private static HardStateWatermark watermarkOf(ConfigurationFile peers, LogPosition flushed) {

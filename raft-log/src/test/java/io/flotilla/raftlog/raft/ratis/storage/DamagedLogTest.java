@@ -92,7 +92,7 @@ class DamagedLogTest {
 
             assertThatThrownBy(() -> hosts.create(GROUP))
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("is of term 0, but the member was in term 1");
+                    .hasMessageContaining("has term 0, but the member was in term 1");
         }
     }
 

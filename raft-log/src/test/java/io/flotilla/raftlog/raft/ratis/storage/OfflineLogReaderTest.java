@@ -88,7 +88,7 @@ final class OfflineLogReaderTest {
         assertThatThrownBy(() -> OfflineLogReader.in(GROUP, log))
                 .isInstanceOf(DamagedMember.class)
                 .hasMessageContaining(file.toString())
-                .hasMessageContaining("a whole entry follows at byte ");
+                .hasMessageContaining("a complete entry follows at byte ");
     }
 
     @Test

@@ -103,8 +103,9 @@ public final class ConsumerGroupDescribeHandler implements Handler<ConsumerGroup
         return shown
                 ? group
                 : refused(group.groupId(), Errors.TOPIC_AUTHORIZATION_FAILED)
-                        .setErrorMessage("members of group '" + group.groupId() + "' read topics on which you lack the"
-                                + " right Describe; ask who administers the cluster for it");
+                        .setErrorMessage("members of group '" + group.groupId()
+                                + "' read topics on which you lack the Describe permission;"
+                                + " ask an administrator to grant it");
     }
 
     private static DescribedGroup refused(String name, Errors error) {

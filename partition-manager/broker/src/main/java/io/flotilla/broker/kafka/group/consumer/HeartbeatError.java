@@ -46,17 +46,17 @@ record HeartbeatError(Errors error, String message) {
             return invalid("the instance id is empty; correct group.instance.id");
         }
         if (instanceId == null && request.memberEpoch() == STATIC_LEAVE_EPOCH) {
-            return invalid("only a member with an instance id can keep its place");
+            return invalid("only a member with an instance id can leave temporarily");
         }
         if (request.memberEpoch() == JOIN_EPOCH) {
             if (request.rebalanceTimeoutMs() == Heartbeat.AS_BEFORE) {
-                return invalid("a member that joins must say its rebalance timeout");
+                return invalid("a joining member must specify its rebalance timeout");
             }
             if (request.topicPartitions() == null || !request.topicPartitions().isEmpty()) {
-                return invalid("a member that joins must say that it reads no partition");
+                return invalid("a joining member must send an empty list of owned partitions");
             }
             if (request.subscribedTopicNames() == null && request.subscribedTopicRegex() == null) {
-                return invalid("a member that joins must say which topics it wants");
+                return invalid("a joining member must specify its subscription");
             }
         }
         if (assignor != null && AssignorKind.named(assignor).isEmpty()) {
