@@ -209,7 +209,7 @@ public final class ProcessCluster implements Brokers, AutoCloseable {
     @Override
     public void launch(int id) {
         if (isRunning(id)) {
-            throw new IllegalStateException("broker " + id + " runs already (pid " + pid(id) + ")");
+            throw new IllegalStateException("broker " + id + " is already running (pid " + pid(id) + ")");
         }
         noteUnexpectedExit(processes.get(id));
         String classPath = classPaths.getOrDefault(id, BrokerHome.OWN_CLASS_PATH);

@@ -50,7 +50,7 @@ final class ClosedReplicasTest {
                     .matches(leader -> leader == null || leader.isEmpty()));
             assertThat(operator.run("partition recover whole 0 --from 2 --accept-loss whole-0")
                             .err())
-                    .contains("a majority of the replicas of partition whole-0 lives");
+                    .contains("a majority of the replicas of partition whole-0 is available");
             assertThat(operator.output("partition recover emptied 0 --empty-on 2"))
                     .contains("The records on broker 2 can be kept");
 

@@ -33,7 +33,7 @@ final class EmptyReplicaTest {
                             operator.output("partition recover new 0 --from 3"))
                     .contains("--from 1 loses less"));
             assertThat(operator.run("partition recover old 0 --from 1").err())
-                    .contains("a majority of the replicas of partition old-0 lives");
+                    .contains("a majority of the replicas of partition old-0 is available");
             operator.output("partition recover new 0 --from 1 --accept-loss new-0 --wait 90s");
 
             assertThat(operator.output("consume new --until end")).isEqualTo("line\n");

@@ -129,7 +129,7 @@ public record CheckReport(Map<CheckId, CheckResult> results, SortedMap<String, L
         try {
             Files.writeString(directory.resolve(FILE), toJson());
         } catch (IOException failure) {
-            throw new UncheckedIOException("cannot write the judgement to " + directory, failure);
+            throw new UncheckedIOException("cannot write the check results to " + directory, failure);
         }
     }
 }

@@ -122,7 +122,7 @@ final class BackendOptions {
                         .filter(id -> id.code().equalsIgnoreCase(text.strip()))
                         .collect(Collectors.toUnmodifiableSet());
                 if (forms.isEmpty()) {
-                    throw new TypeConversionException("'" + text + "' is no kind of fault; they are N1 to N28");
+                    throw new TypeConversionException("'" + text + "' is not a kind of fault; they are N1 to N28");
                 }
                 return new FaultKind(forms);
             }

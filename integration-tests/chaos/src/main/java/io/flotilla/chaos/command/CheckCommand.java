@@ -46,7 +46,7 @@ final class CheckCommand implements Callable<Integer>, Task {
 
     @Override
     public String task() {
-        return "judge the history of " + directory;
+        return "check the history of " + directory;
     }
 
     @Override

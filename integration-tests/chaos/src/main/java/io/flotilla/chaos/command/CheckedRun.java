@@ -22,7 +22,7 @@ record CheckedRun(Terminal terminal, RunDirectory directory) {
         terminal.err()
                 .printf(
                         Locale.ROOT,
-                        "chaos: seed %d, %d episodes in %s on %d brokers (%s), folder %s%n",
+                        "chaos: seed %d, %d episodes in %s on %d brokers (%s), directory %s%n",
                         settings.plan().seed(),
                         settings.plan().episodes().size(),
                         settings.plan().lengthMillis() / 1000 + " s",

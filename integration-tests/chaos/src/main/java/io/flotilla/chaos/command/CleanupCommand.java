@@ -50,7 +50,7 @@ final class CleanupCommand implements Callable<Integer>, Task {
             return ExitCode.OK.number();
         } catch (HarnessRunningException running) {
             throw new CommandFailed(new Failure(
-                    "cannot " + task(), String.valueOf(running.getMessage()), "try again then", ExitCode.CONFLICT));
+                    "cannot " + task(), String.valueOf(running.getMessage()), "then try again", ExitCode.CONFLICT));
         }
     }
 }

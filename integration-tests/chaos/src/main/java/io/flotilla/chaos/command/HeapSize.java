@@ -14,7 +14,8 @@ final class HeapSize implements ITypeConverter<Integer> {
         long size = read(text);
         long mib = text.strip().matches("[0-9]+") ? size : size / MIB;
         if (mib < 1 || mib > Integer.MAX_VALUE) {
-            throw new TypeConversionException("'" + text + "' is no heap; write its MiB, or a size such as 512MiB");
+            throw new TypeConversionException(
+                    "'" + text + "' is not a heap size; write a number of MiB, or a size such as 512MiB");
         }
         return (int) mib;
     }

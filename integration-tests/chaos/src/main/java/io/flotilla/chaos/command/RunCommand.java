@@ -136,7 +136,7 @@ final class RunCommand implements Callable<Integer>, Task {
         if (!missing.isEmpty()) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "faults " + missing + " are not possible with this backend here; possible are " + possible);
+                    "faults " + missing + " are not possible with this backend here; choose from " + possible);
         }
     }
 }

@@ -51,7 +51,7 @@ record RunDirectory(Path path) {
         if (!Files.isDirectory(history())) {
             throw new CommandFailed(new Failure(
                     "cannot " + task,
-                    path + " has no folder '" + ChaosRun.HISTORY + "'",
+                    path + " has no directory '" + ChaosRun.HISTORY + "'",
                     "name the --directory of a run",
                     ExitCode.NOT_FOUND));
         }

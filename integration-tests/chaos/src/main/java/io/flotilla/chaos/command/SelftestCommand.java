@@ -91,7 +91,7 @@ final class SelftestCommand implements Callable<Integer>, Task {
 
     @Override
     public String task() {
-        return "test the judge";
+        return "test the checker";
     }
 
     @Override

@@ -128,7 +128,7 @@ public record FaultContext(
         int all = cluster.brokerIds().size();
         if (!beyond && 2 * brokers.size() >= all) {
             throw new FaultException(names(brokers) + " of " + all
-                    + " are no minority, so that records would be lost for good; set beyond=true if that is meant");
+                    + " are not a minority, so records would be lost permanently; set beyond=true if that is intended");
         }
     }
 

@@ -36,7 +36,7 @@ public final class FaultRegistry {
         FaultFactory maker = factories.get(spec.id());
         if (maker == null) {
             throw new FaultException(spec.id() + " is not possible here: "
-                    + reasons.getOrDefault(spec.id(), "this backend does not have it") + "; possible are "
+                    + reasons.getOrDefault(spec.id(), "this backend does not have it") + "; choose from "
                     + factories.keySet());
         }
         return maker.create(spec, seed);

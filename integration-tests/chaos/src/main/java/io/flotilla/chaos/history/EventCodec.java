@@ -276,8 +276,8 @@ final class EventCodec {
     private int format() {
         int format = fields.smallNumber('f');
         if (format != RunStarted.FORMAT) {
-            throw new IllegalArgumentException("the history has format " + format + ", this judge reads "
-                    + RunStarted.FORMAT + ": take the harness of the version that wrote it");
+            throw new IllegalArgumentException("the history has format " + format + ", this checker reads "
+                    + RunStarted.FORMAT + ": use the harness of the version that wrote it");
         }
         return format;
     }

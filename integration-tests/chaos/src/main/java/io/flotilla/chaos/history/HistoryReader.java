@@ -49,7 +49,7 @@ public final class HistoryReader {
 
     private static List<Path> filesOf(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
-            throw new HistoryException(directory + " is no folder: name the folder of a run's history");
+            throw new HistoryException(directory + " is not a directory: name the directory of a run's history");
         }
         try (var entries = Files.list(directory)) {
             List<Path> files = entries.filter(file -> file.toString().endsWith(SUFFIX))

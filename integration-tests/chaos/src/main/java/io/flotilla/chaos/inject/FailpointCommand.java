@@ -46,7 +46,7 @@ public record FailpointCommand(int number, Failpoint point, Action action, long 
     public static FailpointCommand parse(String text) {
         String[] parts = text.strip().split(" ", -1);
         if (parts.length != PARTS) {
-            throw new IllegalArgumentException("'" + text + "' is no order of a failpoint");
+            throw new IllegalArgumentException("'" + text + "' is not a failpoint command");
         }
         return new FailpointCommand(
                 Integer.parseInt(parts[0]),

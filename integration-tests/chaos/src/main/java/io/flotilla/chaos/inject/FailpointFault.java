@@ -82,7 +82,7 @@ final class FailpointFault implements SlowRecoveryFault {
                 command.write(ruleHits.directory(), pid);
             }
         } catch (IOException failure) {
-            throw new FaultException("cannot give the order '" + command + "'", failure);
+            throw new FaultException("cannot send the command '" + command + "'", failure);
         }
         return chosen;
     }
@@ -94,7 +94,7 @@ final class FailpointFault implements SlowRecoveryFault {
                 "a pass of failpoint " + command.point().id() + " on "
                         + FaultContext.names(List.copyOf(victims.keySet())),
                 () -> failures() > 0,
-                () -> "none after the order '" + command + "'");
+                () -> "none after the command '" + command + "'");
         return failures() + " times at " + command.point().id();
     }
 
@@ -127,7 +127,7 @@ final class FailpointFault implements SlowRecoveryFault {
                 }
             }
         } catch (IOException failure) {
-            throw new FaultException("cannot take the order '" + command + "' back", failure);
+            throw new FaultException("cannot cancel the command '" + command + "'", failure);
         }
         faultContext.launch(victims.keySet());
     }

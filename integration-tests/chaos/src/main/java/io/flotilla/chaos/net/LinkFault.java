@@ -113,7 +113,7 @@ abstract class LinkFault implements Fault {
     final void claim(List<DirectedLink> directed, UnaryOperator<LinkRule> wish) {
         if (directed.isEmpty()) {
             throw new FaultException(
-                    spec.id() + " of " + spec.target() + " leaves no link to strike; take fewer brokers");
+                    spec.id() + " of " + spec.target() + " leaves no link to inject the fault into; use fewer brokers");
         }
         List<DirectedLink> order = new ArrayList<>(directed);
         Collections.shuffle(order, random());
@@ -180,9 +180,9 @@ abstract class LinkFault implements Fault {
             if (links().probe(directedLink.from(), directedLink.to(), PROBE_TIMEOUT)
                     .isPresent()) {
                 throw new FaultException(
-                        "a connection " + directedLink + " was answered though the link is cut", quiet);
+                        "a connection " + directedLink + " got a response though the link is cut", quiet);
             }
-            return "nothing was counted on " + claimed() + "; a connection " + directedLink + " got no answer within "
+            return "nothing was counted on " + claimed() + "; a connection " + directedLink + " got no response within "
                     + PROBE_TIMEOUT.toMillis() + " ms";
         }
     }

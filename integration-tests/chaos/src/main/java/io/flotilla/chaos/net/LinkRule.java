@@ -35,7 +35,7 @@ public record LinkRule(
         }
         if (lost < 0 || lost > 1 || doubled < 0 || doubled > 1) {
             throw new IllegalArgumentException(
-                    "shares of " + lost + " lost and " + doubled + " doubled: must be from 0 to 1");
+                    "shares of " + lost + " lost and " + doubled + " duplicated: must be from 0 to 1");
         }
     }
 

@@ -69,7 +69,7 @@ final class PartialPartition extends LinkFault {
             }
         }
         if (directed.isEmpty()) {
-            throw new FaultException("in a ring of " + size + " brokers each hears all others; take 5, 7 or more");
+            throw new FaultException("in a ring of " + size + " brokers each reaches all others; use 5, 7 or more");
         }
         return directed;
     }

@@ -98,7 +98,7 @@ public final class ProxiedCluster {
     private static InetSocketAddress socketAddress(String address) {
         int colon = address.lastIndexOf(':');
         if (colon < 1) {
-            throw new IllegalArgumentException("a broker listens at '" + address + "', which is no host:port");
+            throw new IllegalArgumentException("a broker listens at '" + address + "', which is not a host:port");
         }
         return new InetSocketAddress(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
     }

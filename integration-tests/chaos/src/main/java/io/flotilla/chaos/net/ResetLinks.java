@@ -137,7 +137,7 @@ final class ResetLinks extends LinkFault {
         Thread striking = resetter;
         if (striking != null) {
             LockSupport.unpark(striking);
-            FaultContext.await(END_TIMEOUT, "resets to end", () -> !striking.isAlive(), () -> "they go on");
+            FaultContext.await(END_TIMEOUT, "resets to end", () -> !striking.isAlive(), () -> "they continue");
         }
         super.disarm();
     }

@@ -28,11 +28,11 @@ public final class PlanFile {
         try {
             Plan plan = GSON.fromJson(text, Plan.class);
             if (plan == null) {
-                throw new IllegalArgumentException("an empty text is no plan");
+                throw new IllegalArgumentException("the plan is empty");
             }
             return plan;
         } catch (JsonParseException malformed) {
-            throw new IllegalArgumentException("no plan: " + malformed.getMessage(), malformed);
+            throw new IllegalArgumentException("invalid plan: " + malformed.getMessage(), malformed);
         }
     }
 

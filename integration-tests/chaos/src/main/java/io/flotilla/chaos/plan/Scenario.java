@@ -75,15 +75,19 @@ public enum Scenario {
                             .thenQuiet();
                 }
             }),
-    B3("a damaged minority comes to lead", Set.of(BIT_ROT, TRANSFER_STORM), List.of("C1", "C2", "C16"), planBuilder -> {
-        for (Role role : List.of(Role.FOLLOWER, Role.LEADER, Role.FOLLOWER)) {
-            planBuilder
-                    .inject(BIT_ROT, role, 0, 3_000)
-                    .inject(TRANSFER_STORM, Role.ANY, 4_000, 8_000)
-                    .thenQuiet(20_000);
-        }
-    }),
-    B4("a Raft log that was cut is believed", Set.of(BIT_ROT, KILL), List.of("C1", "C16", "C18"), planBuilder -> {
+    B3(
+            "a damaged minority wins the election",
+            Set.of(BIT_ROT, TRANSFER_STORM),
+            List.of("C1", "C2", "C16"),
+            planBuilder -> {
+                for (Role role : List.of(Role.FOLLOWER, Role.LEADER, Role.FOLLOWER)) {
+                    planBuilder
+                            .inject(BIT_ROT, role, 0, 3_000)
+                            .inject(TRANSFER_STORM, Role.ANY, 4_000, 8_000)
+                            .thenQuiet(20_000);
+                }
+            }),
+    B4("a truncated Raft log is trusted", Set.of(BIT_ROT, KILL), List.of("C1", "C16", "C18"), planBuilder -> {
         // One lags, the log of one that does not is cut, and these two are left alone with each other.
         for (String mutation : List.of("truncate", "zero", "delete")) {
             planBuilder
@@ -119,7 +123,7 @@ public enum Scenario {
         }
     }),
     B9(
-            "an offset in an answer is not that in the log",
+            "an offset in a response differs from that in the log",
             Set.of(TRANSFER_STORM, KILL),
             List.of("C5", "C1"),
             planBuilder -> planBuilder
@@ -128,7 +132,7 @@ public enum Scenario {
                     .inject(TRANSFER_STORM, Role.ANY, 0, 15_000)
                     .injectAfter(Trigger.LEADER, KILL, Target.of(Role.LEADER), 3_000, 2_000)
                     .thenQuiet()),
-    B11("a leader that was paused answers from the past", Set.of(PAUSE), List.of("C10", "C23"), planBuilder -> {
+    B11("a leader that was paused serves stale reads", Set.of(PAUSE), List.of("C10", "C23"), planBuilder -> {
         for (long millis : List.of(4_000L, 8_000L, 15_000L)) {
             planBuilder.inject(PAUSE, Role.LEADER, 0, millis).thenQuiet();
         }
@@ -145,7 +149,7 @@ public enum Scenario {
                     .inject(KILL, Role.COORDINATOR, 0, 0)
                     .inject(KILL, Role.LEADER, 4_000, 0)
                     .thenQuiet()),
-    B13("a commit of the past is taken", Set.of(PAUSE), List.of("C12"), planBuilder -> planBuilder
+    B13("a stale commit is accepted", Set.of(PAUSE), List.of("C12"), planBuilder -> planBuilder
             .inject(PAUSE, Role.COORDINATOR, 0, 12_000)
             .thenQuiet(20_000)
             .inject(PAUSE, Role.LEADER, 0, 12_000)
@@ -202,7 +206,7 @@ public enum Scenario {
             .inject(FULL_DISK, Target.of(Role.ALL), 0, 30_000)
             .thenQuiet(20_000)),
     B21(
-            "a leader that is heard and hears nobody",
+            "a leader that can send but not receive",
             Set.of(PARTITION_ONE_WAY, PARTIAL_PARTITION),
             List.of("C18", "C23"),
             planBuilder -> {
@@ -255,7 +259,7 @@ public enum Scenario {
             List.of("C1", "C4", "C7", "C10", "C16"),
             planBuilder -> planBuilder.lasting(120_000)),
     DEPOSED_READS(
-            "a leader that was replaced without knowing it tells an old end of the log",
+            "a leader that was replaced without knowing it reports a stale log end offset",
             Set.of(SLOW_LINK),
             List.of("C10"),
             planBuilder -> {
@@ -266,7 +270,7 @@ public enum Scenario {
                 }
             }),
     LATE_REQUESTS(
-            "an attempt that was given up arrives late and undoes what others have changed since",
+            "an abandoned attempt arrives late and undoes what others have changed since",
             Set.of(SWIZZLE),
             List.of("C17"),
             planBuilder -> {
@@ -275,7 +279,7 @@ public enum Scenario {
                 }
             }),
     DAMAGED_FRAMES(
-            "bytes that another broker never sent are taken for its word",
+            "corrupted bytes from another broker are accepted",
             Set.of(DAMAGED_LINK, KILL),
             List.of("C1", "C2", "C5", "C16", "C23"),
             planBuilder -> {
@@ -297,7 +301,7 @@ public enum Scenario {
                     .inject(PARTITION, Target.of(Role.LEADER), 0, 10_000, "shape", "isolate", "clients", "group")
                     .thenQuiet()),
     REFUSED_ENTRIES(
-            "what a follower refused while it started counts as on its way to it for ever",
+            "entries that a starting follower refused stay in flight forever",
             Set.of(KILL),
             List.of("C16", "C18"),
             planBuilder -> {
@@ -306,7 +310,7 @@ public enum Scenario {
                 }
             }),
     UNKNOWN_LEADER(
-            "a follower that was away refuses a leader it has not heard of",
+            "a follower that was down refuses a leader that it does not know",
             Set.of(MEMBERSHIP, KILL),
             List.of("C16", "C18"),
             planBuilder -> {
@@ -318,7 +322,7 @@ public enum Scenario {
                 }
             }),
     REOPENED(
-            "a replica that stopped on a full disk is open again and catches up no more",
+            "a replica that stopped on a full disk reopens but never catches up",
             Set.of(FULL_DISK),
             List.of("C16", "C18"),
             planBuilder -> {
@@ -327,7 +331,7 @@ public enum Scenario {
                 }
             }),
     TAKEN_OUT(
-            "a replica that was taken out while its broker was away stays failed when it is wanted again",
+            "a replica that was removed while its broker was down stays failed when it is assigned again",
             Set.of(MEMBERSHIP, TERMINATE),
             List.of("C16", "C18"),
             planBuilder -> {
@@ -339,7 +343,7 @@ public enum Scenario {
                 }
             }),
     LOST_THREAD(
-            "a leader whose log fails loses the thread that has it step down",
+            "a leader whose log fails loses the thread that makes it step down",
             Set.of(READ_ONLY_DISK),
             List.of("C18", "C21"),
             planBuilder -> {

@@ -37,7 +37,7 @@ public record CallResult<T>(Outcome outcome, @Nullable T value, String error) {
     public T get() {
         T known = value;
         if (known == null) {
-            throw new IllegalStateException("no answer: " + error);
+            throw new IllegalStateException("no response: " + error);
         }
         return known;
     }

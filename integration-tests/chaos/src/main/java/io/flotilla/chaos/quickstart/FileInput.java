@@ -22,7 +22,7 @@ final class FileInput implements LineInput {
             throw new InputRefused("there is no file " + file.toAbsolutePath(), "correct the path given to --input");
         }
         if (!Files.isRegularFile(file)) {
-            throw new InputRefused(file + " is not a regular file", "name a file, not a folder or a device");
+            throw new InputRefused(file + " is not a regular file", "name a file, not a directory or a device");
         }
         if (!Files.isReadable(file)) {
             throw new InputRefused(

@@ -119,7 +119,7 @@ public final class Quickstart implements Callable<Integer> {
         cluster.leaveRunning();
         List.of(
                         "",
-                        "The brokers go on running.",
+                        "The brokers keep running.",
                         "  bootstrap  " + cluster.bootstrap(),
                         "  kafka      " + cluster.bootstrapServers(),
                         "  console    " + console.url(),

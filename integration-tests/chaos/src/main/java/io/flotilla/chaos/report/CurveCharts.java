@@ -41,7 +41,7 @@ final class CurveCharts {
     }
 
     Markup unseen() {
-        Curve curve = curve("records acknowledged, read by nobody yet", "n3", Pen.LINE, Second::unseen);
+        Curve curve = curve("records acknowledged, not yet read", "n3", Pen.LINE, Second::unseen);
         return shaded().draw("Records acknowledged and not yet read", LOW, Unit.COUNT, List.of(curve));
     }
 

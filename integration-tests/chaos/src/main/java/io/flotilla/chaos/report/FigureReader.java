@@ -154,7 +154,7 @@ final class FigureReader implements Consumer<Event> {
         SortedMap<String, Long> byKind = new TreeMap<>();
         lines.forEach((kind, count) -> byKind.put(kind.getSimpleName(), count[0]));
         List<String> unsound = new ArrayList<>();
-        summary.truncatedFiles().forEach(file -> unsound.add("the last line of " + file + " is cut"));
+        summary.truncatedFiles().forEach(file -> unsound.add("the last line of " + file + " is truncated"));
         if (summary.lateLines() > 0) {
             unsound.add(summary.lateLines() + " lines came too late to be put in order");
         }

@@ -53,7 +53,7 @@ public final class FiguresMarkdown {
         row("records read", Numbers.count(figures.recordsPolled()));
         row("records compared at the end", Numbers.count(figures.recordsAtEnd()));
         for (String unsound : figures.historyDefects()) {
-            row("the history is not whole", unsound);
+            row("the history is incomplete", unsound);
         }
         line("");
         line("    " + RunNames.replay(name, figures.run()).replace("\n", "\n    "));
@@ -71,7 +71,7 @@ public final class FiguresMarkdown {
 
     private void verdicts(CheckReport report) {
         section("Verdict");
-        row("check", "", "verdict", "violations", "looked at");
+        row("check", "", "verdict", "violations", "checked");
         line("|---|---|---|--:|---|");
         for (CheckResult result : report.results().values()) {
             row(
@@ -108,7 +108,7 @@ public final class FiguresMarkdown {
 
     private void failovers(RunFigures figures) {
         section("Failover");
-        line("From a fault's arming until a partition that the struck node led acknowledged a send made afterwards.");
+        line("From a fault's arming until a partition that the affected node led acknowledged a send made afterwards.");
         line("");
         row("fault", "partitions", "acknowledged again", "p50", "p99", "max");
         line("|---|--:|--:|--:|--:|--:|");

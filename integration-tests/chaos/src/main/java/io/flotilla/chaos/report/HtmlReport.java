@@ -111,7 +111,7 @@ public final class HtmlReport {
         page.element("p", "The same plan again:", "class", "soft");
         page.element("pre", RunNames.replay(name, figures.run())).line();
         for (String unsound : figures.historyDefects()) {
-            page.element("p", "The history is not whole: " + unsound + ".", "class", "warning")
+            page.element("p", "The history is incomplete: " + unsound + ".", "class", "warning")
                     .line();
         }
     }
@@ -147,7 +147,7 @@ public final class HtmlReport {
     private void verdicts() {
         page.element("h2", "Verdict").line();
         page.open("div", "class", "scroll").open("table", "class", "wide");
-        ReportTables.head(page, "check", "", "verdict", "#violations", "what was looked at");
+        ReportTables.head(page, "check", "", "verdict", "#violations", "what was checked");
         for (CheckResult result : report.results().values()) {
             String status = result.status().name();
             page.open("tr").element("td", result.id().name());

@@ -54,19 +54,19 @@ final class ReportTables {
         var page = new Markup();
         page.element("h2", "Failover").line();
         if (figures.failovers().isEmpty()) {
-            return page.element("p", "No fault struck a leader.", "class", "soft");
+            return page.element("p", "No fault affected a leader.", "class", "soft");
         }
         page.element(
                 "p",
-                "From the arming of a fault until a partition that the struck node led acknowledged a send that was made"
-                        + " afterwards.",
+                "From the arming of a fault until a partition that the affected node led acknowledged a send that was"
+                        + " made afterwards.",
                 "class",
                 "soft");
         page.open("div", "class", "scroll").open("table");
         head(page, "fault", "", "#partitions", "#acknowledged again", "#p50", "#p99", "#max");
         figures.failoversByKind().forEach(failover -> failover(page, failover, false));
         page.close("table").close("div").line();
-        page.open("details").element("summary", "Every fault that struck a leader");
+        page.open("details").element("summary", "Every fault that affected a leader");
         page.open("table");
         head(page, "episode", "fault", "#partitions", "#acknowledged again", "#p50", "#p99", "#max");
         figures.failovers().stream().limit(FAILOVERS_MAX).forEach(failover -> failover(page, failover, true));
@@ -132,7 +132,7 @@ final class ReportTables {
     /** What shows that the run was one, and what the checks have looked at. */
     static Markup counters(RunFigures figures, CheckReport report) {
         var page = new Markup();
-        page.element("h2", "What the checks looked at").line();
+        page.element("h2", "What the checks covered").line();
         page.open("div", "class", "grid2").open("div").open("table");
         head(page, "counter", "#");
         report.counters().forEach((name, count) -> row(page, name, count));

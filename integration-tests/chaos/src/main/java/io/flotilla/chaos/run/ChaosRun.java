@@ -71,8 +71,7 @@ public final class ChaosRun {
             throws IOException {
         if (settings.client() == ClientKind.KAFKA && backend.bootstrapServers().isEmpty()) {
             throw new IllegalArgumentException(
-                    "it is not known where Kafka's clients reach the brokers; have the file of"
-                            + " the cluster say bootstrap.kafka=host:port,…");
+                    "the brokers' Kafka addresses are unknown; set bootstrap.kafka=host:port,… in the cluster's file");
         }
         settings.write(directory);
         Files.createDirectory(directory.resolve(HISTORY));
@@ -194,7 +193,7 @@ public final class ChaosRun {
             new ReplicaReads(context, backend, view, used, settings.finalTimeout(), remarks).fromReplicas();
         } catch (FaultException failure) {
             LOG.warn("the cluster could not be read to its end", failure);
-            remarks.add("the last reads broke off: " + failure.getMessage());
+            remarks.add("the last reads failed: " + failure.getMessage());
         }
     }
 

@@ -64,7 +64,7 @@ final class EpisodeRunner {
         private final PlannedFault planned;
         private final Fault fault;
         private List<Integer> nodes = List.of();
-        private String problem = "it was not asked for its proof";
+        private String problem = "its effect was not verified";
         private boolean verified;
 
         Armed(PlannedFault planned, Fault fault) {
@@ -112,7 +112,8 @@ final class EpisodeRunner {
         PlannedFault planned = episode.faults().get(0);
         Armed armed = new Armed(planned, backend.fault(planned.spec(), planned.seed()));
         if (!arm(episode, armed, new ArrayList<>())) {
-            throw new FaultException(planned.spec().id() + " struck nobody; the history's step 'skipped' says why");
+            throw new FaultException(
+                    planned.spec().id() + " affected no broker; the history's step 'skipped' says why");
         }
         try {
             meanwhile.accept(armed.nodes);
@@ -126,7 +127,7 @@ final class EpisodeRunner {
     /** Returns whether the fault found a target. */
     private boolean arm(Episode episode, Armed armed, List<Armed> acting) {
         if (!triggers.await(armed.planned.trigger())) {
-            LOG.info("no trigger came trigger={} episode={}", armed.planned.trigger(), episode.number());
+            LOG.info("the trigger did not fire trigger={} episode={}", armed.planned.trigger(), episode.number());
         }
         write(episode, armed.planned, "arming", List.of(), "");
         try {
@@ -162,7 +163,7 @@ final class EpisodeRunner {
         try {
             armed.fault.disarm();
         } catch (FaultException | IllegalStateException | LogException failure) {
-            LOG.warn("a fault was not taken back fault={}", armed.planned.spec().id(), failure);
+            LOG.warn("a fault was not healed fault={}", armed.planned.spec().id(), failure);
             left = String.valueOf(failure.getMessage());
         }
         if (armed.fault instanceof SlowRecoveryFault) {
@@ -200,7 +201,7 @@ final class EpisodeRunner {
             }
         } catch (FaultException | IllegalStateException | LogException nothingLeft) {
             LOG.warn(
-                    "what was not armed was not taken back either fault={}",
+                    "a fault that failed to arm could not be healed either fault={}",
                     armed.planned.spec().id(),
                     nothingLeft);
         }

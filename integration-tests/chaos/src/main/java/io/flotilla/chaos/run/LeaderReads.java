@@ -72,7 +72,7 @@ public final class LeaderReads {
         }
         if (!callResult.isOk()) {
             silent = true;
-            remarks.add("a bound of " + partition + " was not told in the end: " + callResult.error());
+            remarks.add("a bound of " + partition + " was not reported at the end: " + callResult.error());
             return -1;
         }
         return callResult.get();

@@ -26,14 +26,14 @@ final class Observers implements AutoCloseable {
             try {
                 observer.poll();
             } catch (RuntimeException failure) {
-                LOG.warn("an observer failed, and looks again name={}", name, failure);
+                LOG.warn("an observer failed, retrying name={}", name, failure);
             }
             LockSupport.parkNanos(intervalMillis * 1_000_000);
         }
         try {
             observer.poll(); // what happened since
         } catch (RuntimeException failure) {
-            LOG.warn("an observer failed at its last look name={}", name, failure);
+            LOG.warn("an observer failed at its last poll name={}", name, failure);
         }
     }
 

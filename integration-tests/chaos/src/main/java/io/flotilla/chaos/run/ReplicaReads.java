@@ -123,7 +123,7 @@ final class ReplicaReads {
                 return replicas;
             }
             if (System.nanoTime() - deadlineNanos >= 0) {
-                remarks.add("replicas have not come to agree within " + timeout + ": " + unsettled);
+                remarks.add("replicas have not converged within " + timeout + ": " + unsettled);
                 return replicas;
             }
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());

@@ -100,7 +100,7 @@ public final class ScenarioContext {
         episodes = episode.number();
         if (!recoveryGate.allows(episode)) {
             remark("episode " + episode.number()
-                    + " was left out: copies that an earlier one had destroyed were not made anew in time");
+                    + " was skipped: copies that an earlier one had destroyed were not recreated in time");
             return;
         }
         resources.quiet(false);

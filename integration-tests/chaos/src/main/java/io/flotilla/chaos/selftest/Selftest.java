@@ -69,8 +69,8 @@ public final class Selftest {
         Path directory = Files.createDirectories(settings.directory().resolve("mutations"));
         List<HistoryMutations.Row> rows = HistoryMutations.run(settings.firstSeed(), HISTORY_STEPS, directory);
         DirectoryTree.delete(directory);
-        progress.accept("of " + rows.size() + " histories, valid and spoilt, "
-                + rows.stream().filter(HistoryMutations.Row::isCorrect).count() + " were judged right");
+        progress.accept("of " + rows.size() + " histories, valid and mutated, "
+                + rows.stream().filter(HistoryMutations.Row::isCorrect).count() + " were classified correctly");
         return rows;
     }
 }

@@ -72,7 +72,7 @@ public record SelftestTable(List<Row> bugs, Row clean, List<HistoryMutations.Row
         }
         List<Trial> clean =
                 last.values().stream().filter(trial -> !trial.injected()).toList();
-        return new SelftestTable(rows, row("clean", "nothing is planted", clean), mutations);
+        return new SelftestTable(rows, row("clean", "no bug is injected", clean), mutations);
     }
 
     private static Row row(String name, String meaning, List<Trial> trials) {

@@ -48,7 +48,7 @@ public final class BulkProducer {
         long acknowledged = recorder.count(ACKNOWLEDGED) - before;
         if (acknowledged < records) {
             throw new IllegalStateException(partition + " has acknowledged only " + acknowledged + " of " + records
-                    + " records; the history tells what became of the others");
+                    + " records; the history shows what happened to the others");
         }
     }
 }

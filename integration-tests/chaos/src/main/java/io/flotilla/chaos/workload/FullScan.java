@@ -48,7 +48,7 @@ public final class FullScan {
                 }
                 String error = reader.takeError();
                 if (!error.isEmpty() || startNanos - heardNanos > SILENCE_MAX.toNanos()) {
-                    throw new IllegalStateException("reading came to " + consumerRecorder.positions() + " of " + ends
+                    throw new IllegalStateException("reading reached " + consumerRecorder.positions() + " of " + ends
                             + ": " + (error.isEmpty() ? "no record for " + SILENCE_MAX.toSeconds() + " s" : error));
                 }
             }

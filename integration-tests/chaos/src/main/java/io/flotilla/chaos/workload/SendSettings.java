@@ -25,7 +25,7 @@ public record SendSettings(
     public SendSettings {
         if (!(recordsPerSecond > 0) || runMax < 1 || keys < 1 || inFlightMax < 1) {
             throw new IllegalArgumentException("rate " + recordsPerSecond + ", runs of " + runMax + ", keys " + keys
-                    + ", unanswered " + inFlightMax + ": each must be above 0");
+                    + ", in flight " + inFlightMax + ": each must be above 0");
         }
         if (payloadBytesMax < 0 || payloadBytesMax > 1 << 20) {
             throw new IllegalArgumentException("payloads of " + payloadBytesMax + " bytes are outside [0, 1 MiB]");

@@ -59,7 +59,7 @@ final class RecoveredPartitionTest {
             placeAndWrite(cluster);
             assertThatThrownBy(() -> admin.recoverableReplicas(ORDERS, SURVIVOR))
                     .isInstanceOf(LogException.class)
-                    .hasMessageContaining("a majority of the replicas of partition orders-0 lives");
+                    .hasMessageContaining("a majority of the replicas of partition orders-0 is available");
 
             cluster.kill9(RETURNING);
             cluster.kill9(GONE);

@@ -29,7 +29,7 @@ final class SimulatedChannel extends FileChannel {
         if (node instanceof Node.File file) {
             return file;
         }
-        throw new IOException(name + " is a folder");
+        throw new IOException(name + " is a directory");
     }
 
     @Override

@@ -138,7 +138,7 @@ public final class SimulatedDisk {
         if (nodeAt(path) instanceof Node.File file) {
             return file;
         }
-        throw new NoSuchFileException(path.toString(), null, "is a folder");
+        throw new NoSuchFileException(path.toString(), null, "is a directory");
     }
 
     Node.Directory directoryAt(SimulatedPath path) throws NoSuchFileException, NotDirectoryException {
@@ -182,7 +182,7 @@ public final class SimulatedDisk {
         Node node = nodeAt(from);
         Node.Directory directory = directoryAt(from.getParent());
         if (directory != directoryAt(to.getParent())) {
-            throw new UnsupportedOperationException("rename from folder to folder: " + from + ", " + to);
+            throw new UnsupportedOperationException("rename from directory to directory: " + from + ", " + to);
         }
         change(new Change.Rename(changes++, directory, from.name(), to.name(), node), directory);
     }

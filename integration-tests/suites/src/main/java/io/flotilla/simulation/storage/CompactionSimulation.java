@@ -118,8 +118,7 @@ public final class CompactionSimulation {
         } catch (IOException | RuntimeException failure) {
             if (found == null) {
                 found = new Violation(
-                        failure.getMessage() + ", behind " + operation.get() + "\n  disk: " + image.describe(),
-                        failure);
+                        failure.getMessage() + ", after " + operation.get() + "\n  disk: " + image.describe(), failure);
             }
         }
     }

@@ -105,7 +105,7 @@ final class RecoveryChecker {
         require(
                 position.index() <= durabilityContract.committed()
                         && position.equals(durabilityContract.raft().positionAt(position.index())),
-                () -> position + " is no position of the Raft log");
+                () -> position + " is not a position of the Raft log");
         ReferenceLog.State expected = durabilityContract.raft().stateAt(position.index());
         require(
                 found.end().equals(expected.end()) && found.memory().equals(expected.memory()),

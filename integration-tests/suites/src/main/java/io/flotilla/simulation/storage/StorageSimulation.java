@@ -332,7 +332,7 @@ final class StorageSimulation {
                     survivors < 0 ? "empty" : survivors + " of " + index.unsynced() + " unsynced writes left";
             found = violation(
                     violation,
-                    " behind " + operation.get() + "\n  disk: " + image.describe() + "\n  index: " + indexState);
+                    " after " + operation.get() + "\n  disk: " + image.describe() + "\n  index: " + indexState);
         }
         states++;
     }

@@ -119,7 +119,7 @@ final class BitRotScenario implements SuiteScenario {
                 .unacknowledged();
         return lacking == 0
                 ? List.of()
-                : List.of(lacking + " records were not acknowledged, though a majority was there all the time");
+                : List.of(lacking + " records were not acknowledged, though a majority was available all the time");
     }
 
     OutcomeCounts outcomes() {
@@ -188,8 +188,8 @@ final class BitRotScenario implements SuiteScenario {
             RepairWatcher repairWatcher = new RepairWatcher(cluster, VICTIM, replicaComparison);
             cluster.stop(VICTIM);
             List<Damage> damages = damage(round, units);
-            String done = "round " + round + ": " + damages.size() + " places of "
-                    + (ofReplicas ? units.size() + " replicas" : "what the broker has once");
+            String done = "round " + round + ": " + damages.size() + " locations of "
+                    + (ofReplicas ? units.size() + " replicas" : "files that the broker has only once");
             progress.accept(done);
             burstProducer.send(TOPIC.partitionNames(), 1);
             try {
@@ -285,7 +285,7 @@ final class BitRotScenario implements SuiteScenario {
                 admin.deleteTopicNow(name);
                 return true;
             } catch (LogException noMajority) {
-                context.remark("with the victim as one of two voters the metadata took no change: " + noMajority);
+                context.remark("with the victim as one of two voters the metadata accepted no change: " + noMajority);
                 return false;
             }
         }

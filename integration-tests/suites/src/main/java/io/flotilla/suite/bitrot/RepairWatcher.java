@@ -53,7 +53,7 @@ final class RepairWatcher {
         long[] soundNanos = {0};
         Awaiting.until(
                 REPAIR_TIMEOUT.multipliedBy(2), // the condition below applies the real timeout
-                "a judgement",
+                "a verdict",
                 () -> {
                     states = replicaComparison.compare(ends, false);
                     long now = System.nanoTime();

@@ -102,7 +102,7 @@ final class CatchUpScenario extends LosslessScenario {
             BulkProducer.append(context.workloadContext(), PARTITION, bytes);
             awaitLine(cluster, cluster.leaders().busiest(TOPIC), "purged the Raft log");
             differing = bytesOf(cluster, leader) - bytesOf(cluster, away);
-            progressLog.print("the others' Raft logs have forgotten it; it starts");
+            progressLog.print("the other brokers have purged the entries that it lacks; starting it");
             restartAndCatchUp(cluster, away);
             return "broker " + away + " lacked " + differing + " bytes";
         });
@@ -128,7 +128,7 @@ final class CatchUpScenario extends LosslessScenario {
         long readyNanos = System.nanoTime();
         SegmentDigests.awaitSettled(cluster.client().admin(), TOPIC, STEP_TIMEOUT);
         duration = Duration.ofNanos(System.nanoTime() - readyNanos);
-        progressLog.print("it has what the others have");
+        progressLog.print("it has caught up");
     }
 
     /**
@@ -169,7 +169,7 @@ final class CatchUpScenario extends LosslessScenario {
             }
             return sum;
         } catch (IOException failure) {
-            throw new UncheckedIOException("cannot look into " + root, failure);
+            throw new UncheckedIOException("cannot list " + root, failure);
         } catch (UncheckedIOException vanished) {
             return Long.MAX_VALUE; // a file or directory was deleted during the walk; the caller polls again
         }
@@ -186,7 +186,7 @@ final class CatchUpScenario extends LosslessScenario {
     private static void awaitLine(ProcessCluster cluster, int broker, String text) {
         Awaiting.until(
                 STEP_TIMEOUT,
-                "broker " + broker + " to say '" + text + "'",
+                "broker " + broker + " to log '" + text + "'",
                 () -> !cluster.log(broker).linesWith(text).isEmpty(),
                 () -> cluster.log(broker).tail());
     }

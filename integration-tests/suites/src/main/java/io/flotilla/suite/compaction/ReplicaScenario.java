@@ -98,7 +98,7 @@ final class ReplicaScenario {
                                     + countLogged(broker, "replicas differ")
                                     + countLogged(broker, "could not compact")
                             == 0,
-                    "broker " + broker + " complains without damage");
+                    "broker " + broker + " logs an error without damage");
         }
         damage(1, "a compacted file was damaged while compaction ran", true);
         damage(2, "a compacted file was damaged at rest", false);

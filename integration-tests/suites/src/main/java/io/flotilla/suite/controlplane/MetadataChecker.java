@@ -110,7 +110,7 @@ record MetadataChecker(Statistics statistics, List<String> problems) {
         image.keptTopics()
                 .map(Topic::name)
                 .filter(name -> !known.contains(name) && !shared.test(name))
-                .forEach(name -> problems.add("topic " + name + " is there, but nobody made it"));
+                .forEach(name -> problems.add("topic " + name + " exists, but no client created it"));
         return problems;
     }
 }

@@ -127,7 +127,7 @@ final class RaftLogArchiver implements AutoCloseable {
         scanner.shutdown();
         try {
             if (!scanner.awaitTermination(END_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-                throw new IllegalStateException("the look at the logs did not end within " + END_TIMEOUT);
+                throw new IllegalStateException("the scan of the logs did not finish within " + END_TIMEOUT);
             }
         } catch (InterruptedException interruption) {
             Thread.currentThread().interrupt();

@@ -140,7 +140,7 @@ final class TopicNameModel {
     /** Reports an incorrect response, or a difference between the final image and the model. */
     List<String> problems(MetadataImage last) {
         if (unsure()) {
-            return wrong ? List.of("the last answer about topic " + name() + " is wrong: " + responses) : List.of();
+            return wrong ? List.of("the last response about topic " + name() + " is wrong: " + responses) : List.of();
         }
         String found = last.topic(name()).map(Topic::idText).orElse(NONE);
         Set<String> kept = last.deletedTopics().values().stream()

@@ -101,11 +101,11 @@ final class DiskFullScenario extends LosslessScenario {
         if (leaders.containsValue(victim)) {
             throw new FaultException("broker " + victim + " leads again though its disk is full: " + leaders);
         }
-        progressLog.print("it runs critical");
+        progressLog.print("its free space is critical");
         disks.fillUntilFree(victim, CRITICAL_BYTES);
         awaitLine(cluster, victim, "disk space changed level=CRITICAL");
         context.awaitAcknowledged(PROGRESS_RECORDS, STEP_TIMEOUT);
-        progressLog.print("it has room again, " + context.acknowledged() + " records acknowledged");
+        progressLog.print("it has free space again, " + context.acknowledged() + " records acknowledged");
         disks.freeSpace(victim);
         awaitLine(cluster, victim, "reopened replica");
         return "it gave up its leaderships, closed its replicas and opened them again";
@@ -118,7 +118,7 @@ final class DiskFullScenario extends LosslessScenario {
         }
         awaitRefusal(cluster);
         readAtLeast(cluster, context.acknowledged());
-        progressLog.print("all disks have room again, " + context.acknowledged() + " records acknowledged");
+        progressLog.print("all disks have free space again, " + context.acknowledged() + " records acknowledged");
         long freedNanos = System.nanoTime();
         for (int id : cluster.brokerIds()) {
             disks.freeSpace(id);
@@ -135,9 +135,9 @@ final class DiskFullScenario extends LosslessScenario {
                 cluster.client().producer(ProducerSettings.DEFAULT.withDeliveryTimeout(REFUSAL_TIMEOUT))) {
             FaultContext.await(
                     STEP_TIMEOUT,
-                    "a refusal for want of room",
+                    "a refusal for lack of space",
                     () -> isRefusedWithDiskFull(producer, responses),
-                    () -> "answers were " + responses);
+                    () -> "responses were " + responses);
         }
     }
 
@@ -170,7 +170,7 @@ final class DiskFullScenario extends LosslessScenario {
     private static void awaitLine(ProcessCluster cluster, int broker, String text) {
         FaultContext.await(
                 STEP_TIMEOUT,
-                "broker " + broker + " to say '" + text + "'",
+                "broker " + broker + " to log '" + text + "'",
                 () -> !cluster.log(broker).linesWith(text).isEmpty(),
                 () -> cluster.log(broker).tail());
     }

@@ -153,6 +153,6 @@ final class FailoverRun {
                 return before;
             }
         }
-        throw new IllegalStateException("leaders changed at each of " + POLLS_MAX + " looks");
+        throw new IllegalStateException("leaders changed at each of " + POLLS_MAX + " polls");
     }
 }

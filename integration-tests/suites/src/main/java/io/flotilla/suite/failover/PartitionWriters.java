@@ -58,7 +58,7 @@ final class PartitionWriters implements AutoCloseable {
         writers.values().forEach(PartitionWriter::pause);
         Awaiting.until(
                 TIMEOUT,
-                "answers to all that was written to " + topic,
+                "responses to all writes to " + topic,
                 () -> writers.values().stream().allMatch(PartitionWriter::isIdle),
                 this::failures);
     }
@@ -85,7 +85,7 @@ final class PartitionWriters implements AutoCloseable {
                                 .ifPresent(seen -> returned.put(partition, seen)));
                         return returned.size() == partitions.size();
                     },
-                    () -> "returned are " + returned.keySet());
+                    () -> "recovered: " + returned.keySet());
         } catch (IllegalStateException late) {
             return returned; // the caller sees which are missing
         }

@@ -154,7 +154,7 @@ final class GroupsScenario extends LosslessScenario {
             awaitAllAssigned();
         }
         progressLog.print("every member was restarted");
-        return "all partitions were shared out after each";
+        return "all partitions were assigned after each";
     }
 
     private void restartBrokers(ScenarioContext context, ProcessCluster cluster) throws IOException {

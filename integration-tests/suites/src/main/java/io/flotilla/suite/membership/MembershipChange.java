@@ -37,7 +37,7 @@ enum MembershipChange {
         void run(Operator operator) {
             wipe(operator, 4);
             operator.awaitPartitions(
-                    "no partition on the way, and each on three brokers",
+                    "no partition moving, and each on three brokers",
                     partition -> !partition.isMoving()
                             && partition.replicaBrokerIds().size() == 3);
             operator.awaitEvenLeaders(List.of(1, 2, 3, 4));
@@ -50,11 +50,11 @@ enum MembershipChange {
         @Override
         void run(Operator operator) {
             wipe(operator, 3);
-            operator.awaitPartitions("no partition on the way", partition -> !partition.isMoving());
+            operator.awaitPartitions("no partition moving", partition -> !partition.isMoving());
             operator.awaitEvenLeaders(List.of(1, 2, 3));
             operator.cluster().kill9(1);
             operator.admin().createTopic(NewTopic.of("proof", 1, 1));
-            operator.report("the metadata took a topic with voter 1 killed and voter 3 new");
+            operator.report("the metadata accepted a topic with voter 1 killed and voter 3 new");
             operator.cluster().start(1);
         }
     },
@@ -238,7 +238,7 @@ enum MembershipChange {
     static void requireBrokers(Operator operator, List<Integer> expected) {
         if (!operator.registered().equals(expected)) {
             throw new IllegalStateException(
-                    "registered are brokers " + operator.registered() + " where " + expected + " should be");
+                    "the registered brokers are " + operator.registered() + ", expected " + expected);
         }
     }
 }

@@ -42,7 +42,7 @@ final class VoterReplacement {
         MembershipChange.requireBrokers(operator, LAST);
         awaitVoters(LAST);
         operator.admin().createTopic(NewTopic.of("after", 1, 3));
-        operator.report("the metadata took a topic without any of its first voters");
+        operator.report("the metadata accepted a topic without any of its first voters");
         restartAll();
         restartRetired();
     }
@@ -84,7 +84,7 @@ final class VoterReplacement {
         LAST.forEach(operator.cluster()::awaitReady);
         operator.awaitService();
         awaitVoters(LAST);
-        operator.report("all that is left was killed and has started again");
+        operator.report("all remaining brokers were killed and restarted");
     }
 
     private void restartRetired() {

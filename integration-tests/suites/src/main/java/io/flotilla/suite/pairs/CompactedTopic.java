@@ -71,7 +71,8 @@ final class CompactedTopic {
                 sends.forEach(CompletableFuture::join);
             }
         } catch (CompletionException failure) {
-            throw new FaultException(NAME + "-" + partition + " did not take a record: " + failure.getCause(), failure);
+            throw new FaultException(
+                    NAME + "-" + partition + " did not accept a record: " + failure.getCause(), failure);
         }
     }
 

@@ -138,7 +138,7 @@ final class PairsScenario extends LosslessScenario {
         topic.partitionNames().forEach(place -> BulkProducer.append(context.workloadContext(), place, 1));
         compacted.verify(TIMEOUT);
         context.awaitAcknowledged(WRITES_AFTER_FAULT, TIMEOUT);
-        progressLog.print("all partitions take writes");
+        progressLog.print("all partitions accept writes");
         // The checker expects as many replicas as the topic was created with.
         topic.partitionNames().forEach(driver::addMissingVoter);
         requireNoDamage(probe);

@@ -139,7 +139,7 @@ abstract class PowerCutScenario extends LosslessScenario {
         try (Producer producer = cluster.client().producer()) {
             producer.send(ProducerRecord.of(topic, new byte[1], new byte[1])).join();
         } catch (CompletionException failure) {
-            throw new IllegalStateException("topic " + topic + " took no record: " + failure.getCause(), failure);
+            throw new IllegalStateException("topic " + topic + " accepted no record: " + failure.getCause(), failure);
         }
         cluster.client().admin().deleteTopicNow(topic);
     }

@@ -152,7 +152,7 @@ final class VoterPowerLossScenario extends PowerCutScenario {
         cluster.killAll9();
         LoopDisk disk = disks.of(voter);
         if (!disk.isOff()) {
-            throw new FaultException("the power of broker " + voter + " was not cut: its disk takes writes");
+            throw new FaultException("the power of broker " + voter + " was not cut: its disk accepts writes");
         }
         disk.restore();
         if (age.compareTo(VOTE_AGE_MAX) < 0) {

@@ -34,9 +34,9 @@ record FailureRecordingScenario(ChaosScenario delegate) implements ChaosScenario
         try {
             delegate.run(context);
         } catch (FaultException | IllegalStateException | LogException failure) {
-            LOG.warn("the story of the run broke off", failure);
-            System.out.println("the story broke off; the last reads follow, which may take minutes");
-            context.remark("the story broke off: " + failure.getMessage());
+            LOG.warn("the scenario failed", failure);
+            System.out.println("the scenario failed; the last reads follow, which may take minutes");
+            context.remark("the scenario failed: " + failure.getMessage());
         }
     }
 }

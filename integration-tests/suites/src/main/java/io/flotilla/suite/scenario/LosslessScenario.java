@@ -83,7 +83,7 @@ public abstract class LosslessScenario implements SuiteScenario {
         List<String> problems = new ArrayList<>(backend.unexpectedExits());
         problems.addAll(problemsIn(backend.site().directory().resolve(ChaosRun.HISTORY)));
         if (recorder != null && recorder.count("poll fail") > 0) {
-            problems.add(recorder.count("poll fail") + " polls have failed, which no fault excuses");
+            problems.add(recorder.count("poll fail") + " polls have failed, which no fault explains");
         }
         for (TopicDescription topic : watched) {
             try {
@@ -120,7 +120,7 @@ public abstract class LosslessScenario implements SuiteScenario {
             }
         });
         if (!unanswered.isEmpty()) {
-            flaws.add(unanswered.size() + " sends were never answered, though their producers were closed");
+            flaws.add(unanswered.size() + " sends never completed, though their producers were closed");
         }
         return flaws;
     }

@@ -101,7 +101,7 @@ record ProcessResources(
         more.addAll(leakedSince("threads", threads, before.threads));
         more.addAll(leakedSince("open files", files, before.files));
         more.addAll(leakedSince("listening ports", listeningPorts, before.listeningPorts));
-        more.addAll(leakedSince("folders " + DIRECTORY_PREFIX + "*", directories, before.directories));
+        more.addAll(leakedSince("directories " + DIRECTORY_PREFIX + "*", directories, before.directories));
         return more;
     }
 

@@ -90,10 +90,10 @@ final class CertificateChecks {
                 Files.writeString(carol.resolve("other.properties"), profile.replace("ca.pem", "../foreign/ca.pem"));
         String twoAuthorities = "Flotilla authority .*Flotilla authority";
         requireMessage(
-                "the SDK trusts another authority",
+                "the SDK trusts another CA",
                 securedCluster.commands.flotilla(NOT_ALLOWED, list, other),
                 twoAuthorities);
-        requireMessage("Kafka's client trusts another authority", kafkaError(other), "SslAuthenticationException");
+        requireMessage("Kafka's client trusts another CA", kafkaError(other), "SslAuthenticationException");
 
         Path late =
                 Files.writeString(carol.resolve("late.properties"), profile.replace("user.pem", "user-expired.pem"));
@@ -106,7 +106,7 @@ final class CertificateChecks {
                 .cluster
                 .brokerIds()
                 .forEach(id -> logged.addAll(securedCluster.cluster.log(id).linesWith("CN=carol")));
-        requireMessage("brokers log of it", logged.stream().findFirst().orElse(""), EXPIRED);
+        requireMessage("brokers log it", logged.stream().findFirst().orElse(""), EXPIRED);
     }
 
     private String kafkaError(Path profile) throws IOException {
@@ -126,7 +126,7 @@ final class CertificateChecks {
                 keys.resolve("broker-2/broker"),
                 "it names .*broker/2.* this broker is .*broker/3");
         refuseStart("an expired", own + ".pem", Path.of(own + "-expired.pem"), EXPIRED);
-        refuseStart("another authority's", own, foreign.resolve("broker-" + BROKER + "/broker"), "would not trust it");
+        refuseStart("another CA's", own, foreign.resolve("broker-" + BROKER + "/broker"), "would not trust it");
 
         securedCluster.configure(BROKER, Mode.REQUIRED, foreign);
         securedCluster.cluster.launch(BROKER);
@@ -138,12 +138,10 @@ final class CertificateChecks {
                 () -> !log.linesWith(distrust).isEmpty(),
                 log::tail);
         SecuredCluster.require(
-                !securedCluster.cluster.readiness(BROKER).getAsBoolean(), "a broker of another authority has joined");
+                !securedCluster.cluster.readiness(BROKER).getAsBoolean(), "a broker of another CA has joined");
         securedCluster.cluster.kill9(BROKER);
         requireMessage(
-                "a broker has all files of another authority",
-                log.linesWith(distrust).get(0),
-                "have it signed by");
+                "a broker has all files of another CA", log.linesWith(distrust).get(0), "have it signed by");
     }
 
     private void refuseStart(String whose, String right, Path wrong, String expected) throws IOException {

@@ -108,7 +108,7 @@ final class CheckedWorkload implements AutoCloseable {
     long finish() {
         Awaiting.until(
                 SecuredCluster.TIMEOUT,
-                name + " to have sent enough to be judged",
+                name + " to have sent enough to be checked",
                 () -> recorder.count("send ok") >= OPERATIONS_MIN,
                 () -> recorder.counts().toString());
         workloads.forEach(Workload::stop);

@@ -41,7 +41,7 @@ final class RollingSecurityChange {
             CheckedWorkload.awaitProgress(running);
             long refused = securedCluster.metric("flotilla_access_refused_total");
             SecuredCluster.require(
-                    refused == 0, "brokers have refused " + refused + " times where all was right; see their logs");
+                    refused == 0, "brokers have refused " + refused + " times without cause; see their logs");
             certificates.refuseClients();
             restart(CertificateChecks.BROKER, Mode.REQUIRED, certificates::refuseBrokers);
             certificates.requireRenewed();
@@ -78,7 +78,7 @@ final class RollingSecurityChange {
         for (int id : securedCluster.cluster.brokerIds()) {
             restart(id, mode, () -> {});
         }
-        System.out.println("all brokers are " + mode + ", and all clients go on");
+        System.out.println("all brokers are " + mode + ", and all clients keep working");
     }
 
     private void restart(int id, Mode mode, Meanwhile meanwhile) throws IOException {

@@ -72,12 +72,12 @@ final class SecretScanner {
         }
         Files.delete(decoy);
         SecuredCluster.require(
-                names.keySet().equals(found.remove(decoy)), "the search misses secrets that were planted");
+                names.keySet().equals(found.remove(decoy)), "the search misses the secrets in its test file");
         List<String> leaks = new ArrayList<>();
         found.forEach((file, secrets) -> secrets.forEach(secret -> leaks.add(names.get(secret) + " is in " + file)));
         SecuredCluster.require(leaks.isEmpty(), String.join("\n", leaks));
         System.out.println("none of " + names.size() + " secrets is in " + (files.size() - 1) + " files of "
-                + (bytes >> 20) + " MiB, and all were found where they were planted");
+                + (bytes >> 20) + " MiB, and all were found in the test file");
     }
 
     private void search(Path file, Consumer<String> onFound) throws IOException {

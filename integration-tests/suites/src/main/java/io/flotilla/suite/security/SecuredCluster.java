@@ -138,7 +138,7 @@ final class SecuredCluster implements AutoCloseable {
                 .filter(line -> line.startsWith(name))
                 .map(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
                 .reduce(Long::sum)
-                .orElseThrow(() -> new IllegalStateException("no broker tells " + name));
+                .orElseThrow(() -> new IllegalStateException("no broker reports " + name));
     }
 
     static void require(boolean holds, String otherwise) {

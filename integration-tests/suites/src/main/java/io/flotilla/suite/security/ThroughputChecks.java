@@ -87,9 +87,8 @@ final class ThroughputChecks {
                     sorted(ofKafka, Speeds::read)));
         }
         System.out.println("3 brokers and replicas, " + PARTITIONS
-                + " partitions, records of 1 KiB in batches of 64 KiB;"
-                + " median (min-max) of " + REPETITIONS + " turns of " + writing.toSeconds()
-                + " s after a longer one that warms up; "
+                + " partitions, records of 1 KiB in batches of 64 KiB; median (min-max) of " + REPETITIONS
+                + " repetitions of " + writing.toSeconds() + " s after a longer one that warms up; "
                 + Runtime.getRuntime().availableProcessors() + " cores; brokers' JVM flags: "
                 + System.getProperty("flotilla.broker.jvm.flags", "none"));
         return String.join(" ", figures);

@@ -61,7 +61,7 @@ public final class PartitionSimulation {
             }
         } catch (IOException | RuntimeException failure) {
             Duration took = Duration.ofNanos(System.nanoTime() - startNanos);
-            return new SimResult(plan, 0, 0, 0, Duration.ZERO, took, List.of("it broke off: " + failure));
+            return new SimResult(plan, 0, 0, 0, Duration.ZERO, took, List.of("it failed: " + failure));
         }
     }
 
@@ -116,7 +116,7 @@ public final class PartitionSimulation {
         clients.add(new Thread(() -> reader.run(ended::get), "sim-reader"));
         for (Thread client : clients) {
             client.setUncaughtExceptionHandler(
-                    (thread, failure) -> history.violated(thread.getName() + " broke off: " + failure));
+                    (thread, failure) -> history.violated(thread.getName() + " failed: " + failure));
             client.start();
         }
         return clients;

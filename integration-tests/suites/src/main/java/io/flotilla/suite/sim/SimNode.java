@@ -163,7 +163,7 @@ final class SimNode {
             }
             now.raft().close();
         } catch (IOException | RuntimeException failure) {
-            LOG.info("node {} did not end well: {}", number, failure.toString());
+            LOG.info("node {} did not stop cleanly: {}", number, failure.toString());
         } finally {
             life.writeLock().unlock();
         }

@@ -39,7 +39,7 @@ final class SimPeerChanges implements PeerChanges {
     }
 
     private void change(GroupId group, boolean voter) throws IOException {
-        SimNode leader = cluster.readyLeader().orElseThrow(() -> new IOException("nobody leads"));
+        SimNode leader = cluster.readyLeader().orElseThrow(() -> new IOException("there is no leader"));
         if (leader.number() != self.number() && cluster.isCut(self.number(), leader.number())) {
             throw new IOException("the leader cannot be reached");
         }

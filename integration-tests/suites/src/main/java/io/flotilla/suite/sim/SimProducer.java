@@ -114,7 +114,7 @@ final class SimProducer {
             if (idempotent
                     && failure.getCause() instanceof LogException refused
                     && FORGOTTEN.contains(refused.code())) {
-                history.violated("producer " + number + " was told by node " + node.number() + ": " + refused);
+                history.violated("producer " + number + " got an error from node " + node.number() + ": " + refused);
             }
             return Optional.empty();
         }

@@ -32,7 +32,7 @@ final class SimReplicaSource implements ReplicaSource {
         others.sort(Comparator.comparing(node -> !node.replica()
                 .filter(replica -> replica.leadership().isLeader())
                 .isPresent()));
-        IOException refused = new IOException("nobody is there");
+        IOException refused = new IOException("no peer is available");
         for (SimNode other : others) {
             try {
                 ReplicaManifest manifest = exportsOf(other).exports().manifest(group, minIndex, known);

@@ -114,7 +114,7 @@ final class MetadataCheckerTest {
                 .anySatisfy(complaint -> assertThat(complaint).startsWith("topic b is " + Topic.idText(TWO)))
                 .anySatisfy(complaint -> assertThat(complaint).startsWith("topic c is not there"));
         assertThat(MetadataChecker.wrongTopics(image, List.of(right), name -> false))
-                .containsExactly("topic b is there, but nobody made it");
+                .containsExactly("topic b exists, but no client created it");
         assertThat(MetadataChecker.wrongTopics(image, List.of(right), "b"::equals))
                 .isEmpty();
     }
@@ -155,7 +155,7 @@ final class MetadataCheckerTest {
         assertThat(misled).allSatisfy(name -> assertThat(name.problems(MetadataImage.empty("c")))
                 .singleElement()
                 .asString()
-                .startsWith("the last answer about topic a is wrong"));
+                .startsWith("the last response about topic a is wrong"));
     }
 
     /** Makes calls, each of which is followed by its answer: a topic's id, a code of failure, or {@link #DONE}. */

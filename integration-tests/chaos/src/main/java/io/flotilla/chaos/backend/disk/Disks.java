@@ -64,7 +64,7 @@ public final class Disks implements AutoCloseable {
             }
         }
         if (left != null) {
-            throw new FaultException("a disk is left; end what uses it, and clean up", left);
+            throw new FaultException("a disk is still mounted; stop the processes that use it, and clean up", left);
         }
     }
 }

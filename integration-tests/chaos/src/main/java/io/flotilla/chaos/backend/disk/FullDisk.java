@@ -91,9 +91,9 @@ final class FullDisk implements SlowRecoveryFault {
                 disk.fillUpTo(leaveBytes);
             }
         } catch (IOException failure) {
-            throw new FaultException("cannot look at " + disk.mountPoint(), failure);
+            throw new FaultException("cannot inspect " + disk.mountPoint(), failure);
         }
-        throw new FaultException(disk.mountPoint() + " took a file " + FILLS_MAX + " times though it was full");
+        throw new FaultException(disk.mountPoint() + " accepted a file " + FILLS_MAX + " times though it was full");
     }
 
     private Optional<String> refusalNow(LoopDisk disk) throws IOException {

@@ -48,7 +48,7 @@ final class PowerLoss implements SlowRecoveryFault {
             faultContext.kill(victims);
         }
         for (LoopDisk disk : affected) {
-            refusals.add(disk.isOff() ? "refused writes" : "took writes");
+            refusals.add(disk.isOff() ? "refused writes" : "accepted writes");
         }
         restore();
         return victims;
@@ -69,9 +69,9 @@ final class PowerLoss implements SlowRecoveryFault {
     public String verify() {
         List<Integer> unharmed =
                 victims.stream().filter(id -> disks.of(id).canarySurvived()).toList();
-        if (!unharmed.isEmpty() || refusals.contains("took writes")) {
+        if (!unharmed.isEmpty() || refusals.contains("accepted writes")) {
             throw new FaultException("the power of " + FaultContext.names(victims) + " was cut, but the disks "
-                    + refusals + ", and what was not synced is there on " + unharmed);
+                    + refusals + ", and unsynced data has survived on " + unharmed);
         }
         return "disks of " + FaultContext.names(victims) + " refused writes, and a file that was not synced is gone";
     }

@@ -45,7 +45,7 @@ final class ReadOnlyDisk implements SlowRecoveryFault {
     public String verify() {
         for (LoopDisk disk : disks.of(victims)) {
             if (!disk.isOff()) {
-                throw new FaultException(disk.mountPoint() + " took a file though it is read-only");
+                throw new FaultException(disk.mountPoint() + " accepted a file though it is read-only");
             }
         }
         return "disks of " + FaultContext.names(victims) + " refuse writes";

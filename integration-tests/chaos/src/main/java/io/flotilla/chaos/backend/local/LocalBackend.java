@@ -260,7 +260,7 @@ public final class LocalBackend implements Backend {
         try {
             cluster.runningIds().forEach(cluster::stop);
         } catch (IllegalStateException failure) {
-            throw new FaultException("a broker did not stop in order: " + failure.getMessage(), failure);
+            throw new FaultException("a broker did not shut down gracefully: " + failure.getMessage(), failure);
         }
         return true;
     }

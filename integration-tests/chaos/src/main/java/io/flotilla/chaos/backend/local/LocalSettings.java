@@ -41,7 +41,7 @@ public record LocalSettings(
         enabled = Set.copyOf(enabled);
         for (String flag : jvmFlags) {
             if (flag.isBlank() || flag.chars().anyMatch(Character::isWhitespace)) {
-                throw new IllegalArgumentException("JVM flag '" + flag + "' is empty or has a blank");
+                throw new IllegalArgumentException("JVM flag '" + flag + "' is empty or has a space");
             }
         }
     }

@@ -126,7 +126,8 @@ final class NetnsLinks implements Links, AutoCloseable {
     public synchronized void rule(int from, int to, LinkRule rule) {
         LinkRule before = rule(from, to);
         if (rule.doubled() > 0 && (from == CLIENTS || to == CLIENTS)) {
-            throw new UnsupportedOperationException("packets of clients are not doubled, only those between brokers");
+            throw new UnsupportedOperationException(
+                    "packets of clients are not duplicated, only those between brokers");
         }
         if (!rule.flips().equals(BitFlips.NONE)) {
             throw new UnsupportedOperationException("packet filters change no bits; proxies do, on loopback");

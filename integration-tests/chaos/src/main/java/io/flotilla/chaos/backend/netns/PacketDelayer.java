@@ -42,7 +42,7 @@ final class PacketDelayer implements AutoCloseable {
             started.expect("ready");
             return started;
         } catch (IOException failure) {
-            throw new FaultException("cannot hold back packets; is there a perl?", failure);
+            throw new FaultException("cannot delay packets; check that perl is installed", failure);
         }
     }
 
@@ -71,7 +71,7 @@ final class PacketDelayer implements AutoCloseable {
             process.getOutputStream().flush();
             expect("ok");
         } catch (IOException failure) {
-            throw new FaultException("what holds back packets has ended", failure);
+            throw new FaultException("the packet delayer has exited", failure);
         }
     }
 
@@ -79,7 +79,7 @@ final class PacketDelayer implements AutoCloseable {
         @Nullable String line = answers.readLine();
         if (!answer.equals(line)) {
             process.destroyForcibly();
-            throw new FaultException("what holds back packets said '" + line + "', expected '" + answer + "'");
+            throw new FaultException("the packet delayer printed '" + line + "', expected '" + answer + "'");
         }
     }
 

@@ -172,7 +172,7 @@ public final class RemoteBackend implements Backend {
     public List<String> unexpectedExits() {
         return cluster.respondingNodes().stream()
                 .filter(node -> !cluster.broker(node).answers(ANSWER_MILLIS))
-                .map(node -> "broker " + node + " does not answer at " + address(node))
+                .map(node -> "broker " + node + " does not respond at " + address(node))
                 .toList();
     }
 

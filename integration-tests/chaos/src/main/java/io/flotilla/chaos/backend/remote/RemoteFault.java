@@ -70,10 +70,10 @@ final class RemoteFault implements Fault {
             } else {
                 FaultContext.await(
                         SILENCE_TIMEOUT,
-                        "broker " + broker.node() + " at " + broker.address() + " to be silent",
+                        "broker " + broker.node() + " at " + broker.address() + " to stop responding",
                         () -> !broker.answers(ANSWER_MILLIS),
-                        () -> "it answers");
-                proofs.add("broker " + broker.node() + " does not answer at " + broker.address());
+                        () -> "it responds");
+                proofs.add("broker " + broker.node() + " does not respond at " + broker.address());
             }
         }
         return String.join("; ", proofs);
@@ -87,7 +87,7 @@ final class RemoteFault implements Fault {
         for (RemoteBroker broker : targets) {
             FaultContext.await(
                     ANSWER_TIMEOUT,
-                    "broker " + broker.node() + " to answer at " + broker.address(),
+                    "broker " + broker.node() + " to respond at " + broker.address(),
                     () -> broker.answers(ANSWER_MILLIS),
                     () -> "it does not, after " + broker.words(commands.disarm(), Optional.empty()));
             cluster.expectAnswers(broker.node());

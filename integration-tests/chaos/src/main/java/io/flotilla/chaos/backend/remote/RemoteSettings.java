@@ -60,7 +60,7 @@ public record RemoteSettings(String bootstrap, String confirmed, SortedMap<Strin
         SortedMap<String, String> values = new TreeMap<>();
         for (String name : lines.stringPropertyNames()) {
             if (!KNOWN.matcher(name).matches()) {
-                throw new FaultException(file + " has the setting '" + name + "', which nobody knows");
+                throw new FaultException(file + " has the unknown setting '" + name + "'");
             }
             values.put(name, lines.getProperty(name).strip());
         }

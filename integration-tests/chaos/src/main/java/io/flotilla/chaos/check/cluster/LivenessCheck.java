@@ -143,7 +143,7 @@ public final class LivenessCheck implements Check {
                     CheckId.C18,
                     step.nanos(),
                     String.format(
-                            "episode %d %s on %s was not taken back: %s",
+                            "episode %d %s on %s was not healed: %s",
                             step.episode(), step.fault(), step.nodes(), step.detail()));
         } else if (event instanceof ClientStuck stuck) {
             violations.checked(CheckId.C18);
@@ -243,7 +243,7 @@ public final class LivenessCheck implements Check {
                     0,
                     "after all faults were over "
                             + (state.firstOkAfterHeal < 0
-                                    ? "nothing was accepted any more"
+                                    ? "no send was accepted"
                                     : String.format(
                                             "it took %.1f s until a send was accepted",
                                             (state.firstOkAfterHeal - healedNanos) / 1e9)));

@@ -95,7 +95,8 @@ public final class VacuityCheck implements Check {
             violations.add(
                     CheckId.C22,
                     -1,
-                    "only " + ok + " operations have succeeded, " + settings.okOperationsMin() + " are the least");
+                    "only " + ok + " operations have succeeded, and at least " + settings.okOperationsMin()
+                            + " are required");
         }
         if (faultFreeSends >= FAULT_FREE_SENDS_MIN && faultFreeOk < settings.okShareMin() * faultFreeSends) {
             violations.add(

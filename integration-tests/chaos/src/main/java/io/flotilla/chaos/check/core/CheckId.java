@@ -18,11 +18,11 @@ public enum CheckId {
     C14("compaction", "the newest value of a key is missing, a deleted value is back, or a record has moved"),
     C15("retention", "records removed too early, a log start that goes back, records read below it"),
     C16("replica equality", "replicas of a partition differ at the end"),
-    C17("metadata register", "the calls about a topic have no order that explains their answers"),
+    C17("metadata register", "the calls about a topic have no order that explains their responses"),
     C18("liveness", "a partition does nothing though no fault is active, or a client is stuck"),
     C19("time", "append times go back, or records are removed because a clock jumped"),
-    C20("leak", "what a broker uses grows from episode to episode"),
-    C21("process", "a broker ended though nothing explains it, or complained of what must never be"),
+    C20("leak", "a broker's resource usage grows from episode to episode"),
+    C21("process", "a broker exited unexpectedly, or logged a forbidden line"),
     C22("vacuity", "the run proves nothing: too little done, or a fault without effect"),
     C23("single leader", "two leaders in a term, or two votes of one broker in a term");
 

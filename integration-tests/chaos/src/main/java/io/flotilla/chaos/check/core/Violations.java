@@ -83,7 +83,7 @@ public final class Violations {
     public String note(CheckId id) {
         var parts = new ArrayList<String>();
         if (checkedCount(id) > 0) {
-            parts.add("judged " + checkedCount(id));
+            parts.add("checked " + checkedCount(id));
         }
         unknowns.getOrDefault(id, Map.of()).forEach((text, count) -> parts.add("unknown: " + counted(text, count)));
         notes.getOrDefault(id, Map.of()).forEach((text, count) -> parts.add(counted(text, count)));

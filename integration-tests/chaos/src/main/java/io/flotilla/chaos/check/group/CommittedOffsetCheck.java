@@ -93,7 +93,7 @@ public final class CommittedOffsetCheck implements Check {
             }
         }
         if (read.startNanos() <= register.droppedNanos) {
-            violations.note(CheckId.C10, "reads of commits that took too long to be judged");
+            violations.note(CheckId.C10, "reads of commits that took too long to be checked");
             return;
         }
         violations.checked(CheckId.C10);

@@ -185,7 +185,7 @@ final class GroupPartitionState {
                 violate(
                         nanos,
                         hole,
-                        "(c) " + commit.offset() + " was committed, but nobody of the group has read [" + hole + ", "
+                        "(c) " + commit.offset() + " was committed, but no member of the group has read [" + hole + ", "
                                 + end + ")");
             }
             read.add(hole, end); // told once

@@ -51,7 +51,7 @@ public final class BoundsCheck implements Check {
         PartitionHistory partition = partitionHistories.of(read.partition());
         long committed = partition.committed.before(read.startNanos());
         if (committed == LowerBoundHistory.FORGOTTEN) {
-            violations.note(CheckId.C10, "reads that took too long to be judged");
+            violations.note(CheckId.C10, "reads that took too long to be checked");
         } else {
             violations.checked(CheckId.C10);
             if (read.offset() <= committed) {
@@ -87,7 +87,7 @@ public final class BoundsCheck implements Check {
         PartitionHistory partition = partitionHistories.of(read.partition());
         long removed = partition.starts.before(read.startNanos());
         if (removed == LowerBoundHistory.FORGOTTEN) {
-            violations.note(CheckId.C15, "reads that took too long to be judged");
+            violations.note(CheckId.C15, "reads that took too long to be checked");
         } else {
             violations.checked(CheckId.C15);
             if (read.offset() < removed) {

@@ -123,7 +123,7 @@ final class CompactionAudit {
         FinalBounds bounds = log == null ? null : log.bounds;
         if (bounds == null) {
             if (!newest.isEmpty()) {
-                violations.unknown(CheckId.C14, "no whole final read of " + partition.name);
+                violations.unknown(CheckId.C14, "no complete final read of " + partition.name);
             }
             return;
         }

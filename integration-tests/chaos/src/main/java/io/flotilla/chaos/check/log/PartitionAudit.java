@@ -50,8 +50,8 @@ public final class PartitionAudit {
         end = log == null ? Long.MAX_VALUE : log.end();
         knownEnd = hasLog ? Long.MAX_VALUE : log == null ? 0 : log.end();
         if (!hasLog && !partition.windows.isEmpty()) {
-            violations.unknown(CheckId.C1, "no whole final read of " + partition.name);
-            violations.unknown(CheckId.C11, "no whole final read of " + partition.name);
+            violations.unknown(CheckId.C1, "no complete final read of " + partition.name);
+            violations.unknown(CheckId.C11, "no complete final read of " + partition.name);
         }
         Arrays.fill(lastAcked, -1);
         states.clear();
@@ -240,7 +240,7 @@ public final class PartitionAudit {
                         at,
                         offset,
                         name,
-                        ValueId.text(name) + " was acknowledged at offset " + offset + ", behind its successor "
+                        ValueId.text(name) + " was acknowledged at offset " + offset + ", after its successor "
                                 + producer + "/" + lastAcked[producer] + " at " + lastAckedOffset[producer]);
             } else {
                 violations.note(CheckId.C8, "values of plain producers out of order");

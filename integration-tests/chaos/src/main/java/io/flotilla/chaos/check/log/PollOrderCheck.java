@@ -77,7 +77,7 @@ public final class PollOrderCheck implements Check {
                         polled.partition(),
                         offset,
                         value(records, i),
-                        "consumer " + polled.consumer() + " was to read offset " + cursor.next + ", and "
+                        "consumer " + polled.consumer() + " should have read offset " + cursor.next + ", and "
                                 + (offset > cursor.next ? "skipped to " : "went back to ") + offset);
             }
             if (offset < cursor.removedThen) {

@@ -37,7 +37,7 @@ public final class SpillFile implements AutoCloseable {
             return new SpillFile(FileChannel.open(
                     file, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE));
         } catch (IOException failure) {
-            throw new UncheckedIOException("the judge needs a file in " + directory, failure);
+            throw new UncheckedIOException("the checker needs a file in " + directory, failure);
         }
     }
 
@@ -50,7 +50,7 @@ public final class SpillFile implements AutoCloseable {
         try {
             channel.close();
         } catch (IOException failure) {
-            throw new UncheckedIOException("cannot close the judge's temporary file", failure);
+            throw new UncheckedIOException("cannot close the checker's temporary file", failure);
         }
     }
 
@@ -96,7 +96,7 @@ public final class SpillFile implements AutoCloseable {
                     size += channel.write(buffer, size);
                 }
             } catch (IOException failure) {
-                throw new UncheckedIOException("the judge cannot write its temporary file", failure);
+                throw new UncheckedIOException("the checker cannot write its temporary file", failure);
             }
             buffer.clear();
         }
@@ -107,11 +107,11 @@ public final class SpillFile implements AutoCloseable {
                 while (reading.hasRemaining()) {
                     int count = channel.read(reading, position + reading.position());
                     if (count < 0) {
-                        throw new IllegalStateException("the judge's temporary file was cut at " + position);
+                        throw new IllegalStateException("the checker's temporary file was truncated at " + position);
                     }
                 }
             } catch (IOException failure) {
-                throw new UncheckedIOException("the judge cannot read its temporary file", failure);
+                throw new UncheckedIOException("the checker cannot read its temporary file", failure);
             }
             reading.flip();
         }

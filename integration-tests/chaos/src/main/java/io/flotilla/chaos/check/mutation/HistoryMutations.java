@@ -38,7 +38,10 @@ public final class HistoryMutations {
         public String toString() {
             return String.format(
                     "%-5s %-45s %s%s",
-                    isCorrect ? "ok" : "WRONG", mutation, caughtBy, isCorrect ? "" : ", but reported was " + reported);
+                    isCorrect ? "ok" : "WRONG",
+                    mutation,
+                    caughtBy,
+                    isCorrect ? "" : ", but the checker reported " + reported);
         }
     }
 

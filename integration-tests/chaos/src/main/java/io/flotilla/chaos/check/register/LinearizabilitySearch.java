@@ -84,11 +84,11 @@ final class LinearizabilitySearch {
         long steps = 0;
         while (head.after != null) {
             if (++steps % STEPS_PER_CLOCK_READ == 0 && System.nanoTime() - began > nanosMax) {
-                limit = "no answer within " + nanosMax / 1_000_000 + " ms";
+                limit = "no result within " + nanosMax / 1_000_000 + " ms";
                 return Status.UNKNOWN;
             }
             if (configurations > CONFIGURATIONS_MAX) {
-                limit = "no answer after " + CONFIGURATIONS_MAX + " configurations";
+                limit = "no result after " + CONFIGURATIONS_MAX + " configurations";
                 return Status.UNKNOWN;
             }
             if (at == null) {
@@ -191,8 +191,8 @@ final class LinearizabilitySearch {
         if (!limit.isEmpty()) {
             return limit;
         }
-        return "no order explains the answers: after " + deepest + " calls, with '" + deepestRegister
-                + "' there, nothing fits before the end of " + stuck;
+        return "no order explains the responses: after " + deepest + " calls, in the state '" + deepestRegister
+                + "', nothing fits before the end of " + stuck;
     }
 
     private void link() {

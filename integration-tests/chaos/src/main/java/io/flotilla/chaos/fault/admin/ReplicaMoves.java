@@ -62,7 +62,7 @@ public final class ReplicaMoves implements SlowRecoveryFault {
             touched.addAll(wanted);
         }
         if (operations.isEmpty()) {
-            throw new FaultException("no partition with " + REPLICAS_MIN + " replicas or more is there to be moved");
+            throw new FaultException("no partition with " + REPLICAS_MIN + " replicas or more can be moved");
         }
         return List.copyOf(touched);
     }

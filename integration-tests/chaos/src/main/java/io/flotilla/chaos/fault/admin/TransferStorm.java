@@ -75,7 +75,7 @@ public final class TransferStorm implements SlowRecoveryFault {
     public String verify() {
         FaultContext.await(
                 PROOF_TIMEOUT,
-                changes + " changes of leaders",
+                changes + " leader changes",
                 () -> changesSoFar() >= changes,
                 () -> changesSoFar() + " changes; last failure: "
                         + (storm == null ? "not armed" : storm.lastFailure()));
@@ -107,7 +107,7 @@ public final class TransferStorm implements SlowRecoveryFault {
                     UNDRAIN_TIMEOUT,
                     "broker " + id + " to be given leaderships again",
                     () -> isUndrained(id),
-                    () -> "it is drained, or nobody answers");
+                    () -> "it is drained, or no broker responds");
         }
     }
 

@@ -78,16 +78,16 @@ public final class BadClients implements SlowRecoveryFault {
     public String verify() {
         if (sent.isEmpty()) {
             throw new FaultException(
-                    "none of " + refused + " connections to " + FaultContext.names(victims) + " was taken");
+                    "none of " + refused + " connections to " + FaultContext.names(victims) + " was accepted");
         }
         long startNanos = System.nanoTime();
         FaultContext.await(
                 PROOF_TIMEOUT,
-                FaultContext.names(victims) + " to answer others",
+                FaultContext.names(victims) + " to respond to other clients",
                 () -> victims.stream()
                         .noneMatch(id -> faultContext.roles().replicas(id).isEmpty()),
                 () -> faultContext.cluster().runningIds() + " run");
-        return "strangers by kind " + sent + ", turned away at once " + refused + "; others were answered after "
+        return "bad clients by kind " + sent + ", rejected at once " + refused + "; other clients got a response after "
                 + Duration.ofNanos(System.nanoTime() - startNanos).toMillis() + " ms";
     }
 

@@ -76,8 +76,7 @@ public final class BitRot implements SlowRecoveryFault {
             chosen.retainAll(IN_PLACE);
         }
         if (chosen.isEmpty()) {
-            throw new FaultException(
-                    "under a broker that runs only " + IN_PLACE + " are possible, not '" + words + "'");
+            throw new FaultException("on a running broker only " + IN_PLACE + " are possible, not '" + words + "'");
         }
         return List.copyOf(chosen);
     }
@@ -185,7 +184,7 @@ public final class BitRot implements SlowRecoveryFault {
                 }
             }
         } catch (IOException failure) {
-            throw new FaultException("cannot put files of broker " + id + " right again", failure);
+            throw new FaultException("cannot restore the files of broker " + id, failure);
         } finally {
             faultContext.start(List.of(id));
         }

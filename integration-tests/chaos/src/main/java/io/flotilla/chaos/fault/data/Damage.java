@@ -211,7 +211,7 @@ public final class Damage {
     private Path directory() {
         Path directory = file.getParent();
         if (directory == null) {
-            throw new IllegalStateException(file + " lies in no folder");
+            throw new IllegalStateException(file + " has no parent directory");
         }
         return directory;
     }

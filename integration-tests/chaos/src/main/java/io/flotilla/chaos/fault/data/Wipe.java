@@ -68,15 +68,15 @@ public final class Wipe implements SlowRecoveryFault {
     public String verify() {
         FaultContext.await(
                 BACK_TIMEOUT,
-                FaultContext.names(List.copyOf(before.keySet())) + " to make new data folders",
+                FaultContext.names(List.copyOf(before.keySet())) + " to create new data directories",
                 () -> before.keySet().stream().allMatch(id -> identity(id).isPresent()),
                 () -> "there are none");
         before.forEach((id, earlier) -> {
             if (identity(id).filter(earlier::equals).isPresent()) {
-                throw new FaultException("the data folder of broker " + id + " is still " + earlier);
+                throw new FaultException("the data directory of broker " + id + " is still " + earlier);
             }
         });
-        return "other data folders: "
+        return "other data directories: "
                 + before.keySet().stream()
                         .map(id -> "broker " + id + " " + before.get(id) + " -> "
                                 + identity(id).orElse("none"))

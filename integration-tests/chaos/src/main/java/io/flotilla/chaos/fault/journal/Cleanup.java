@@ -45,8 +45,8 @@ public final class Cleanup {
         List<JournalEntry> left = entries(file);
         for (JournalEntry entry : left) {
             if (entry.kind().equals(Journal.HARNESS) && isOther(entry.process())) {
-                throw new HarnessRunningException("the harness of " + directory + " runs (pid "
-                        + entry.process().pid() + "); end it, or wait for its end");
+                throw new HarnessRunningException("the harness of " + directory + " is running (pid "
+                        + entry.process().pid() + "); stop it, or wait until it exits");
             }
         }
         if (left.stream().allMatch(entry -> entry.kind().equals(Journal.HARNESS))) {
@@ -91,7 +91,7 @@ public final class Cleanup {
                     open.put(entry.number(), entry);
                 }
             } catch (JsonParseException | IllegalStateException malformed) {
-                throw new IOException(file + " has the line '" + line + "'; undo by hand what it is about", malformed);
+                throw new IOException(file + " has the line '" + line + "'; undo by hand what it describes", malformed);
             }
         }
         return List.copyOf(open.values());
@@ -116,7 +116,7 @@ public final class Cleanup {
             // A command fails where there is nothing any more to undo, too.
             report.add(
                     Leftovers.areGone(entry)
-                            ? "gone already: " + entry
+                            ? "already gone: " + entry
                             : "not undone: " + entry + ": " + failure.getMessage());
         }
         journal.done(entry.number());

@@ -114,7 +114,7 @@ public final class Journal implements AutoCloseable {
             }
             channel.force(false);
         } catch (IOException failure) {
-            throw new UncheckedIOException("cannot write the journal; see that its disk has room", failure);
+            throw new UncheckedIOException("cannot write the journal; check that its disk has free space", failure);
         }
     }
 

@@ -37,7 +37,7 @@ public record ProcessIdentity(long pid, long startTicks) {
         try {
             return new ProcessIdentity(Long.parseLong(stat.substring(0, stat.indexOf(' '))), start(stat));
         } catch (IndexOutOfBoundsException | NumberFormatException malformed) {
-            throw new IllegalArgumentException("'" + stat + "' is no line of /proc/<pid>/stat", malformed);
+            throw new IllegalArgumentException("'" + stat + "' is not a line of /proc/<pid>/stat", malformed);
         }
     }
 

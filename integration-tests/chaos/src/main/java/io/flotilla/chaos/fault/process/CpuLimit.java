@@ -72,7 +72,7 @@ final class CpuLimit implements AutoCloseable {
                     .filter(parts -> List.of(parts[1].split(",", -1)).contains("cpu"))
                     .map(parts -> ROOT.resolve(parts[2].substring(1)))
                     .findFirst()
-                    .orElseThrow(() -> new IOException("process " + pid + " is in no group of processor time"));
+                    .orElseThrow(() -> new IOException("process " + pid + " is in no CPU cgroup"));
         }
     }
 
@@ -88,7 +88,7 @@ final class CpuLimit implements AutoCloseable {
                     .mapToLong(line -> Long.parseLong(line.substring("nr_throttled ".length())))
                     .sum();
         } catch (IOException failure) {
-            throw new UncheckedIOException("cannot read how " + group + " fares", failure);
+            throw new UncheckedIOException("cannot read the statistics of " + group, failure);
         }
     }
 

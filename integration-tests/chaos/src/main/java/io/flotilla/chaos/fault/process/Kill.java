@@ -50,7 +50,7 @@ public final class Kill implements SlowRecoveryFault {
         for (Map.Entry<Integer, ProcessIdentity> victim : killed.entrySet()) {
             if (victim.getValue().isAlive()) {
                 throw new FaultException("process " + victim.getValue().pid() + " of broker " + victim.getKey()
-                        + " lives after SIGKILL");
+                        + " is still running after SIGKILL");
             }
             int code = faultContext.cluster().awaitExit(victim.getKey());
             if (code != EXIT_CODE_OF_KILL) {

@@ -57,7 +57,7 @@ public final class RollingRestart implements SlowRecoveryFault {
     @Override
     public String verify() {
         if (restarts.size() < brokers.size() || brokers.isEmpty()) {
-            throw new FaultException("restarted were only " + restarts + " of " + FaultContext.names(brokers));
+            throw new FaultException("only " + restarts + " of " + FaultContext.names(brokers) + " were restarted");
         }
         return "ended with code 0 or 143, new processes: " + String.join(", ", restarts);
     }

@@ -98,7 +98,7 @@ public final class ScarceResources implements SlowRecoveryFault {
                     .map(line ->
                             line.substring("Max open files".length()).strip().split("\\s+", 2)[0])
                     .findFirst()
-                    .orElseThrow(() -> new FaultException(file + " does not tell the limit of open files"));
+                    .orElseThrow(() -> new FaultException(file + " does not show the limit of open files"));
         } catch (IOException | UncheckedIOException failure) {
             throw new FaultException("cannot read " + file, failure);
         }
@@ -112,7 +112,7 @@ public final class ScarceResources implements SlowRecoveryFault {
                         Long.toString(faultContext.cluster().pid(id)),
                         "GC.run");
             } catch (IOException failure) {
-                throw new UncheckedIOException("no collection of garbage in broker " + id, failure);
+                throw new UncheckedIOException("no garbage collection in broker " + id, failure);
             }
         }
     }
@@ -123,10 +123,10 @@ public final class ScarceResources implements SlowRecoveryFault {
             RepeatingTask running = collections.get();
             FaultContext.await(
                     PROOF_TIMEOUT,
-                    COLLECTIONS + " collections of garbage",
+                    COLLECTIONS + " garbage collections",
                     () -> running.done() >= COLLECTIONS,
                     () -> running.done() + " were done; last failure: " + running.lastFailure());
-            return running.done() + " full collections of garbage";
+            return running.done() + " full garbage collections";
         }
         if (!limitsBefore.isEmpty()) {
             for (int id : victims) {
@@ -134,7 +134,7 @@ public final class ScarceResources implements SlowRecoveryFault {
                     throw new FaultException("broker " + id + " may open " + descriptorLimit(id) + " files");
                 }
             }
-            return "limit of open files " + limit + " in place of " + limitsBefore.values();
+            return "limit of open files " + limit + " instead of " + limitsBefore.values();
         }
         return strobe.map(Strobe::proof)
                 .orElseGet(() ->

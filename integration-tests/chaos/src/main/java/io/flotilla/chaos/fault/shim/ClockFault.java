@@ -95,9 +95,9 @@ final class ClockFault implements SlowRecoveryFault {
                         off[0] = reportedAhead(id);
                         return isWanted(off[0]) && clockReads(id) > 0;
                     },
-                    () -> "it is ahead by " + off[0] + " after " + clockReads(id) + " looks at the clock");
+                    () -> "it is ahead by " + off[0] + " after " + clockReads(id) + " clock reads");
             proofs.add("broker " + id + " says that it is ahead by " + off[0].toSeconds() + " s, " + clockReads(id)
-                    + " looks at the clock");
+                    + " clock reads");
         }
         return String.join("; ", proofs);
     }
@@ -128,7 +128,7 @@ final class ClockFault implements SlowRecoveryFault {
                     .map(date -> ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME)
                             .toInstant())
                     .map(then -> Duration.between(Instant.now(), then))
-                    .orElseThrow(() -> new FaultException("broker " + id + " does not say what time it is"));
+                    .orElseThrow(() -> new FaultException("broker " + id + " does not report its time"));
         } catch (IOException silent) {
             return Duration.ZERO;
         } catch (InterruptedException interruption) {

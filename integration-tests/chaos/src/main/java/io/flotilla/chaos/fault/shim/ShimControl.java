@@ -56,7 +56,7 @@ final class ShimControl implements AutoCloseable {
      */
     synchronized int add(ShimRule rule) {
         if (rules.size() == SLOTS) {
-            throw new IllegalStateException("there are " + SLOTS + " rules already; take some away first");
+            throw new IllegalStateException("there are already " + SLOTS + " rules; remove some first");
         }
         while (rules.containsKey(nextSlot)) {
             nextSlot = (nextSlot + 1) % SLOTS;

@@ -80,21 +80,21 @@ final class ShimFault implements SlowRecoveryFault {
     public String verify() {
         FaultContext.await(
                 PROOF_TIMEOUT,
-                "calls of " + FaultContext.names(List.copyOf(slots.keySet())) + " to be struck",
+                "calls of " + FaultContext.names(List.copyOf(slots.keySet())) + " to be intercepted",
                 () -> slots.keySet().stream().allMatch(id -> hits(id) > 0),
-                () -> "struck were " + counts());
+                () -> "intercepted: " + counts());
         if (effect == Effect.DIES) {
             FaultContext.await(
                     PROOF_TIMEOUT,
                     FaultContext.names(List.copyOf(slots.keySet())) + " to die",
                     () -> slots.keySet().stream().noneMatch(faultContext.cluster()::isRunning),
                     () -> faultContext.cluster().runningIds() + " run");
-            return "calls struck: " + counts() + "; exit codes "
+            return "calls intercepted: " + counts() + "; exit codes "
                     + slots.keySet().stream()
                             .map(faultContext.cluster()::awaitExit)
                             .toList();
         }
-        return "calls struck: " + counts();
+        return "calls intercepted: " + counts();
     }
 
     private long hits(int id) {

@@ -34,7 +34,7 @@ final class HitCounter {
     private static HitCounter open(String name) throws IOException {
         String directory = System.getProperty(DIRECTORY_PROPERTY);
         if (directory == null) {
-            throw new IllegalStateException("the rules of this process need -D" + DIRECTORY_PROPERTY + "=<folder>");
+            throw new IllegalStateException("the rules of this process need -D" + DIRECTORY_PROPERTY + "=<directory>");
         }
         Path path =
                 Path.of(directory).resolve(name + "." + ProcessHandle.current().pid());

@@ -81,7 +81,7 @@ final class GrpcAdmin implements AdminPort {
         return call(() -> {
             Long offset = admin.listOffsets(Map.of(partition, position)).get(partition);
             if (offset == null) {
-                throw new IllegalStateException("no offset of " + partitionName + " in the answer");
+                throw new IllegalStateException("no offset of " + partitionName + " in the response");
             }
             return offset;
         });

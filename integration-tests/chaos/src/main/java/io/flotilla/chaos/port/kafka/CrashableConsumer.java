@@ -81,7 +81,7 @@ final class CrashableConsumer {
         try {
             return received(use(one -> one.poll(timeout)));
         } catch (LogTruncationException rolledBack) {
-            throw new IllegalStateException("records were taken back: " + rolledBack.getMessage(), rolledBack);
+            throw new IllegalStateException("the log was truncated: " + rolledBack.getMessage(), rolledBack);
         } catch (OffsetOutOfRangeException outside) {
             return outOfRange(outside);
         } catch (NoOffsetForPartitionException nothingCommitted) {

@@ -123,10 +123,10 @@ class RemoteBackendTest {
     void shouldInjectAndHealByCommands() throws IOException {
         try (RemoteBackend backend = open("strikes", Set.of(FaultId.FULL_DISK))) {
             // The killed one last: its process file names a process that is gone.
-            assertThat(strike(backend, FaultId.PAUSE)).contains("does not answer");
+            assertThat(strike(backend, FaultId.PAUSE)).contains("does not respond");
             assertThat(strike(backend, FaultId.FULL_DISK)).contains("it is full");
-            assertThat(strike(backend, FaultId.PARTIAL_PARTITION)).contains("got no answer");
-            assertThat(strike(backend, FaultId.KILL)).contains("does not answer");
+            assertThat(strike(backend, FaultId.PARTIAL_PARTITION)).contains("got no response");
+            assertThat(strike(backend, FaultId.KILL)).contains("does not respond");
 
             assertThat(backend.unexpectedExits()).isEmpty();
             assertThat(backend.respondingNodes()).isEqualTo(backend.nodes());

@@ -113,12 +113,12 @@ class CleanupTest {
 
         assertThat(Cleanup.run(directory))
                 .containsExactly(
-                        "gone already: namespace no-such-namespace",
+                        "already gone: namespace no-such-namespace",
                         "not undone: cable lo: [false] failed: ",
-                        "gone already: cable no-such-cable",
-                        "gone already: cgroup " + none,
-                        "gone already: mount " + none,
-                        "gone already: mount " + directory,
+                        "already gone: cable no-such-cable",
+                        "already gone: cgroup " + none,
+                        "already gone: mount " + none,
+                        "already gone: mount " + directory,
                         "not undone: mount /proc: [false] failed: ");
     }
 

@@ -285,7 +285,7 @@ class ControlServicesTest {
         assertRefused(
                 () -> client.partitions().recoverPartition(recovery(partition, VOTER, "")),
                 "INVALID_REQUEST",
-                "a majority of the replicas of partition whole-0 lives",
+                "a majority of the replicas of partition whole-0 is available",
                 "partition move whole 0");
         assertRefused(
                 () -> client.partitions().recoverPartition(recovery(partition, VOTER, "whole-1")),
