@@ -1,5 +1,8 @@
 package io.flotilla.metadata;
 
+import io.flotilla.raftlog.feature.Feature;
+import java.util.stream.Stream;
+
 /**
  * The range of feature levels that a broker's release supports. A level, like Kafka's {@code metadata.version}, defines
  * what the metadata and the messages between brokers may contain. The cluster is at one level, which an operator raises
@@ -12,27 +15,12 @@ public record FeatureLevels(int min, int max) {
     /** The level of the first clusters, and the only level of brokers that report none. */
     public static final int FIRST = 1;
 
-    /**
-     * From this level on, partitions expire producers by time, data directories are marked as unreadable by the first
-     * release, and the metadata holds the brokers' Kafka addresses.
-     */
-    public static final int SECOND = 2;
-
-    /** From this level on topics can be compacted, take batches of 16 MiB, and keep all of Kafka's settings. */
-    public static final int THIRD = 3;
-
-    /** From this level on the metadata can hold users, ACLs and quotas. */
-    public static final int FOURTH = 4;
-
-    /** From this level on no broker runs 0.2.0, compaction keeps batches compressed, settings change at run time, and there are
-     * transactions. */
-    public static final int FIFTH = 5;
-
     /** The range of a broker that reports none. */
     public static final FeatureLevels FIRST_ONLY = new FeatureLevels(FIRST, FIRST);
 
-    /** The range of this release. */
-    public static final FeatureLevels SUPPORTED = new FeatureLevels(FIRST, FIFTH);
+    /** The range of this release, which ends at the level of its newest {@link Feature}. */
+    public static final FeatureLevels SUPPORTED = new FeatureLevels(
+            FIRST, Stream.of(Feature.values()).mapToInt(Feature::level).max().orElseThrow());
 
     public FeatureLevels {
         if (min < FIRST || max < min) {

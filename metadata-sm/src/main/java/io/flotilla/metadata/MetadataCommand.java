@@ -3,6 +3,7 @@ package io.flotilla.metadata;
 import io.flotilla.metadata.access.AccessChange;
 import io.flotilla.metadata.group.GroupCommand;
 import io.flotilla.metadata.transaction.TransactionCommand;
+import io.flotilla.raftlog.feature.Feature;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -472,7 +473,7 @@ public sealed interface MetadataCommand {
     }
 
     /**
-     * Changes users, ACLs or quotas, from {@link FeatureLevels#FOURTH} on. The result is {@link Result.AccessChanged}.
+     * Changes users, ACLs or quotas, with {@link Feature#ACCESS_CONTROL}. The result is {@link Result.AccessChanged}.
      */
     record ChangeAccess(AccessChange change) implements MetadataCommand {
         @Override
@@ -483,7 +484,7 @@ public sealed interface MetadataCommand {
 
     /**
      * Changes some {@link RuntimeSettings} and leaves the others. The result is {@link Result.SettingsAltered}. Release
-     * 0.2.0 cannot decode it, so it must not be proposed below {@link FeatureLevels#FIFTH}.
+     * 0.2.0 cannot decode it, so it must not be proposed without {@link Feature#RUNTIME_SETTINGS}.
      *
      * @param remove names; one that is not set is ignored
      */
@@ -501,7 +502,7 @@ public sealed interface MetadataCommand {
 
     /**
      * Applies the commands of any number of transactional ids in their order. The result is {@link Result.TransactionsChanged}. Like
-     * {@link AlterSettings}, it must not be proposed below {@link FeatureLevels#FIFTH}.
+     * {@link AlterSettings}, it must not be proposed without {@link Feature#TRANSACTIONS}.
      */
     record ChangeTransactions(List<TransactionCommand> changes, long atMillis) implements MetadataCommand {
         public ChangeTransactions {

@@ -2,6 +2,7 @@ package io.flotilla.metadata;
 
 import com.google.errorprone.annotations.CheckReturnValue;
 import io.flotilla.metadata.access.Access;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerId;
@@ -147,6 +148,10 @@ public final class MetadataImage {
         return featureLevel;
     }
 
+    public boolean supports(Feature feature) {
+        return feature.isEnabledAt(featureLevel);
+    }
+
     /** The highest feature level that every registered broker supports. */
     public int newestFeatureLevel() {
         return brokers.values().stream()
@@ -212,7 +217,7 @@ public final class MetadataImage {
         return metadataVoters;
     }
 
-    /** Returns the users, ACLs and quotas; there are none before {@link FeatureLevels#FOURTH}. */
+    /** Returns the users, ACLs and quotas; there are none without {@link Feature#ACCESS_CONTROL}. */
     public Access access() {
         return access;
     }

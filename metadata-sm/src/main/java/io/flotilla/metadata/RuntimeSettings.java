@@ -1,6 +1,7 @@
 package io.flotilla.metadata;
 
 import com.google.errorprone.annotations.CheckReturnValue;
+import io.flotilla.raftlog.feature.Feature;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -8,8 +9,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The settings that are changed while the cluster runs, which Kafka calls dynamic configs. There are none before {@link
- * FeatureLevels#FIFTH}. {@link SettingNames} has the names of those that have an effect.
+ * The settings that are changed while the cluster runs, which Kafka calls dynamic configs. There are none without {@link
+ * Feature#RUNTIME_SETTINGS}. {@link SettingNames} has the names of those that have an effect.
  *
  * @param byScope the values by name; a scope without any is absent
  */

@@ -3,6 +3,7 @@ package io.flotilla.metadata;
 import io.flotilla.protocol.text.DurationText;
 import io.flotilla.protocol.text.SizeText;
 import io.flotilla.protocol.text.UnclearText;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.partition.PartitionSettings;
 import io.flotilla.raftlog.partition.rules.CleanupSettings;
 import io.flotilla.raftlog.partition.rules.RetentionSettings;
@@ -101,9 +102,9 @@ public enum TopicConfig {
     /** Tells whether topics can have a setting in a cluster at this feature level. */
     public static boolean exists(String key, int featureLevel) {
         if (key.equals(TextSetting.INTERNAL_SEGMENT_BYTES.key())) {
-            return featureLevel >= FeatureLevels.FIFTH;
+            return Feature.KAFKA_SETTING_VALUES.isEnabledAt(featureLevel);
         }
-        return featureLevel >= FeatureLevels.THIRD
+        return Feature.KAFKA_TOPIC_SETTINGS.isEnabledAt(featureLevel)
                 ? ofKey(key).isPresent() || TextSetting.ofKey(key).isPresent()
                 : ofKey(key)
                         .filter(EnumSet.range(SEGMENT_BYTES, RETENTION_BYTES)::contains)

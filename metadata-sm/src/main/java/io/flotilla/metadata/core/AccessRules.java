@@ -1,6 +1,5 @@
 package io.flotilla.metadata.core;
 
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.Limits;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome.Rejected;
@@ -16,6 +15,7 @@ import io.flotilla.metadata.access.ScramKeys;
 import io.flotilla.metadata.access.ScramMechanism;
 import io.flotilla.metadata.access.User;
 import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.raftlog.feature.Feature;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -44,13 +44,11 @@ final class AccessRules implements AccessChange.Cases<AccessDelta> {
     }
 
     private static Optional<Rejected> checkFeatureLevel(int featureLevel) {
-        return featureLevel >= FeatureLevels.FOURTH
+        return Feature.ACCESS_CONTROL.isEnabledAt(featureLevel)
                 ? Optional.empty()
                 : Optional.of(new Rejected(
                         ErrorCode.UNSUPPORTED_VERSION,
-                        "users, access rules and quotas need feature level " + FeatureLevels.FOURTH
-                                + ", and the cluster is at " + featureLevel
-                                + "; run 'flotilla cluster upgrade' once every broker has this release",
+                        "users, access rules and quotas need " + Feature.ACCESS_CONTROL.requirementAt(featureLevel),
                         Map.of("feature_level", Integer.toString(featureLevel))));
     }
 

@@ -1,10 +1,10 @@
 package io.flotilla.metadata.core;
 
 import io.flotilla.metadata.BrokerStatus;
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.Limits;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome.Rejected;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.raft.PeerId;
 import java.util.List;
 import java.util.Map;
@@ -33,8 +33,9 @@ public final class AssignmentRules {
         if (assignments.isEmpty()) {
             return Optional.empty();
         }
-        if (image.featureLevel() < FeatureLevels.FIFTH) {
-            return Optional.of(Rejections.needsFifthLevel("naming the brokers of new partitions", image));
+        if (!image.supports(Feature.ASSIGNED_REPLICAS)) {
+            return Optional.of(
+                    Rejections.needs(Feature.ASSIGNED_REPLICAS, "naming the brokers of new partitions", image));
         }
         if (assignments.size() != count) {
             return Optional.of(

@@ -1,6 +1,5 @@
 package io.flotilla.metadata.core;
 
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataCommand.AlterTopicConfig;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome.Rejected;
@@ -10,6 +9,7 @@ import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.TopicConfig;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.text.NearestName;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.partition.PartitionSettings;
 import io.flotilla.raftlog.partition.rules.RetentionSettings;
 import java.util.HashSet;
@@ -41,7 +41,7 @@ final class ConfigRules {
             // Feature level 5 adds Kafka's values. Those of earlier levels remain valid, even if they mean nothing.
             Optional<String> byKafka = faultOf(key, entry.getValue());
             Optional<String> earlier = faultBelowFifthLevel(key, entry.getValue(), replicationFactor);
-            Optional<String> fault = featureLevel >= FeatureLevels.FIFTH
+            Optional<String> fault = Feature.KAFKA_SETTING_VALUES.isEnabledAt(featureLevel)
                     ? byKafka.filter(why -> earlier.isPresent())
                     : earlier.map(why -> byKafka.isEmpty() ? why + UPGRADE : why);
             if (fault.isPresent()) {
@@ -50,13 +50,13 @@ final class ConfigRules {
             }
         }
         TopicConfig size = TopicConfig.MAX_MESSAGE_BYTES;
-        if (featureLevel < FeatureLevels.THIRD && size.in(config) > size.defaultValue()) {
+        if (!Feature.LARGE_BATCHES.isEnabledAt(featureLevel) && size.in(config) > size.defaultValue()) {
             return Optional.of(featureLevelTooLow(
                     size.key(),
                     size.key() + " " + size.in(config) + ", as any above " + size.defaultValue() + ",",
                     featureLevel));
         }
-        return featureLevel >= FeatureLevels.FIFTH
+        return Feature.KAFKA_SETTING_VALUES.isEnabledAt(featureLevel)
                 ? lags(config)
                 : messageBytes(config).or(() -> lags(config));
     }
@@ -93,7 +93,7 @@ final class ConfigRules {
     }
 
     private static Rejected unknown(String key, int featureLevel) {
-        if (TopicConfig.exists(key, FeatureLevels.THIRD)) {
+        if (TopicConfig.exists(key, Feature.KAFKA_TOPIC_SETTINGS.level())) {
             return featureLevelTooLow(key, key, featureLevel);
         }
         String remedy = NearestName.of(key, TopicConfig.keys())
@@ -106,8 +106,8 @@ final class ConfigRules {
     private static Rejected featureLevelTooLow(String key, String what, int featureLevel) {
         return new Rejected(
                 ErrorCode.INVALID_CONFIG,
-                what + " needs feature level " + FeatureLevels.THIRD + ", and the cluster is at " + featureLevel
-                        + "; run 'flotilla cluster upgrade' once every broker has this release",
+                what + " needs feature level " + Feature.KAFKA_TOPIC_SETTINGS.level() + ", and the cluster is at "
+                        + featureLevel + "; run 'flotilla cluster upgrade' once every broker has this release",
                 Map.of("config", key));
     }
 
@@ -148,7 +148,7 @@ final class ConfigRules {
         config.keySet().removeAll(command.remove());
         Optional<Rejected> refusal = validate(command, before.featureLevel())
                 .or(() -> validate(config, command.set(), topic.get().replicationFactor(), before.featureLevel()))
-                .or(() -> before.featureLevel() >= FeatureLevels.FIFTH
+                .or(() -> before.supports(Feature.SEGMENT_RESIZING)
                         ? Optional.empty()
                         : segmentBytes(topic.get(), config));
         if (refusal.isPresent()) {

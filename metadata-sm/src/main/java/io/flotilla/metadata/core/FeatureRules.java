@@ -2,13 +2,13 @@ package io.flotilla.metadata.core;
 
 import io.flotilla.metadata.BrokerRegistration;
 import io.flotilla.metadata.Endpoint;
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataCommand.RaiseFeatureLevel;
 import io.flotilla.metadata.MetadataCommand.RegisterBroker;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome.Rejected;
 import io.flotilla.metadata.Result;
 import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.raftlog.feature.Feature;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,12 +26,14 @@ final class FeatureRules {
      * An address reported below its feature level is dropped, or voters of two releases would hold different images.
      */
     static Optional<Endpoint> kafkaAddressIn(MetadataImage before, RegisterBroker command) {
-        return levelWith(before, command) >= FeatureLevels.SECOND ? command.kafka() : Optional.empty();
+        return Feature.KAFKA_LISTENER.isEnabledAt(levelWith(before, command)) ? command.kafka() : Optional.empty();
     }
 
     /** Like {@link #kafkaAddressIn}, for the listeners by name. */
     static Map<String, Endpoint> kafkaListenersIn(MetadataImage before, RegisterBroker command) {
-        return levelWith(before, command) >= FeatureLevels.FIFTH ? command.kafkaListeners() : Map.of();
+        return Feature.NAMED_KAFKA_LISTENERS.isEnabledAt(levelWith(before, command))
+                ? command.kafkaListeners()
+                : Map.of();
     }
 
     static Optional<Rejected> validate(MetadataImage before, RegisterBroker command) {

@@ -1,6 +1,5 @@
 package io.flotilla.metadata.core;
 
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome;
 import io.flotilla.metadata.Outcome.Rejected;
@@ -17,6 +16,7 @@ import io.flotilla.metadata.group.GroupResult;
 import io.flotilla.metadata.group.Groups;
 import io.flotilla.metadata.group.OffsetExpiry;
 import io.flotilla.metadata.group.SubscribedTopics;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.partition.PartitionId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -131,7 +131,8 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
                 .orElseGet(() -> GroupEntry.empty(generation.name(), command.atMillis()));
         Optional<Rejected> refusal = validator.validateGeneration(entry, generation);
         // The same generation again has only replaced a static member.
-        boolean replaced = generation.group().epoch() == entry.group().epoch() && isFifthLevel();
+        boolean replaced =
+                generation.group().epoch() == entry.group().epoch() && image.supports(Feature.KAFKA_GROUP_RULES);
         return refusal.isPresent()
                 ? rejected(refusal.get())
                 : accepted(
@@ -139,13 +140,9 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
                         new GroupResult.Changed(replaced ? 0 : 1, 0));
     }
 
-    private boolean isFifthLevel() {
-        return image.featureLevel() >= FeatureLevels.FIFTH;
-    }
-
     /** Stores a group whose history may have grown. */
     private Groups rebalanced(Groups groups, GroupEntry entry) {
-        boolean crowded = groups.size() > GroupLimits.GROUPS_WITH_HISTORY_MAX && isFifthLevel();
+        boolean crowded = groups.size() > GroupLimits.GROUPS_WITH_HISTORY_MAX && image.supports(Feature.MANY_GROUPS);
         return groups.with(crowded ? entry.withLastRebalanceOnly() : entry);
     }
 
@@ -358,7 +355,7 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
     private GroupEntry withoutOffsets(GroupEntry entry, Set<PartitionId> partitions) {
         GroupEntry left = entry.withoutOffsets(partitions);
         boolean looksOlder = !left.hasMembers() && left.idleSinceMillis() < entry.idleSinceMillis();
-        return looksOlder && isFifthLevel()
+        return looksOlder && image.supports(Feature.KAFKA_GROUP_RULES)
                 ? new GroupEntry(left.group(), left.offsets(), entry.idleSinceMillis(), left.classic())
                 : left;
     }

@@ -1,6 +1,5 @@
 package io.flotilla.metadata.core;
 
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.Limits;
 import io.flotilla.metadata.Outcome.Rejected;
 import io.flotilla.metadata.group.EncodedSize;
@@ -10,6 +9,7 @@ import io.flotilla.metadata.group.GroupEntry;
 import io.flotilla.metadata.group.GroupLimits;
 import io.flotilla.metadata.group.Groups;
 import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.raftlog.feature.Feature;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -22,8 +22,8 @@ final class GroupValidator {
 
     GroupValidator(Groups groups, int featureLevel) {
         this.groups = groups;
-        this.takesKafkaNames = featureLevel >= FeatureLevels.FIFTH;
-        this.capacity = featureLevel >= FeatureLevels.FIFTH ? GroupCapacity.LARGE : GroupCapacity.SMALL;
+        this.takesKafkaNames = Feature.KAFKA_GROUP_RULES.isEnabledAt(featureLevel);
+        this.capacity = GroupCapacity.at(featureLevel);
     }
 
     static Rejected unknownGroup(String group) {

@@ -1,7 +1,6 @@
 package io.flotilla.metadata.core;
 
 import io.flotilla.metadata.BrokerRegistration;
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.Job;
 import io.flotilla.metadata.Limits;
 import io.flotilla.metadata.MetadataCommand.EndOperation;
@@ -14,6 +13,7 @@ import io.flotilla.metadata.Result;
 import io.flotilla.metadata.TargetReplicas;
 import io.flotilla.metadata.Topic;
 import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.raftlog.feature.Feature;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -116,11 +116,11 @@ final class OperationRules {
     }
 
     /**
-     * Returns the running operations and those that ended last. Below the fifth feature level it is those that began last, since
+     * Returns the running operations and those that ended last. Below feature level 5 it is those that began last, since
      * every voter must drop the same ones.
      */
     private List<Operation> kept(Operation ended) {
-        boolean byEnd = before.featureLevel() >= FeatureLevels.FIFTH;
+        boolean byEnd = before.supports(Feature.OPERATION_HISTORY_BY_END);
         List<Operation> all = new ArrayList<>(before.operations());
         all.replaceAll(operation -> operation.id().equals(ended.id()) ? ended : operation);
         long superfluous =

@@ -1,6 +1,5 @@
 package io.flotilla.metadata.core;
 
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.Limits;
 import io.flotilla.metadata.MetadataCommand.AddPartitions;
 import io.flotilla.metadata.MetadataImage;
@@ -9,6 +8,7 @@ import io.flotilla.metadata.PartitionAssignment;
 import io.flotilla.metadata.Result;
 import io.flotilla.metadata.Topic;
 import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.raft.PeerId;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,7 @@ final class PartitionCountRules {
     static Optional<Rejected> validateClusterLimit(MetadataImage image, int added) {
         int deleted = image.deletedPartitionCount();
         int present = image.partitionCount() + deleted;
-        int limit = image.featureLevel() >= FeatureLevels.FIFTH
+        int limit = image.supports(Feature.MANY_PARTITIONS)
                 ? Limits.LARGE_CLUSTER_PARTITIONS_MAX
                 : Limits.CLUSTER_PARTITIONS_MAX;
         if (present + added <= limit) {

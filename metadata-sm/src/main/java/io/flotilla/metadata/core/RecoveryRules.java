@@ -1,6 +1,5 @@
 package io.flotilla.metadata.core;
 
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.Job;
 import io.flotilla.metadata.LeaderReport;
 import io.flotilla.metadata.MetadataImage;
@@ -9,6 +8,7 @@ import io.flotilla.metadata.Outcome.Rejected;
 import io.flotilla.metadata.PartitionAssignment;
 import io.flotilla.metadata.Topic;
 import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.raft.PeerId;
 import java.util.ArrayList;
 import java.util.List;
@@ -121,7 +121,7 @@ public final class RecoveryRules {
 
     /** A voter of release 0.2.0 would ignore the job's newer fields and apply the command differently. */
     private static Optional<Rejected> validateFeatureLevel(MetadataImage image, Job.Recover job) {
-        if (image.featureLevel() >= FeatureLevels.FIFTH
+        if (image.supports(Feature.RECOVERY_WITHOUT_SURVIVOR)
                 || (!job.empty() && job.closed().isEmpty())) {
             return Optional.empty();
         }
@@ -130,8 +130,9 @@ public final class RecoveryRules {
                 (job.empty()
                                 ? "restarting a partition empty"
                                 : "giving up the closed replicas on brokers " + brokers(job.closed()))
-                        + " needs feature level " + FeatureLevels.FIFTH + ", and the cluster is at level "
-                        + image.featureLevel() + "; upgrade every broker and run 'flotilla cluster upgrade'",
+                        + " needs feature level " + Feature.RECOVERY_WITHOUT_SURVIVOR.level()
+                        + ", and the cluster is at level " + image.featureLevel()
+                        + "; upgrade every broker and run 'flotilla cluster upgrade'",
                 Map.of("feature_level", Integer.toString(image.featureLevel()))));
     }
 

@@ -1,9 +1,9 @@
 package io.flotilla.metadata.core;
 
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome.Rejected;
 import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.raftlog.feature.Feature;
 import java.util.Map;
 import java.util.Optional;
 
@@ -31,10 +31,9 @@ final class Rejections {
         return Optional.of(invalid(message, details));
     }
 
-    static Rejected needsFifthLevel(String what, MetadataImage image) {
+    static Rejected needs(Feature feature, String what, MetadataImage image) {
         return invalid(
-                what + " needs feature level " + FeatureLevels.FIFTH + ", and the cluster is at " + image.featureLevel()
-                        + "; run 'flotilla cluster upgrade' once every broker has this release",
+                what + " needs " + feature.requirementAt(image.featureLevel()),
                 Map.of("feature_level", Integer.toString(image.featureLevel())));
     }
 }

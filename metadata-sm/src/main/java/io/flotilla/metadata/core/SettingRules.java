@@ -1,6 +1,5 @@
 package io.flotilla.metadata.core;
 
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.Limits;
 import io.flotilla.metadata.MetadataCommand.AlterSettings;
 import io.flotilla.metadata.MetadataImage;
@@ -10,6 +9,7 @@ import io.flotilla.metadata.RuntimeSettings;
 import io.flotilla.metadata.SettingNames;
 import io.flotilla.metadata.SettingScope;
 import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.raftlog.feature.Feature;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -49,8 +49,8 @@ final class SettingRules {
     }
 
     private static Optional<Rejected> validateScope(MetadataImage image, SettingScope scope) {
-        if (image.featureLevel() < FeatureLevels.FIFTH) {
-            return Optional.of(Rejections.needsFifthLevel("changing settings at run time", image));
+        if (!image.supports(Feature.RUNTIME_SETTINGS)) {
+            return Optional.of(Rejections.needs(Feature.RUNTIME_SETTINGS, "changing settings at run time", image));
         }
         boolean exists =
                 switch (scope.kind()) {

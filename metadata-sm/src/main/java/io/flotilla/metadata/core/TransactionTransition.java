@@ -1,6 +1,5 @@
 package io.flotilla.metadata.core;
 
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataCommand;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome;
@@ -13,6 +12,7 @@ import io.flotilla.metadata.transaction.TransactionResult;
 import io.flotilla.metadata.transaction.TransactionRules;
 import io.flotilla.metadata.transaction.Transactions;
 import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.partition.PartitionId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,8 +35,8 @@ final class TransactionTransition implements TransactionRules.Offsets {
 
     static Applied apply(
             MetadataImage image, Groups groups, Transactions before, MetadataCommand.ChangeTransactions command) {
-        if (image.featureLevel() < FeatureLevels.FIFTH) {
-            return Applied.rejected(image, Rejections.needsFifthLevel("a transaction", image));
+        if (!image.supports(Feature.TRANSACTIONS)) {
+            return Applied.rejected(image, Rejections.needs(Feature.TRANSACTIONS, "a transaction", image));
         }
         TransactionTransition transition = new TransactionTransition(image, groups, command.atMillis());
         TransactionRules rules = new TransactionRules(before, transition, command.atMillis());

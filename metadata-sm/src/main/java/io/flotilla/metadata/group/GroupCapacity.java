@@ -1,5 +1,6 @@
 package io.flotilla.metadata.group;
 
+import io.flotilla.raftlog.feature.Feature;
 import java.util.Map;
 import java.util.Optional;
 
@@ -25,6 +26,10 @@ public enum GroupCapacity {
         this.groupsMax = groupsMax;
         this.newGroupBytesMax = newGroupBytesMax;
         this.bytesMax = bytesMax;
+    }
+
+    public static GroupCapacity at(int featureLevel) {
+        return Feature.MANY_GROUPS.isEnabledAt(featureLevel) ? LARGE : SMALL;
     }
 
     public int groupsMax() {

@@ -1,6 +1,5 @@
 package io.flotilla.metadata.access;
 
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.Fixtures;
 import io.flotilla.metadata.MetadataImage;
 import java.util.Arrays;
@@ -16,7 +15,7 @@ import java.util.stream.Stream;
 public final class AccessFixtures {
     /** This image has the feature level that access needs, and nothing else. */
     public static final MetadataImage READY =
-            MetadataImage.empty(Fixtures.CLUSTER).withFeatureLevel(FeatureLevels.FOURTH);
+            MetadataImage.empty(Fixtures.CLUSTER).withFeatureLevel(4);
 
     static final List<String> USERS = List.of("ann", "bob", "CN=Zoë,O=a:b");
     static final List<String> HOSTS = List.of("192.0.2.1", "192.0.2.2", "2001:db8:0:0:0:0:0:1");

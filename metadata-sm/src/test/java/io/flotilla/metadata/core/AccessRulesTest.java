@@ -13,7 +13,6 @@ import static io.flotilla.metadata.access.ScramMechanism.SHA_512;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.Fixtures;
 import io.flotilla.metadata.Limits;
 import io.flotilla.metadata.MetadataCommand.ChangeAccess;
@@ -57,7 +56,7 @@ class AccessRulesTest {
 
     @Test
     void shouldAskForAnUpgradeBelowTheFourthLevel() {
-        Rejected rejected = rejected(READY.withFeatureLevel(FeatureLevels.THIRD), password("ann", KEYS));
+        Rejected rejected = rejected(READY.withFeatureLevel(3), password("ann", KEYS));
 
         assertThat(rejected.code()).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
         assertThat(rejected.message()).contains("feature level 4", "is at 3", "flotilla cluster upgrade");

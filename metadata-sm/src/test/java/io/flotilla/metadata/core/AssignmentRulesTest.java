@@ -7,7 +7,6 @@ import static io.flotilla.metadata.Fixtures.rejected;
 import static io.flotilla.metadata.Fixtures.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.Job;
 import io.flotilla.metadata.MetadataCommand.AssignTargets;
 import io.flotilla.metadata.MetadataCommand.CreateTopic;
@@ -28,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Replicas that an operator places. */
 class AssignmentRulesTest {
     private final MetadataImage cluster =
-            imageAfter(broker(1), broker(2), brokerWithRoom(3, 2)).withFeatureLevel(FeatureLevels.FIFTH);
+            imageAfter(broker(1), broker(2), brokerWithRoom(3, 2)).withFeatureLevel(5);
 
     /** @param assignments such as {@code 1 2|2 1} */
     private static CreateTopic placed(String assignments) {

@@ -6,7 +6,6 @@ import static io.flotilla.metadata.Fixtures.imageAfter;
 import static io.flotilla.metadata.Fixtures.rejected;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataCommand.AlterTopicConfig;
 import io.flotilla.metadata.MetadataCommand.CreateTopic;
 import io.flotilla.metadata.MetadataImage;
@@ -136,9 +135,7 @@ class ConfigRulesTest {
         "max.compaction.lag.ms, 9, min.compaction.lag.ms 10 is above"
     })
     void shouldRefuseWhatCannotHoldAtAnyLevel(String key, String value, String expected) {
-        assertThat(rejected(
-                                before.withFeatureLevel(FeatureLevels.THIRD),
-                                alter(Map.of(key, value, "min.compaction.lag.ms", "10")))
+        assertThat(rejected(before.withFeatureLevel(3), alter(Map.of(key, value, "min.compaction.lag.ms", "10")))
                         .message())
                 .contains(expected);
     }
@@ -146,7 +143,7 @@ class ConfigRulesTest {
     @ParameterizedTest
     @CsvSource({"delete, false, 1000", "compact, true, -1", "'compact,delete', true, 1000", "'', false, -1"})
     void shouldDeleteByAgeOnlyIfThePolicySaysSo(String policy, boolean compacted, long retentionMillis) {
-        Topic topic = imageAfter(before.withFeatureLevel(FeatureLevels.THIRD), alter(Map.of("cleanup.policy", policy)))
+        Topic topic = imageAfter(before.withFeatureLevel(3), alter(Map.of("cleanup.policy", policy)))
                 .topic("t")
                 .orElseThrow();
 

@@ -33,6 +33,7 @@ class CorePurityTest {
                         "io.flotilla.metadata.transaction",
                         "io.flotilla.protocol.error",
                         "io.flotilla.protocol.text",
+                        "io.flotilla.raftlog.feature",
                         "io.flotilla.raftlog.partition",
                         "io.flotilla.raftlog.raft",
                         "org.jspecify.annotations")

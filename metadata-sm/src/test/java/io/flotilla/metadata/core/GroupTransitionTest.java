@@ -6,7 +6,6 @@ import static io.flotilla.metadata.Fixtures.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataCommand.AddPartitions;
 import io.flotilla.metadata.MetadataCommand.ChangeGroups;
 import io.flotilla.metadata.MetadataCommand.DeleteTopic;
@@ -259,7 +258,7 @@ class GroupTransitionTest {
 
     @Test
     void shouldKeepTheTimeOfTheLastCommitWhenItsTopicIsPurged() {
-        image = image.withFeatureLevel(FeatureLevels.FIFTH);
+        image = image.withFeatureLevel(5);
         commitToBothTopics();
 
         image = imageAfter(image, new DeleteTopic("u"));

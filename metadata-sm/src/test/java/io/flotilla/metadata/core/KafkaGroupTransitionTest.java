@@ -6,7 +6,6 @@ import static io.flotilla.metadata.Fixtures.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataCommand.ChangeGroups;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome;
@@ -46,7 +45,7 @@ class KafkaGroupTransitionTest {
             Optional.of(new KafkaCommit(false, CommittedOffset.BROKER_RETENTION));
 
     private final MetadataImage image =
-            imageAfter(broker(1), topic("t", 4, 1), topic("u", 1, 1)).withFeatureLevel(FeatureLevels.FIFTH);
+            imageAfter(broker(1), topic("t", 4, 1), topic("u", 1, 1)).withFeatureLevel(5);
     private Groups groups = Groups.NONE;
 
     @CanIgnoreReturnValue

@@ -159,7 +159,7 @@ class MetadataBoundsTest {
 
     @Test
     void shouldKeepTheOperationsThatEndedLastHoweverEarlyTheyBegan() {
-        List<UUID> ended = endLongOperationAfterShortOnes(FeatureLevels.FIFTH);
+        List<UUID> ended = endLongOperationAfterShortOnes(5);
 
         assertThat(image.operations())
                 .extracting(Operation::id)
@@ -170,7 +170,7 @@ class MetadataBoundsTest {
 
     @Test
     void shouldKeepTheOperationsThatBeganLastWhileOlderBrokersMayApplyTheLog() {
-        endLongOperationAfterShortOnes(FeatureLevels.FOURTH);
+        endLongOperationAfterShortOnes(4);
 
         assertThat(image.operations())
                 .extracting(Operation::id)

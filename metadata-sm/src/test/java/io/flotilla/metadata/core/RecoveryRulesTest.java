@@ -6,7 +6,6 @@ import static io.flotilla.metadata.Fixtures.rejected;
 import static io.flotilla.metadata.Fixtures.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.Job;
 import io.flotilla.metadata.LeaderReport;
 import io.flotilla.metadata.MetadataCommand.EndOperation;
@@ -166,7 +165,7 @@ class RecoveryRulesTest {
 
     @Test
     void shouldCountClosedReplicasAsLost() {
-        MetadataImage upgraded = led.withFeatureLevel(FeatureLevels.FIFTH);
+        MetadataImage upgraded = led.withFeatureLevel(5);
 
         assertThat(rejected(upgraded, start(pastClosed(THREE))).message()).contains("a majority", "brokers 1,2 of");
         assertThat(partition(imageAfter(upgraded, start(pastClosed(TWO, THREE))))
@@ -179,7 +178,7 @@ class RecoveryRulesTest {
 
     @Test
     void shouldRestartEmptyOnlyWithoutAnOpenReplicaAndOnARunningBroker() {
-        MetadataImage upgraded = majorityGone.withFeatureLevel(FeatureLevels.FIFTH);
+        MetadataImage upgraded = majorityGone.withFeatureLevel(5);
 
         assertThat(rejected(upgraded, start(emptyOn(ONE))).message()).contains("still has its records on brokers 1");
         assertThat(rejected(upgraded, start(emptyOn(TWO, ONE))).message()).contains("broker 2 is not heard of");
@@ -189,7 +188,7 @@ class RecoveryRulesTest {
 
     @Test
     void shouldRestartEmptyAfterARecoveryThatCannotFinishWasCancelled() {
-        MetadataImage stuck = imageAfter(majorityGone.withFeatureLevel(FeatureLevels.FIFTH), recovery(ONE, TWO, THREE));
+        MetadataImage stuck = imageAfter(majorityGone.withFeatureLevel(5), recovery(ONE, TWO, THREE));
         var again = new StartOperation(
                 new UUID(4, 3),
                 new Job.Recover(orders.partitionId(0), ONE, List.of(ONE), 2, List.of(ONE), true),
@@ -204,7 +203,7 @@ class RecoveryRulesTest {
 
     @Test
     void shouldRefuseWhatOlderVotersWouldApplyDifferently() {
-        MetadataImage older = led.withFeatureLevel(FeatureLevels.FOURTH);
+        MetadataImage older = led.withFeatureLevel(4);
 
         assertThat(rejected(older, start(pastClosed(TWO, THREE))).message()).contains("needs feature level 5");
         assertThat(rejected(older, start(emptyOn(ONE, ONE, TWO, THREE))).message())

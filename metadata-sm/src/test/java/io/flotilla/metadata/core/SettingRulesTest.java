@@ -6,7 +6,6 @@ import static io.flotilla.metadata.Fixtures.rejected;
 import static io.flotilla.metadata.Fixtures.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.ImageDelta;
 import io.flotilla.metadata.Limits;
 import io.flotilla.metadata.MetadataCommand;
@@ -42,8 +41,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SettingRulesTest {
     private static final long WEEK_MILLIS = 604_800_000;
 
-    private final MetadataImage fourth = imageAfter(broker(1), topic("t", 1, 1)).withFeatureLevel(FeatureLevels.FOURTH);
-    private final MetadataImage fifth = fourth.withFeatureLevel(FeatureLevels.FIFTH);
+    private final MetadataImage fourth = imageAfter(broker(1), topic("t", 1, 1)).withFeatureLevel(4);
+    private final MetadataImage fifth = fourth.withFeatureLevel(5);
 
     private static AlterSettings forAll(String name, String value) {
         return new AlterSettings(SettingScope.CLUSTER, Map.of(name, value), Set.of());

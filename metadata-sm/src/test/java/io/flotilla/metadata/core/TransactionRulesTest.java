@@ -56,7 +56,7 @@ class TransactionRulesTest {
     private static final UUID TOPIC = new UUID(1, 2);
     private static final PartitionId FIRST = new PartitionId(TOPIC, 0);
     private static final PartitionId SECOND = new PartitionId(TOPIC, 1);
-    private static final MetadataImage IMAGE = imageAt(FeatureLevels.FIFTH);
+    private static final MetadataImage IMAGE = imageAt(5);
 
     private Groups groups = Groups.NONE;
     private Transactions transactions = Transactions.NONE;
@@ -338,7 +338,6 @@ class TransactionRulesTest {
         MetadataCommand command =
                 new MetadataCommand.ChangeTransactions(List.of(new InitProducer(ID, ProducerEpoch.NONE, 1, 1)), 1);
 
-        assertThat(Transition.apply(imageAt(FeatureLevels.FOURTH), command).outcome())
-                .isInstanceOf(Outcome.Rejected.class);
+        assertThat(Transition.apply(imageAt(4), command).outcome()).isInstanceOf(Outcome.Rejected.class);
     }
 }

@@ -6,7 +6,6 @@ import static io.flotilla.metadata.Fixtures.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataCommand;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome;
@@ -47,7 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class GroupFormatTest {
     private static final MetadataImage IMAGE =
-            imageAfter(broker(1), topic("t", 5, 1), topic("u", 3, 1)).withFeatureLevel(FeatureLevels.FIFTH);
+            imageAfter(broker(1), topic("t", 5, 1), topic("u", 3, 1)).withFeatureLevel(5);
 
     private static PartitionId partition(Random random) {
         String name = random.nextBoolean() ? "t" : "u";

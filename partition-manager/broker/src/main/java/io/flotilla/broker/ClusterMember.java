@@ -43,7 +43,6 @@ import io.flotilla.manager.ReplicaReconciler;
 import io.flotilla.manager.ReplicaReconcilerSettings;
 import io.flotilla.manager.controller.TopicPurger;
 import io.flotilla.manager.controller.TopicPurgerSettings;
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.replica.MetadataReplica;
@@ -51,6 +50,7 @@ import io.flotilla.protocol.address.HostPort;
 import io.flotilla.raftlog.background.BackgroundTask;
 import io.flotilla.raftlog.clock.ClockFile;
 import io.flotilla.raftlog.clock.ClusterClock;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.partition.StorageSettings;
 import io.flotilla.raftlog.partition.replica.PartitionHost;
 import io.flotilla.raftlog.raft.GroupId;
@@ -304,7 +304,7 @@ final class ClusterMember implements AutoCloseable {
      * entries.
      */
     private boolean sharesLog(GroupId group) {
-        return directory.identity().formatVersion() > 1
+        return Feature.WRITE_AHEAD_LOG.isEnabledAt(directory.identity().formatVersion())
                 && !group.equals(MetadataReplica.groupIdOf(membership.clusterId()));
     }
 
@@ -318,8 +318,7 @@ final class ClusterMember implements AutoCloseable {
         Registration registration = registration(config.capacity().replicasMax());
         long registeredAt = registration.register(stop, requireOwnCluster);
         awaitImage(registeredAt);
-        if (metadata.image().featureLevel()
-                < FeatureLevels.SECOND) { // replicas cannot share a log yet, so need more memory
+        if (!metadata.image().supports(Feature.WRITE_AHEAD_LOG)) { // replicas with their own logs need more memory
             registration = registration(config.capacity().unsharedReplicasMax());
             awaitImage(registration.register(stop, requireOwnCluster));
         }

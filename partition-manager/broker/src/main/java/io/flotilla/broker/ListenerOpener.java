@@ -5,8 +5,8 @@ import io.flotilla.broker.config.BrokerConfig;
 import io.flotilla.broker.kafka.Handlers;
 import io.flotilla.broker.kafka.net.ClientListener;
 import io.flotilla.broker.kafka.net.SocketServer;
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataImage;
+import io.flotilla.raftlog.feature.Feature;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -45,7 +45,7 @@ final class ListenerOpener {
     synchronized void open(MetadataImage image) throws IOException {
         for (ClientListener listener : List.copyOf(closed)) {
             boolean first = listener.equals(config.listeners().kafkaListeners().get(0));
-            int level = first ? FeatureLevels.SECOND : FeatureLevels.FIFTH;
+            Feature feature = first ? Feature.KAFKA_LISTENER : Feature.NAMED_KAFKA_LISTENERS;
             boolean advertised = image.broker(config.nodeId())
                     .filter(self -> first
                             ? self.kafka().isPresent()
@@ -54,13 +54,13 @@ final class ListenerOpener {
             if (advertised) {
                 server.open(listener, handlers);
                 closed.remove(listener);
-            } else if (image.featureLevel() < level && explained.add(listener)) {
+            } else if (!image.supports(feature) && explained.add(listener)) {
                 LOG.warn(
                         "Kafka's clients are refused: the cluster is at feature level {} and serves the listener {} from"
                                 + " {} on; run 'flotilla cluster upgrade' once every broker has this release",
                         image.featureLevel(),
                         listener.name(),
-                        level);
+                        feature.level());
             }
         }
     }

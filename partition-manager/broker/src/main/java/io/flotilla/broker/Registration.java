@@ -11,6 +11,7 @@ import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome;
 import io.flotilla.protocol.address.HostPort;
 import io.flotilla.protocol.error.LogException;
+import io.flotilla.raftlog.feature.Feature;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -107,10 +108,10 @@ final class Registration {
         boolean isMissing = image.broker(command.id())
                 .filter(known -> known.directoryId().equals(command.directoryId()))
                 .filter(known -> !known.kafka().equals(command.kafka())
-                        || (image.featureLevel() >= FeatureLevels.FIFTH
+                        || (image.supports(Feature.NAMED_KAFKA_LISTENERS)
                                 && !known.kafkaListeners().equals(command.kafkaListeners())))
                 .isPresent();
-        if (isMissing && image.featureLevel() >= FeatureLevels.SECOND && updating.compareAndSet(false, true)) {
+        if (isMissing && image.supports(Feature.KAFKA_LISTENER) && updating.compareAndSet(false, true)) {
             var unused = metadata.submit(command).whenComplete((outcome, failure) -> {
                 updating.set(false);
                 // It may have failed, or the level may have risen again meanwhile. An idle cluster sends no further

@@ -61,8 +61,8 @@ class RegistrationTest {
     /** As an operator does once the first broker has the present release too. */
     private void upgrade() {
         var unused = metadata.submit(new RegisterBroker(1, "d1", OLD, OLD, "", 0, 0, FeatureLevels.SUPPORTED));
-        unused = metadata.submit(new RaiseFeatureLevel(FeatureLevels.SECOND));
-        assertThat(metadata.image().featureLevel()).isEqualTo(FeatureLevels.SECOND);
+        unused = metadata.submit(new RaiseFeatureLevel(2));
+        assertThat(metadata.image().featureLevel()).isEqualTo(2);
     }
 
     @Test
@@ -88,7 +88,7 @@ class RegistrationTest {
         several.register(new CountDownLatch(1), () -> {});
         assertThat(metadata.image().broker(2).orElseThrow().kafkaListeners()).isEmpty();
 
-        var unused = metadata.submit(new RaiseFeatureLevel(FeatureLevels.FIFTH));
+        var unused = metadata.submit(new RaiseFeatureLevel(5));
         several.onImage(metadata.image());
 
         assertThat(metadata.image().broker(2).orElseThrow().kafkaListeners())

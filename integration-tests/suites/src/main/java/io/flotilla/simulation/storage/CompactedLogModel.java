@@ -4,8 +4,8 @@ import io.flotilla.protocol.record.BatchBuilder;
 import io.flotilla.protocol.record.Compression;
 import io.flotilla.protocol.record.LogRecord;
 import io.flotilla.protocol.record.RecordBatch;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.partition.PartitionId;
-import io.flotilla.raftlog.partition.entry.EntryFormat;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -51,7 +51,7 @@ final class CompactedLogModel {
             entries.add(PARTITION
                     .entries()
                     .append(
-                            EntryFormat.LEVEL_COUNTING_TIME,
+                            Feature.PRODUCER_EXPIRY.level(),
                             MILLIS,
                             List.of(batch(true).buffer())));
         } else if (action < 12) {
@@ -64,7 +64,7 @@ final class CompactedLogModel {
                     .forEach(part -> entries.add(PARTITION
                             .entries()
                             .batchPart(
-                                    EntryFormat.LEVEL_COUNTING_TIME,
+                                    Feature.PRODUCER_EXPIRY.level(),
                                     MILLIS,
                                     batch,
                                     false,

@@ -1,8 +1,8 @@
 package io.flotilla.simulation.storage;
 
 import io.flotilla.protocol.record.RecordBatch;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.partition.PartitionId;
-import io.flotilla.raftlog.partition.entry.EntryFormat;
 import io.flotilla.raftlog.raft.LogPosition;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ final class ModelRaftLog {
         for (ByteBuffer batch : batches) {
             reference.apply(RecordBatch.at(batch, 0), Math.toIntExact(term), millis);
         }
-        return add(term, partition.entries().append(EntryFormat.LEVEL_COUNTING_TIME, millis, batches));
+        return add(term, partition.entries().append(Feature.PRODUCER_EXPIRY.level(), millis, batches));
     }
 
     /** Commits an entry that drops the records before an offset. */

@@ -2,6 +2,7 @@ package io.flotilla.simulation.storage;
 
 import static java.util.Objects.requireNonNull;
 
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.PartitionSettings;
 import io.flotilla.raftlog.partition.StorageSettings;
@@ -81,7 +82,7 @@ final class PartitionHistory {
         return switch (random.nextInt(30)) {
             case 0, 1 -> format.rollSegment(millis, activeBase);
             case 2 -> format.advanceLogStart(millis, activeBase);
-            default -> format.append(EntryFormat.LEVEL_ANY_SEQUENCE, millis, batches.next(), index -> index == 1);
+            default -> format.append(Feature.ANY_FIRST_SEQUENCE.level(), millis, batches.next(), index -> index == 1);
         };
     }
 

@@ -2,7 +2,6 @@ package io.flotilla.broker.group;
 
 import io.flotilla.broker.group.upkeep.GroupUpkeep;
 import io.flotilla.broker.group.upkeep.TopicChangeDetector;
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataCommand;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Result;
@@ -194,11 +193,6 @@ public final class GroupCoordinator implements AutoCloseable {
 
     public MetadataImage image() {
         return store.image();
-    }
-
-    /** Returns whether every voter knows the commands for Kafka's rules and for migration. */
-    public boolean isAtFifthLevel() {
-        return image().featureLevel() >= FeatureLevels.FIFTH;
     }
 
     /** Returns the views used to list and describe groups. */

@@ -2,6 +2,7 @@ package io.flotilla.broker.group;
 
 import io.flotilla.metadata.group.GroupEntry;
 import io.flotilla.metadata.group.Groups;
+import io.flotilla.raftlog.feature.Feature;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -28,7 +29,7 @@ public final class GroupViews {
     /** Returns all groups, by name. From feature level 5 on, those without members and offsets are left out. */
     public List<GroupView> all(Groups stored) {
         SortedSet<String> names = new TreeSet<>(classic.names(coordinator));
-        boolean withUnused = !coordinator.isAtFifthLevel();
+        boolean withUnused = !coordinator.image().supports(Feature.KAFKA_GROUP_RULES);
         stored.forEach(entry -> {
             if (withUnused || !entry.isUnused()) {
                 names.add(entry.name());
@@ -42,6 +43,7 @@ public final class GroupViews {
         Optional<ClassicGroupReport> classicGroup = classic.report(coordinator, name);
         return entry.isEmpty() && classicGroup.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new GroupView(name, entry, classicGroup, coordinator.isAtFifthLevel()));
+                : Optional.of(new GroupView(
+                        name, entry, classicGroup, coordinator.image().supports(Feature.KAFKA_GROUP_RULES)));
     }
 }

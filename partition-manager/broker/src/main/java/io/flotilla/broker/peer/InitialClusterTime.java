@@ -1,8 +1,8 @@
 package io.flotilla.broker.peer;
 
 import io.flotilla.broker.metadata.BrokerMetadata;
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.raftlog.clock.ClusterClock;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.raft.PeerId;
 import java.time.Duration;
 import java.util.Optional;
@@ -70,7 +70,7 @@ public record InitialClusterTime(
         try {
             OptionalLong time = heartbeat.apply(known.get()).get();
             time.ifPresent(clock::follow);
-            return time.isPresent() || featureLevel.getAsInt() < FeatureLevels.SECOND; // 0.1.0 reports no time
+            return time.isPresent() || !Feature.CLUSTER_TIME.isEnabledAt(featureLevel.getAsInt());
         } catch (ExecutionException failed) {
             LOG.debug("no cluster time from the metadata leader leader={}", known.get(), failed);
             return false;

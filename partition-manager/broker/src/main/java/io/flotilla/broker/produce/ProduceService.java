@@ -3,12 +3,12 @@ package io.flotilla.broker.produce;
 import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.broker.replica.ReplicaLookup;
 import io.flotilla.manager.ClusterMetadata;
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Topic;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.record.BatchRules;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.partition.AppendChain;
 import io.flotilla.raftlog.partition.AppendResult;
 import io.flotilla.raftlog.partition.Partition;
@@ -120,7 +120,7 @@ public final class ProduceService {
         MetadataImage image = metadata.image();
         Topic topic = name.topicIn(image);
         int bytesMax = Math.min(leading.settings().batchBytesMax(), topic.batchBytesMax());
-        if (image.featureLevel() < FeatureLevels.FIFTH) {
+        if (!image.supports(Feature.KAFKA_BATCH_RULES)) {
             return BatchRules.strict(bytesMax, topic.isCompacted());
         }
         Map<String, String> config = topic.effectiveConfig();

@@ -4,7 +4,6 @@ import io.flotilla.broker.config.BrokerConfig;
 import io.flotilla.broker.metadata.ImageAwaiter;
 import io.flotilla.broker.topic.TopicAdmin;
 import io.flotilla.manager.ClusterMetadata;
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataCommand.AlterSettings;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome;
@@ -18,6 +17,7 @@ import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.text.SizeText;
 import io.flotilla.protocol.text.UnclearText;
+import io.flotilla.raftlog.feature.Feature;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -88,7 +88,7 @@ public final class SettingsAdmin {
         Applied planned = Transition.apply(image, command);
         var unused = planned.outcome().resultAs(Result.SettingsAltered.class);
         // Below level 5 only a command without effect gets here, and a voter of release 0.2.0 could not decode it.
-        if (validateOnly || image.featureLevel() < FeatureLevels.FIFTH) {
+        if (validateOnly || !image.supports(Feature.RUNTIME_SETTINGS)) {
             return CompletableFuture.completedFuture(planned.image());
         }
         return metadata.submit(command).thenCompose(outcome -> altered(command, outcome));

@@ -3,7 +3,6 @@ package io.flotilla.broker.topic;
 import io.flotilla.broker.config.BrokerConfig.TopicDefaults;
 import io.flotilla.broker.metadata.ImageAwaiter;
 import io.flotilla.manager.ClusterMetadata;
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataCommand;
 import io.flotilla.metadata.MetadataCommand.AlterTopicConfig;
 import io.flotilla.metadata.MetadataCommand.CreateTopic;
@@ -19,6 +18,7 @@ import io.flotilla.metadata.core.Transition;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.text.UnclearText;
+import io.flotilla.raftlog.feature.Feature;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -93,7 +93,7 @@ public final class TopicAdmin {
 
     /** Returns the names of the values that this broker has added. Below feature level 5 they count as the topic's own. */
     private Set<String> brokerKeysIn(Map<String, String> completed, Map<String, String> written) {
-        return metadata.image().featureLevel() < FeatureLevels.FIFTH
+        return !metadata.image().supports(Feature.RUNTIME_SETTINGS)
                 ? Set.of()
                 : completed.keySet().stream()
                         .filter(key -> !written.containsKey(key))
@@ -139,9 +139,9 @@ public final class TopicAdmin {
         values.put(TopicConfig.RETENTION_MS, defaults.retention().retentionMillis());
         values.put(TopicConfig.RETENTION_BYTES, defaults.retention().retentionBytes());
         Map<String, String> different = new HashMap<>(defaults.cleanup());
-        if (metadata.image().featureLevel() < FeatureLevels.THIRD) { // earlier releases ignored the others
+        if (!metadata.image().supports(Feature.COMPACTION)) { // earlier releases ignored the others
             different.keySet().retainAll(Set.of(TextSetting.CLEANUP_POLICY.key()));
-        } else if (metadata.image().featureLevel() < FeatureLevels.FIFTH) { // and 0.2.0 ignored these
+        } else if (!metadata.image().supports(Feature.KAFKA_BATCH_RULES)) { // and 0.2.0 ignored these
             different.keySet().removeIf(key -> key.startsWith("message.timestamp.") || key.startsWith("compression."));
         }
         values.forEach((setting, value) -> {
@@ -173,7 +173,7 @@ public final class TopicAdmin {
     /** Drops settings that have no effect, while the cluster's feature level is too low to store them. */
     public Map<String, String> storable(Map<String, String> wanted, int replicationFactor) {
         Map<String, String> left = new HashMap<>(wanted);
-        if (metadata.image().featureLevel() < FeatureLevels.THIRD) {
+        if (!metadata.image().supports(Feature.KAFKA_TOPIC_SETTINGS)) {
             wanted.forEach((key, value) -> TextSetting.ofKey(key)
                     .filter(setting -> TopicConfig.keys().contains(key)
                             ? value.equals(setting.defaultValue())

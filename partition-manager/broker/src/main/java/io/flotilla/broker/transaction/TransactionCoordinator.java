@@ -2,7 +2,6 @@ package io.flotilla.broker.transaction;
 
 import io.flotilla.broker.concurrent.Batcher;
 import io.flotilla.broker.group.GroupStore;
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataCommand;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Result;
@@ -20,6 +19,7 @@ import io.flotilla.protocol.record.TransactionMarker;
 import io.flotilla.raftlog.background.BackgroundTask;
 import io.flotilla.raftlog.background.LogThrottle;
 import io.flotilla.raftlog.clock.SteadyClock;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.rules.OpenTransaction;
 import io.flotilla.raftlog.raft.Leadership;
@@ -248,7 +248,7 @@ public final class TransactionCoordinator implements AutoCloseable {
 
     private CompletableFuture<TransactionResult> propose(TransactionCommand command) {
         int level = store.image().featureLevel();
-        if (level < FeatureLevels.FIFTH) { // a voter of release 0.2.0 could not decode the entry
+        if (!Feature.TRANSACTIONS.isEnabledAt(level)) { // a voter of release 0.2.0 could not decode the entry
             return CompletableFuture.completedFuture(
                     TransactionResult.refused(ErrorCode.INVALID_REQUEST, needsUpgrade(level)));
         }
@@ -266,8 +266,7 @@ public final class TransactionCoordinator implements AutoCloseable {
 
     /** Returns the message for a cluster whose feature level has no transactions. */
     public static String needsUpgrade(int level) {
-        return "transactions need feature level " + FeatureLevels.FIFTH + ", and the cluster is at " + level
-                + "; run 'flotilla cluster upgrade' once every broker has this release";
+        return "transactions need " + Feature.TRANSACTIONS.requirementAt(level);
     }
 
     /** Kafka's responses have no place for the reason. */

@@ -1,6 +1,7 @@
 package io.flotilla.raftlog.partition.entry;
 
 import io.flotilla.protocol.record.RecordBatch;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.partition.entry.EntryHeader.Kind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -24,15 +25,6 @@ public final class EntryFormat {
     /** The overhead of an entry that carries a part of a batch. */
     public static final int PART_OVERHEAD_BYTES = HEADER_BYTES + 3 * Integer.BYTES;
 
-    /** From this feature level on, an append enables time tracking. */
-    public static final int LEVEL_COUNTING_TIME = 2;
-
-    /** From this feature level on, an unknown producer can begin at any sequence number. */
-    public static final int LEVEL_ANY_SEQUENCE = 5;
-
-    /** From this feature level on, a log can have a {@link ChangeSegmentSize}. */
-    public static final int LEVEL_RESIZING = 5;
-
     private final UUID topicId;
     private final int partition;
 
@@ -50,7 +42,7 @@ public final class EntryFormat {
      * As {@link #append(int, long, List)}.
      *
      * @param anySequence tells by a batch's index whether an unknown producer may begin with it at any sequence number; ignored
-     *     below {@link #LEVEL_ANY_SEQUENCE}
+     *     without {@link Feature#ANY_FIRST_SEQUENCE}
      */
     public ByteBuffer append(
             int featureLevel, long proposedAtMillis, List<ByteBuffer> batches, IntPredicate anySequence) {
@@ -68,10 +60,10 @@ public final class EntryFormat {
         for (ByteBuffer batch : batches) {
             bodyBytes = Math.addExact(bodyBytes, BATCH_OVERHEAD_BYTES + batch.remaining());
         }
-        boolean hasBits = featureLevel >= LEVEL_ANY_SEQUENCE;
+        boolean hasBits = Feature.ANY_FIRST_SEQUENCE.isEnabledAt(featureLevel);
         byte version = hasBits
                 ? EntryHeader.ANY_SEQUENCE
-                : featureLevel < LEVEL_COUNTING_TIME ? EntryHeader.FIRST : EntryHeader.COUNTING_TIME;
+                : Feature.PRODUCER_EXPIRY.isEnabledAt(featureLevel) ? EntryHeader.COUNTING_TIME : EntryHeader.FIRST;
         ByteBuffer entry = new EntryHeader(
                         version, Kind.APPEND, topicId, partition, proposedAtMillis, batches.size(), bodyBytes)
                 .encode();
@@ -88,16 +80,19 @@ public final class EntryFormat {
 
     /** Encodes an {@link AppendEntry} again, in its own version. */
     public ByteBuffer append(AppendEntry entry) {
-        int level = entry.keepsTimestamps() ? LEVEL_ANY_SEQUENCE : entry.countsTime() ? LEVEL_COUNTING_TIME : 1;
+        Feature newest = entry.keepsTimestamps()
+                ? Feature.ANY_FIRST_SEQUENCE
+                : entry.countsTime() ? Feature.PRODUCER_EXPIRY : Feature.TOPICS;
         List<ByteBuffer> batches =
                 entry.batches().stream().map(RecordBatch::buffer).toList();
-        return append(level, entry.proposedAtMillis(), batches, entry.anySequence()::get, entry::transactionAt);
+        return append(
+                newest.level(), entry.proposedAtMillis(), batches, entry.anySequence()::get, entry::transactionAt);
     }
 
     /**
      * Encodes the {@link BatchPart} that starts at a position of a batch.
      *
-     * @param anySequence ignored below {@link #LEVEL_ANY_SEQUENCE}
+     * @param anySequence ignored without {@link Feature#ANY_FIRST_SEQUENCE}
      */
     public ByteBuffer batchPart(
             int featureLevel,
@@ -107,7 +102,7 @@ public final class EntryFormat {
             int position,
             int bytesMax) {
         ByteBuffer bytes = batch.buffer().slice(position, Math.min(bytesMax, batch.sizeInBytes() - position));
-        boolean hasBit = featureLevel >= LEVEL_ANY_SEQUENCE;
+        boolean hasBit = Feature.ANY_FIRST_SEQUENCE.isEnabledAt(featureLevel);
         BatchPart part = new BatchPart(proposedAtMillis, batch.crc(), position, bytes, hasBit, hasBit && anySequence);
         return withChecksum(
                 hasBit ? EntryHeader.ANY_SEQUENCE : EntryHeader.FIRST,

@@ -6,6 +6,7 @@ import io.flotilla.protocol.error.OffsetOutOfRange;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.clock.SteadyClock;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.ProposalErrors;
 import io.flotilla.raftlog.partition.StorageSettings;
@@ -123,9 +124,9 @@ final class EntryProposer {
 
     /** Proposes another segment size, if the feature level allows it. */
     CompletableFuture<?> resizeSegments(int segmentBytesMax) {
-        return featureLevel.getAsInt() < EntryFormat.LEVEL_RESIZING
-                ? CompletableFuture.completedFuture(AppendOutcomes.NONE)
-                : propose(entries.resizeSegments(clock.millis(), segmentBytesMax), AppendOutcomes.class);
+        return Feature.SEGMENT_RESIZING.isEnabledAt(featureLevel.getAsInt())
+                ? propose(entries.resizeSegments(clock.millis(), segmentBytesMax), AppendOutcomes.class)
+                : CompletableFuture.completedFuture(AppendOutcomes.NONE);
     }
 
     CompletableFuture<?> compact(long nowMillis, CompactionDue due) {

@@ -5,6 +5,7 @@ import io.flotilla.raftlog.catchup.ReplicaFetcher;
 import io.flotilla.raftlog.catchup.ReplicaSource;
 import io.flotilla.raftlog.clock.ClusterClock;
 import io.flotilla.raftlog.clock.SteadyClock;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.index.IndexStore;
 import io.flotilla.raftlog.index.RebuildingIndexStore;
 import io.flotilla.raftlog.partition.Partition;
@@ -204,8 +205,8 @@ public final class PartitionHost implements AutoCloseable {
      * @return stops the loop; close it before the Raft host
      */
     public AutoCloseable startCleanup(Function<PartitionId, Optional<CleanupSettings>> settingsOf, Duration interval) {
-        CompactionLoop cleanup =
-                new CompactionLoop(() -> featureLevel < 3 ? List.of() : replicas.all(), settingsOf, clock);
+        CompactionLoop cleanup = new CompactionLoop(
+                () -> Feature.COMPACTION.isEnabledAt(featureLevel) ? replicas.all() : List.of(), settingsOf, clock);
         cleanup.start(interval);
         return cleanup;
     }

@@ -2,6 +2,7 @@ package io.flotilla.raftlog.partition.state;
 
 import io.flotilla.raftlog.compaction.Compaction;
 import io.flotilla.raftlog.compaction.Compactor;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.partition.PartitionSettings;
 import io.flotilla.raftlog.partition.repair.Damage;
 import io.flotilla.raftlog.segment.CleanedFiles;
@@ -30,11 +31,6 @@ import org.slf4j.LoggerFactory;
  * <p>Threading: thread-safe; the work runs on the threads of the {@link FlushScheduler}.
  */
 public final class LogCleaner {
-    /** From this feature level on no broker compares the bytes of compacted segments, so they can be compressed. */
-    public static final int LEVEL_RECOMPRESSING = 5;
-
-    /** No compaction is proposed below this feature level. */
-    private static final int LEVEL_COMPACTING = 3;
 
     private static final Logger LOG = LoggerFactory.getLogger(LogCleaner.class);
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMinutes(1);
@@ -93,7 +89,7 @@ public final class LogCleaner {
     void maybeCompact() {
         Compaction compaction = newest.get();
         if (compaction.number() > done
-                && featureLevel.getAsInt() >= LEVEL_COMPACTING
+                && Feature.COMPACTION.isEnabledAt(featureLevel.getAsInt())
                 && nanoTime.getAsLong() - notBeforeNanos >= 0
                 && !busy.get()
                 && !delay.mustWait(held.getAsBoolean(), nanoTime.getAsLong())
@@ -135,7 +131,7 @@ public final class LogCleaner {
                     KEY_BYTES_MAX,
                     ThreadLocalRandom.current().nextLong());
             // A transaction proves that level, even if this broker has not learned of it yet.
-            if (featureLevel.getAsInt() >= LEVEL_RECOMPRESSING || transactions.hasAnyFrom(0)) {
+            if (Feature.COMPRESSED_COMPACTION.isEnabledAt(featureLevel.getAsInt()) || transactions.hasAnyFrom(0)) {
                 compactor.filterTo(files::add, settings.batchBytesMax());
             } else {
                 compactor.writeTo(files::add);

@@ -4,6 +4,7 @@ import io.flotilla.raftlog.catchup.CatchUpSettings;
 import io.flotilla.raftlog.catchup.ReplicaFetcher;
 import io.flotilla.raftlog.catchup.ReplicaSource;
 import io.flotilla.raftlog.compaction.CompactionState;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.index.BufferedLogIndex;
 import io.flotilla.raftlog.index.LogIndex;
 import io.flotilla.raftlog.partition.PartitionId;
@@ -174,7 +175,7 @@ public final class PartitionStateMachine implements ReplicatedState {
                 flushScheduler,
                 nanoTime,
                 new ReplicaFetcher(ReplicaSource.NONE, CatchUpSettings.DEFAULT),
-                () -> LogCleaner.LEVEL_RECOMPRESSING,
+                Feature.COMPRESSED_COMPACTION::level,
                 () -> {},
                 owner);
     }

@@ -9,18 +9,17 @@ import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.catchup.CatchUpSettings;
 import io.flotilla.raftlog.catchup.ReplicaFetcher;
 import io.flotilla.raftlog.catchup.ReplicaSource;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.index.InMemoryIndexStore;
 import io.flotilla.raftlog.partition.FetchedBatches;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.PartitionSettings;
 import io.flotilla.raftlog.partition.StorageSettings;
 import io.flotilla.raftlog.partition.TimestampedOffset;
-import io.flotilla.raftlog.partition.entry.EntryFormat;
 import io.flotilla.raftlog.partition.repair.Damage;
 import io.flotilla.raftlog.partition.state.Checkpoint;
 import io.flotilla.raftlog.partition.state.CheckpointFile;
 import io.flotilla.raftlog.partition.state.FlushScheduler;
-import io.flotilla.raftlog.partition.state.LogCleaner;
 import io.flotilla.raftlog.partition.state.PartitionStateMachine;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.segment.LogSlice;
@@ -54,7 +53,7 @@ class LogCleanerTest {
     private final PartitionStateMachine state;
     private Runnable repeated = () -> {};
     private long roomBytes = Long.MAX_VALUE;
-    private int featureLevel = LogCleaner.LEVEL_RECOMPRESSING;
+    private int featureLevel = Feature.COMPRESSED_COMPACTION.level();
     private long nowNanos;
     private long index;
 
@@ -98,7 +97,7 @@ class LogCleanerTest {
             BatchBuilder batch = new BatchBuilder(Compression.NONE, 1 << 20);
             assertThat(batch.tryAppend(offset, new byte[] {(byte) (offset % 100)}, new byte[10_000], List.of()))
                     .isTrue();
-            apply(ID.entries().append(EntryFormat.LEVEL_COUNTING_TIME, 0, List.of(batch.build(-1, (short) -1, -1))));
+            apply(ID.entries().append(Feature.PRODUCER_EXPIRY.level(), 0, List.of(batch.build(-1, (short) -1, -1))));
         }
         apply(ID.entries().rollSegment(0, 0));
         apply(ID.entries().compact(0, 200, 0));
@@ -149,7 +148,7 @@ class LogCleanerTest {
         work();
         assertThat(firstFrom(0)).isZero();
 
-        featureLevel = LogCleaner.LEVEL_RECOMPRESSING;
+        featureLevel = Feature.COMPRESSED_COMPACTION.level();
         work();
 
         assertThat(firstFrom(0)).isEqualTo(100);
@@ -217,7 +216,7 @@ class LogCleanerTest {
             BatchBuilder batch = new BatchBuilder(Compression.GZIP, 1 << 20);
             byte[] key = {1, (byte) (offset % 2 == 0 ? 0 : offset)};
             assertThat(batch.tryAppend(offset, key, new byte[1_000], List.of())).isTrue();
-            apply(ID.entries().append(EntryFormat.LEVEL_COUNTING_TIME, 0, List.of(batch.build(-1, (short) -1, -1))));
+            apply(ID.entries().append(Feature.PRODUCER_EXPIRY.level(), 0, List.of(batch.build(-1, (short) -1, -1))));
         }
         apply(ID.entries().rollSegment(0, 200));
         apply(ID.entries().compact(0, 220, 0));

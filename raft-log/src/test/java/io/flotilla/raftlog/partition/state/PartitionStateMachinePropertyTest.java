@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.flotilla.protocol.record.BatchBuilder;
 import io.flotilla.protocol.record.Compression;
 import io.flotilla.protocol.record.RecordBatch;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.index.InMemoryIndexStore;
 import io.flotilla.raftlog.index.LogIndex;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.PartitionSettings;
 import io.flotilla.raftlog.partition.StorageSettings;
 import io.flotilla.raftlog.partition.TestBatches;
-import io.flotilla.raftlog.partition.entry.EntryFormat;
 import io.flotilla.raftlog.partition.rules.AppendTimes;
 import io.flotilla.raftlog.raft.Leadership;
 import io.flotilla.raftlog.raft.LogPosition;
@@ -257,7 +257,7 @@ class PartitionStateMachinePropertyTest {
                 offsetsMax += RecordBatch.at(batch, 0).lastOffsetDelta() + 1;
             }
             assertThat(batches).allSatisfy(batch -> RecordBatch.at(batch, 0).checkCrc());
-            int featureLevel = index < ENTRIES / 3 ? 1 : EntryFormat.LEVEL_COUNTING_TIME;
+            int featureLevel = index < ENTRIES / 3 ? 1 : Feature.PRODUCER_EXPIRY.level();
             entries.add(
                     ID.entries().append(featureLevel, 5_000 + index, batches).asReadOnlyBuffer());
         }

@@ -2,11 +2,11 @@ package io.flotilla.raftlog.partition.replica;
 
 import io.flotilla.raftlog.catchup.CatchUpSettings;
 import io.flotilla.raftlog.catchup.ReplicaFetcher;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.index.LogIndex;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.StorageSettings;
 import io.flotilla.raftlog.partition.state.FlushScheduler;
-import io.flotilla.raftlog.partition.state.LogCleaner;
 import io.flotilla.raftlog.partition.state.PartitionStateMachine;
 import io.flotilla.raftlog.raft.Leadership;
 import io.flotilla.raftlog.raft.LogPosition;
@@ -57,7 +57,7 @@ public final class SteppedReplica implements AutoCloseable {
                 new Background(),
                 () -> 0,
                 UNREACHABLE_PEERS,
-                () -> LogCleaner.LEVEL_RECOMPRESSING,
+                Feature.COMPRESSED_COMPACTION::level,
                 () -> {},
                 new Owner());
     }

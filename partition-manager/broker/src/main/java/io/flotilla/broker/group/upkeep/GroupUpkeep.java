@@ -1,6 +1,5 @@
 package io.flotilla.broker.group.upkeep;
 
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.group.ConsumerGroup;
@@ -9,6 +8,7 @@ import io.flotilla.metadata.group.GroupCommand;
 import io.flotilla.metadata.group.GroupEntry;
 import io.flotilla.metadata.group.Groups;
 import io.flotilla.metadata.group.OffsetExpiry;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.partition.PartitionId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,29 +73,29 @@ public final class GroupUpkeep {
      */
     public List<GroupCommand> commands(
             Groups groups, MetadataImage image, boolean topicsChanged, long nowMillis, long clusterMillis) {
-        boolean fifthLevel = image.featureLevel() >= FeatureLevels.FIFTH;
+        boolean kafkaRules = image.supports(Feature.KAFKA_GROUP_RULES);
         List<GroupCommand> commands = new ArrayList<>();
         if (topicsChanged) {
             List<String> outdated = namesOf(groups, entry -> isOutdated(entry, image));
-            if (fifthLevel) {
+            if (kafkaRules) {
                 commands.addAll(batches(outdated, names -> new GroupCommand.FollowTopics(names, clusterMillis)));
             } else if (!outdated.isEmpty()) {
                 commands.add(new GroupCommand.FollowTopics(clusterMillis));
             }
         }
-        Function<List<String>, GroupCommand> expire = fifthLevel
+        Function<List<String>, GroupCommand> expire = kafkaRules
                 ? names -> new GroupCommand.ExpireOffsets(names, retentionMillis, clusterMillis)
                 : names -> new GroupCommand.Expire(names, clusterMillis - retentionMillis);
         if (nowMillis >= expiryDueMillis && retentionMillis > 0) {
             expiryDueMillis = nowMillis + expiryIntervalMillis;
             OffsetExpiry expiry = new OffsetExpiry(
                     retentionMillis, clusterMillis, id -> image.topic(id).map(Topic::name));
-            Predicate<GroupEntry> expired = fifthLevel
+            Predicate<GroupEntry> expired = kafkaRules
                     ? entry -> !expiry.expiredIn(entry).isEmpty()
                     : entry -> !entry.hasMembers() && entry.idleSinceMillis() < clusterMillis - retentionMillis;
             commands.addAll(batches(namesOf(groups, expired), expire));
         }
-        if (fifthLevel) {
+        if (kafkaRules) {
             follow(groups, nowMillis);
             commands.addAll(batches(unusedToRemove(nowMillis), expire));
             downgradable.forEach(name -> commands.add(new GroupCommand.Downgrade(name, false, clusterMillis)));

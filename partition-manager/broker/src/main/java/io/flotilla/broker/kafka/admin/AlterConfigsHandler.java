@@ -8,7 +8,6 @@ import io.flotilla.broker.logging.LogLevels;
 import io.flotilla.broker.settings.SettingsAdmin;
 import io.flotilla.broker.topic.TopicAdmin;
 import io.flotilla.manager.ClusterMetadata;
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataCommand.AlterTopicConfig;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome;
@@ -21,6 +20,7 @@ import io.flotilla.metadata.access.Operation;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.Refused;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.thirdparty.kafka.common.message.AlterConfigsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.AlterConfigsResponseData;
 import io.flotilla.thirdparty.kafka.common.message.IncrementalAlterConfigsRequestData;
@@ -160,8 +160,7 @@ final class AlterConfigsHandler implements Handler<IncrementalAlterConfigsReques
         Topic topic = ConfigResources.topicIn(image, change.name());
         Set<String> unset = change.removed(topic.config().keySet().stream()
                 .filter(topic.layers()::isOwn)
-                .filter(key ->
-                        image.featureLevel() >= FeatureLevels.FIFTH || !key.equals(TopicConfig.SEGMENT_BYTES.key()))
+                .filter(key -> image.supports(Feature.SEGMENT_RESIZING) || !key.equals(TopicConfig.SEGMENT_BYTES.key()))
                 .toList());
         unset.removeIf(key -> !TopicConfig.exists(key, image.featureLevel()));
         Map<String, String> set = change.set(topic.config(), Optional::of);

@@ -6,7 +6,6 @@ import io.flotilla.broker.kafka.Response;
 import io.flotilla.broker.metadata.ImageAwaiter;
 import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.manager.ClusterMetadata;
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.Limits;
 import io.flotilla.metadata.MetadataCommand;
 import io.flotilla.metadata.MetadataImage;
@@ -17,6 +16,7 @@ import io.flotilla.metadata.TargetReplicas;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.Refused;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.raft.PeerId;
 import io.flotilla.thirdparty.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
@@ -124,7 +124,7 @@ public final class AlterPartitionReassignmentsHandler implements Handler<AlterPa
     private CompletableFuture<MetadataImage> begin(List<Move> moves) {
         return metadata.submit(new MetadataCommand.AssignTargets(
                         moves.stream().map(Move::target).toList(),
-                        metadata.image().featureLevel() >= FeatureLevels.FIFTH))
+                        metadata.image().supports(Feature.ASSIGNED_REPLICAS)))
                 .thenCompose(outcome -> {
                     var unused = outcome.resultAs(Result.class); // throws a rejection
                     return ImageAwaiter.atLeast(metadata, ((Outcome.Accepted) outcome).version(), LOCAL_APPLY_TIMEOUT);

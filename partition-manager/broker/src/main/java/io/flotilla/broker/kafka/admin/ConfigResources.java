@@ -2,7 +2,6 @@ package io.flotilla.broker.kafka.admin;
 
 import io.flotilla.broker.kafka.RequestAuthorizer;
 import io.flotilla.broker.replica.PartitionName;
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.TextSetting;
 import io.flotilla.metadata.Topic;
@@ -10,6 +9,7 @@ import io.flotilla.metadata.access.Operation;
 import io.flotilla.metadata.access.Resource;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
+import io.flotilla.raftlog.feature.Feature;
 import java.util.Map;
 
 /** The types of resources that have settings, by Kafka's codes, and the rules for their names. */
@@ -29,7 +29,7 @@ final class ConfigResources {
      * @throws Refused INVALID_CONFIG
      */
     static void requireKafkaValues(MetadataImage image, Map<String, String> wanted, Map<String, String> present) {
-        if (image.featureLevel() < FeatureLevels.FIFTH) {
+        if (!image.supports(Feature.KAFKA_SETTING_VALUES)) {
             return;
         }
         wanted.forEach((key, value) -> TextSetting.ofKey(key)

@@ -1,12 +1,12 @@
 package io.flotilla.broker.kafka.data;
 
 import io.flotilla.broker.kafka.Denial;
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.protocol.record.RecordErrors;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.thirdparty.kafka.common.message.ProduceResponseData.BatchIndexAndErrorMessage;
 import io.flotilla.thirdparty.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
@@ -95,7 +95,7 @@ final class ProduceErrors {
      * producer must start over. Any other must resend its first batch, and some clients treat UNKNOWN_PRODUCER_ID as fatal.
      */
     private Errors unknownProducer(LogException refused) {
-        if (featureLevel >= FeatureLevels.FIFTH) {
+        if (Feature.ANY_FIRST_SEQUENCE.isEnabledAt(featureLevel)) {
             return Errors.NOT_ENOUGH_REPLICAS;
         }
         return refused.details().containsKey("forgotten")

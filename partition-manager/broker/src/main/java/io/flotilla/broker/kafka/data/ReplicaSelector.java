@@ -3,9 +3,9 @@ package io.flotilla.broker.kafka.data;
 import io.flotilla.broker.health.PartitionStatus;
 import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.manager.ClusterMetadata;
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Topic;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.partition.Partition;
 import io.flotilla.raftlog.raft.PeerId;
 import java.util.List;
@@ -40,7 +40,7 @@ public final class ReplicaSelector {
             return Optional.empty();
         }
         MetadataImage image = metadata.image();
-        if (image.featureLevel() < FeatureLevels.FIFTH || isNear(image, self, consumer)) {
+        if (!image.supports(Feature.FOLLOWER_FETCHING) || isNear(image, self, consumer)) {
             return Optional.empty();
         }
         List<Integer> near = leading.caughtUpFollowers().stream()

@@ -9,9 +9,9 @@ import io.flotilla.broker.kafka.Response;
 import io.flotilla.broker.kafka.data.KafkaNodes;
 import io.flotilla.broker.metadata.BrokerMetadata;
 import io.flotilla.broker.transaction.TransactionCoordinator;
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.access.Operation;
 import io.flotilla.metadata.access.Resource;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.thirdparty.kafka.common.message.FindCoordinatorRequestData;
 import io.flotilla.thirdparty.kafka.common.message.FindCoordinatorResponseData;
 import io.flotilla.thirdparty.kafka.common.message.FindCoordinatorResponseData.Coordinator;
@@ -69,7 +69,8 @@ public final class FindCoordinatorHandler implements Handler<FindCoordinatorRequ
 
     private Coordinator coordinator(byte keyType, ListenerName listener) {
         int level = metadata.image().featureLevel();
-        if (keyType == TRANSACTION && level < FeatureLevels.FIFTH) { // all clients treat this error as fatal
+        if (keyType == TRANSACTION && !Feature.TRANSACTIONS.isEnabledAt(level)) {
+            // All clients treat this error as fatal.
             return noCoordinator(Errors.INVALID_REQUEST).setErrorMessage(TransactionCoordinator.needsUpgrade(level));
         }
         if (keyType != GROUP && keyType != TRANSACTION) {

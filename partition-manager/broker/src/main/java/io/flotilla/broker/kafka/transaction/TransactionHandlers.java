@@ -8,7 +8,7 @@ import io.flotilla.broker.service.DataServices;
 import io.flotilla.broker.transaction.TransactionCoordinator;
 import io.flotilla.broker.transaction.TransactionRouter;
 import io.flotilla.broker.transaction.TransactionSettings;
-import io.flotilla.metadata.FeatureLevels;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.thirdparty.kafka.common.message.AddOffsetsToTxnRequestData;
 import io.flotilla.thirdparty.kafka.common.message.AddPartitionsToTxnRequestData;
 import io.flotilla.thirdparty.kafka.common.message.DescribeTransactionsRequestData;
@@ -62,7 +62,7 @@ public final class TransactionHandlers {
                         WriteTxnMarkersRequestData.class,
                         new WriteTxnMarkersHandler(services.replicas(), router))
                 .advertise(() -> Optional.of(metadata.image())
-                        .filter(image -> image.featureLevel() >= FeatureLevels.FIFTH)
+                        .filter(image -> image.supports(Feature.TRANSACTIONS))
                         .map(image -> new Handlers.Feature(
                                 "transaction.version", (short) settings.kafkaVersion(), image.version())));
     }

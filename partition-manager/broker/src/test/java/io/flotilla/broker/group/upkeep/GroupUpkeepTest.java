@@ -2,7 +2,6 @@ package io.flotilla.broker.group.upkeep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.PartitionAssignment;
 import io.flotilla.metadata.Topic;
@@ -26,7 +25,7 @@ class GroupUpkeepTest {
     private static final Topic TOPIC = new Topic(
             new UUID(0, 1), "t", 1, Map.of(), List.of(PartitionAssignment.leaderless(0, List.of(PeerId.of(1, "d1")))));
     private static final MetadataImage IMAGE =
-            MetadataImage.of("c", 1, 0, List.of(), List.of(TOPIC)).withFeatureLevel(FeatureLevels.FIFTH);
+            MetadataImage.of("c", 1, 0, List.of(), List.of(TOPIC)).withFeatureLevel(5);
     private static final PartitionId PURGED = new PartitionId(new UUID(0, 2), 0);
 
     private final GroupUpkeep upkeep =
@@ -93,7 +92,7 @@ class GroupUpkeepTest {
     @Test
     void shouldUseOnlyReleasedCommandsBelowTheFifthLevel() {
         Groups groups = Groups.NONE.with(GroupEntry.empty("unused", RETENTION)).with(committed("outdated", PURGED));
-        MetadataImage old = IMAGE.withFeatureLevel(FeatureLevels.FOURTH);
+        MetadataImage old = IMAGE.withFeatureLevel(4);
 
         assertThat(upkeep.commands(groups, old, true, RETENTION + 1, RETENTION + 1))
                 .containsExactly(

@@ -10,7 +10,6 @@ import io.flotilla.broker.group.GroupCoordinator;
 import io.flotilla.broker.group.MemberKey;
 import io.flotilla.broker.group.RebalanceEvent;
 import io.flotilla.broker.kafka.group.GroupErrors;
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.group.EncodedSize;
 import io.flotilla.metadata.group.GroupCapacity;
 import io.flotilla.metadata.group.GroupCommand;
@@ -21,6 +20,7 @@ import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.raftlog.background.BackgroundTask;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
 import java.time.Duration;
 import java.util.Map;
@@ -81,7 +81,7 @@ public final class ClassicGroups implements ClassicGroupReports, AutoCloseable {
             if (refusal != Errors.NONE) {
                 return completedFuture(JoinResult.refused(refusal, request.memberId()));
             }
-            String freshId = freshId(request, coordinator.isAtFifthLevel());
+            String freshId = freshId(request, coordinator.image().supports(Feature.KAFKA_GROUP_RULES));
             return await(
                     coordinator,
                     group,
@@ -91,7 +91,7 @@ public final class ClassicGroups implements ClassicGroupReports, AutoCloseable {
     }
 
     private Errors refusalOf(GroupCoordinator coordinator, String group, JoinRequest request) {
-        if (coordinator.image().featureLevel() < FeatureLevels.SECOND) { // other voters could not read such groups
+        if (!coordinator.image().supports(Feature.CLASSIC_GROUPS)) { // other voters could not read such groups
             return Errors.COORDINATOR_NOT_AVAILABLE;
         }
         // Both are listed for every client, and malformed UTF-8 has grown beyond what a response can hold.
@@ -99,7 +99,7 @@ public final class ClassicGroups implements ClassicGroupReports, AutoCloseable {
                 > GroupLimits.KAFKA_NAME_BYTES_MAX) {
             return Errors.INVALID_GROUP_ID;
         }
-        GroupCapacity capacity = coordinator.isAtFifthLevel() ? GroupCapacity.LARGE : GroupCapacity.SMALL;
+        GroupCapacity capacity = GroupCapacity.at(coordinator.image().featureLevel());
         boolean crowded =
                 table.inspect(coordinator, known -> known.size() >= capacity.groupsMax() && !known.containsKey(group));
         Optional<String> limit = crowded

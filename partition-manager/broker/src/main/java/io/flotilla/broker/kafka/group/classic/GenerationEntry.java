@@ -1,7 +1,6 @@
 package io.flotilla.broker.kafka.group.classic;
 
 import io.flotilla.broker.kafka.group.ConsumerProtocol;
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.group.AssignorKind;
 import io.flotilla.metadata.group.ClassicProtocol;
@@ -10,6 +9,7 @@ import io.flotilla.metadata.group.GroupEntry;
 import io.flotilla.metadata.group.GroupMember;
 import io.flotilla.metadata.group.MemberInfo;
 import io.flotilla.metadata.group.OpaqueBytes;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.partition.PartitionId;
 import java.util.Collections;
 import java.util.HashMap;
@@ -41,7 +41,7 @@ final class GenerationEntry {
 
     static GroupEntry of(String group, Generation completed, MetadataImage image) {
         if (completed.members().isEmpty()) {
-            Optional<ClassicProtocol> type = image.featureLevel() >= FeatureLevels.FIFTH
+            Optional<ClassicProtocol> type = image.supports(Feature.KAFKA_GROUP_RULES)
                     ? Optional.of(ClassicProtocol.ofType(completed.type()))
                     : Optional.empty();
             return entry(group, completed.generation(), new TreeMap<>(), type);

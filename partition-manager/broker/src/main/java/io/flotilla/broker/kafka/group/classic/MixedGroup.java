@@ -12,6 +12,7 @@ import io.flotilla.metadata.group.GroupCommand;
 import io.flotilla.metadata.group.GroupMember;
 import io.flotilla.metadata.group.MemberInfo;
 import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +39,7 @@ record MixedGroup(GroupCoordinator coordinator, ConsumerGroup group) {
         KafkaGroupSettings settings = coordinator.settings().kafka();
         Optional<ClassicConsumer> consumer =
                 ClassicConsumer.of(request.memberInfo(id), request.protocols(), coordinator.image());
-        if (!coordinator.isAtFifthLevel()
+        if (!coordinator.image().supports(Feature.GROUP_MIGRATION)
                 || settings.migrationPolicy() == MigrationPolicy.DISABLED
                 || consumer.isEmpty()
                 || !supports(request)) {

@@ -17,6 +17,7 @@ import io.flotilla.metadata.group.GroupMember;
 import io.flotilla.metadata.group.MemberInfo;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
 import java.time.Duration;
@@ -79,7 +80,7 @@ public final class ConsumerGroupMembers {
 
     private CompletableFuture<?> join(
             GroupCoordinator coordinator, String group, MemberInfo info, SortedSet<String> topics) {
-        if (!coordinator.isAtFifthLevel()) {
+        if (!coordinator.image().supports(Feature.GROUP_MIGRATION)) {
             requireServerAssigned(
                     coordinator, group, "stop them first, or run `flotilla cluster upgrade` to let the group migrate");
             return coordinator.join(group, info.withKafka(Optional.empty()), topics, false);

@@ -23,6 +23,7 @@ import io.flotilla.metadata.group.GroupMember;
 import io.flotilla.metadata.group.GroupResult.CommitResult;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.Refused;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.thirdparty.kafka.common.message.OffsetCommitRequestData;
 import io.flotilla.thirdparty.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
@@ -129,7 +130,9 @@ public final class OffsetCommitHandler implements Handler<OffsetCommitRequestDat
             OffsetCommitResponseData response,
             RequestAuthorizer authorizer) {
         MetadataImage image = coordinator.image();
-        int leaderEpochMin = coordinator.isAtFifthLevel() ? Integer.MIN_VALUE : CommittedOffset.UNKNOWN_EPOCH;
+        int leaderEpochMin = coordinator.image().supports(Feature.KAFKA_GROUP_RULES)
+                ? Integer.MIN_VALUE
+                : CommittedOffset.UNKNOWN_EPOCH;
         List<PendingOffset> offsets = new ArrayList<>();
         for (int i = 0; i < request.topics().size(); i++) {
             OffsetCommitRequestTopic topic = request.topics().get(i);
@@ -246,12 +249,14 @@ public final class OffsetCommitHandler implements Handler<OffsetCommitRequestDat
             return Errors.OFFSET_METADATA_TOO_LARGE;
         }
         // A coordinator of release 0.2.0 would serve it to gRPC clients as a position.
-        return position.offset() < 0 && !coordinator.isAtFifthLevel() ? Errors.INVALID_GROUP_ID : Errors.NONE;
+        return position.offset() < 0 && !coordinator.image().supports(Feature.KAFKA_GROUP_RULES)
+                ? Errors.INVALID_GROUP_ID
+                : Errors.NONE;
     }
 
     private static Optional<GroupCommand.KafkaCommit> rulesOf(
             GroupCoordinator coordinator, OffsetCommitRequestData request) {
-        if (!coordinator.isAtFifthLevel()) {
+        if (!coordinator.image().supports(Feature.KAFKA_GROUP_RULES)) {
             return Optional.empty();
         }
         boolean currentEpoch = coordinator

@@ -6,7 +6,6 @@ import io.flotilla.broker.group.CoordinatorLookup;
 import io.flotilla.broker.group.GroupCoordinator;
 import io.flotilla.broker.group.GroupSettings;
 import io.flotilla.broker.group.GroupStore;
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataCommand;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome;
@@ -30,7 +29,7 @@ class ClassicGroupsTest {
     private static final Duration HOUR = Duration.ofHours(1);
 
     private static final class EmptyStore implements GroupStore {
-        private final MetadataImage image = MetadataImage.empty("c").withFeatureLevel(FeatureLevels.SECOND);
+        private final MetadataImage image = MetadataImage.empty("c").withFeatureLevel(2);
 
         @Override
         public MetadataImage image() {

@@ -11,7 +11,6 @@ import io.flotilla.broker.group.GroupStore;
 import io.flotilla.broker.group.KafkaGroupSettings;
 import io.flotilla.broker.group.MigrationPolicy;
 import io.flotilla.broker.kafka.group.classic.MigratingClient.Protocol;
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataCommand;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome;
@@ -252,7 +251,7 @@ class MigrationSimulationTest {
         int downgrades = 0;
         for (long seed = 1; seed <= Long.getLong("flotilla.seeds", 40); seed++) {
             Random random = new Random(seed);
-            try (Cluster cluster = new Cluster(MigrationPolicy.BIDIRECTIONAL, FeatureLevels.FIFTH)) {
+            try (Cluster cluster = new Cluster(MigrationPolicy.BIDIRECTIONAL, 5)) {
                 for (int step = 0; step < 1_500; step++) {
                     step(cluster, classic, random);
                     List<PartitionId> read = cluster.read();
@@ -274,7 +273,7 @@ class MigrationSimulationTest {
 
     @Test
     void shouldLeaveTheDowngradeToAJoinThatIsInFlight() {
-        try (Cluster cluster = new Cluster(MigrationPolicy.BIDIRECTIONAL, FeatureLevels.FIFTH)) {
+        try (Cluster cluster = new Cluster(MigrationPolicy.BIDIRECTIONAL, 5)) {
             cluster.start(Protocol.EAGER);
             cluster.settle("classic");
             MigratingClient consumer = cluster.start(Protocol.CONSUMER);
@@ -296,7 +295,7 @@ class MigrationSimulationTest {
 
     @Test
     void shouldStayServerAssignedIfThePolicyAllowsNoDowngrade() {
-        try (Cluster cluster = new Cluster(MigrationPolicy.UPGRADE, FeatureLevels.FIFTH)) {
+        try (Cluster cluster = new Cluster(MigrationPolicy.UPGRADE, 5)) {
             cluster.start(Protocol.EAGER);
             cluster.settle("classic");
             MigratingClient consumer = cluster.start(Protocol.CONSUMER);

@@ -7,7 +7,6 @@ import io.flotilla.broker.group.GroupCoordinator;
 import io.flotilla.broker.group.GroupSettings;
 import io.flotilla.broker.group.GroupStore;
 import io.flotilla.broker.group.MemberKey;
-import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataCommand;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome;
@@ -32,7 +31,7 @@ class ConsumerGroupMembersTest {
 
     /** Applies each command at once. */
     private static final class LocalStore implements GroupStore {
-        private final MetadataImage image = MetadataImage.empty("c").withFeatureLevel(FeatureLevels.SECOND);
+        private final MetadataImage image = MetadataImage.empty("c").withFeatureLevel(2);
         private Groups groups = Groups.NONE;
 
         @Override
