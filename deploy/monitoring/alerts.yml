@@ -9,7 +9,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "Broker {{ $labels.instance }} has not answered for 2 minutes."
+          summary: "Broker {{ $labels.instance }} has not responded for 2 minutes."
 
       - alert: FlotillaPartitionsLeaderless
         expr: flotilla_partitions_leaderless > 0

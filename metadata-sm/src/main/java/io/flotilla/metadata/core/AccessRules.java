@@ -56,7 +56,7 @@ final class AccessRules implements AccessChange.Cases<AccessDelta> {
         int rules = after.acls().all().size();
         int quotas = after.quotas().all().size();
         return tooMany(after.users().size(), Limits.USERS_MAX, "users", "delete some")
-                .or(() -> tooMany(rules, Limits.ACLS_MAX, "rules", "remove some, or put a prefix in place of many"))
+                .or(() -> tooMany(rules, Limits.ACLS_MAX, "rules", "remove some, or replace many with one prefix"))
                 .or(() -> tooMany(quotas, Limits.QUOTA_SUBJECTS_MAX, "quotas", "remove some, or set a default"));
     }
 

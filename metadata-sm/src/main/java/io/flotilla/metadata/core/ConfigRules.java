@@ -119,7 +119,7 @@ final class ConfigRules {
                 : Optional.of(new Rejected(
                         ErrorCode.INVALID_CONFIG,
                         least.key() + " " + least.in(config) + " is above " + most.key() + " " + most.in(config)
-                                + "; lower the one or raise the other",
+                                + "; lower one or raise the other",
                         Map.of("config", least.key())));
     }
 
@@ -133,7 +133,7 @@ final class ConfigRules {
         return Optional.of(new Rejected(
                 ErrorCode.INVALID_CONFIG,
                 key + " " + messageBytes + " is above segment.bytes " + segmentBytes
-                        + ", so the largest batch would not fit a segment; lower the one or raise the other" + UPGRADE,
+                        + ", so the largest batch would not fit a segment; lower one or raise the other" + UPGRADE,
                 Map.of("config", key, "value", Long.toString(messageBytes))));
     }
 

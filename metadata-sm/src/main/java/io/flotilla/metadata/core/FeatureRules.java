@@ -46,8 +46,8 @@ final class FeatureRules {
                 : "raise the level with 'flotilla cluster upgrade' first, or start an older release on it";
         return Optional.of(new Rejected(
                 ErrorCode.UNSUPPORTED_VERSION,
-                "broker " + command.id() + " speaks feature level " + command.levels() + " and the cluster is at level "
-                        + level + "; " + remedy,
+                "broker " + command.id() + " supports feature level " + command.levels()
+                        + " and the cluster is at level " + level + "; " + remedy,
                 Map.of(
                         "broker_id", Integer.toString(command.id()),
                         "feature_level", Integer.toString(level))));
@@ -64,7 +64,7 @@ final class FeatureRules {
                     before,
                     Rejections.invalid(
                             "the cluster is at feature level " + before.featureLevel() + " and cannot go back to "
-                                    + level + "; its metadata may hold what that level does not know",
+                                    + level + "; its metadata may contain data that this level does not support",
                             Map.of("feature_level", Integer.toString(before.featureLevel()))));
         }
         List<BrokerRegistration> unable = before.brokers().values().stream()
@@ -85,8 +85,8 @@ final class FeatureRules {
                 "the cluster cannot go to feature level " + level + ": "
                         + (unable.isEmpty()
                                 ? "no broker is registered"
-                                : String.join(", ", brokers) + " cannot speak it")
-                        + "; start a release that speaks it on every broker, or decommission those that are gone",
+                                : String.join(", ", brokers) + " cannot support it")
+                        + "; start a release that supports it on every broker, or decommission those that are gone",
                 Map.of(
                         "broker_ids",
                         String.join(

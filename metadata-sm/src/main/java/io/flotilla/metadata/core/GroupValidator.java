@@ -36,7 +36,7 @@ final class GroupValidator {
     static Rejected unknownMember(String group, String memberId) {
         return new Rejected(
                 ErrorCode.UNKNOWN_MEMBER,
-                "'" + memberId + "' is no member of group '" + group
+                "'" + memberId + "' is not a member of group '" + group
                         + "' (any more): stop reading, and join again under a new member id",
                 Map.of("group", group, "member_id", memberId));
     }
@@ -45,7 +45,7 @@ final class GroupValidator {
         return new Rejected(
                 ErrorCode.INSTANCE_IN_USE,
                 "member '" + memberId + "' of group '" + group + "' has the instance id '" + instanceId
-                        + "' and is there: stop it, wait for its session timeout, or choose another instance id",
+                        + "' and is active: stop it, wait for its session timeout, or choose another instance id",
                 Map.of("group", group, "instance_id", instanceId, "member_id", memberId));
     }
 
@@ -122,7 +122,7 @@ final class GroupValidator {
             return Optional.of(new Rejected(
                     ErrorCode.GROUP_FULL,
                     "group '" + entry.name() + "' has "
-                            + entry.group().members().size() + " members, which is as many as there can be",
+                            + entry.group().members().size() + " members, which is the limit",
                     Map.of("group", entry.name(), "members_max", Integer.toString(membersMax))));
         }
         return Optional.empty();

@@ -86,7 +86,7 @@ final class OperationRules {
         return running < Limits.OPERATIONS_RUNNING_MAX
                 ? Optional.empty()
                 : Rejections.conflict(
-                        running + " operations run already, as many as may at one time; wait for one, or cancel it",
+                        running + " operations are already running, which is the limit; wait for one, or cancel it",
                         Map.of("running", Long.toString(running)));
     }
 
@@ -143,7 +143,7 @@ final class OperationRules {
             }
             if (isRunning(job)) {
                 return Rejections.conflict(
-                        "broker " + job.brokerId() + " is being decommissioned already; list the operations",
+                        "broker " + job.brokerId() + " is already being decommissioned; list the operations",
                         Map.of("broker_id", Integer.toString(job.brokerId())));
             }
             long staying = before.brokers().values().stream()
@@ -173,8 +173,8 @@ final class OperationRules {
             }
             if (known.get().isMoving()) {
                 return Rejections.conflict(
-                        "partition " + job.partition() + " is moving to "
-                                + known.get().target() + " already; wait for that, or cancel it",
+                        "partition " + job.partition() + " is already moving to "
+                                + known.get().target() + "; wait for that, or cancel it",
                         Map.of("partition", job.partition().toString()));
             }
             return ReassignmentRules.validate(before, new TargetReplicas(job.partition(), job.replicas()));
@@ -213,7 +213,7 @@ final class OperationRules {
                             && other.topicId().equals(topicId));
             return running
                     ? Rejections.conflict(
-                            "the replication factor of topic " + topicId + " is being changed already; wait for that",
+                            "the replication factor of topic " + topicId + " is already being changed; wait for that",
                             Map.of("topic_id", topicId.toString()))
                     : Optional.empty();
         }
@@ -221,7 +221,7 @@ final class OperationRules {
         @Override
         public Optional<Rejected> rebalance(Job.Rebalance job) {
             return isRunning(job)
-                    ? Rejections.conflict("the cluster is being rebalanced already; list the operations", Map.of())
+                    ? Rejections.conflict("the cluster is already being rebalanced; list the operations", Map.of())
                     : Optional.empty();
         }
 

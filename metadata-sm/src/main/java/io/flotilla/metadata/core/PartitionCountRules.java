@@ -38,9 +38,8 @@ final class PartitionCountRules {
         String ofDeleted = deleted == 0 ? "" : ", " + deleted + " of them of deleted topics not purged yet,";
         return Optional.of(new Rejected(
                 ErrorCode.INVALID_PARTITION_COUNT,
-                "the cluster has " + present + " partitions" + ofDeleted + " and takes at most "
-                        + limit + ", so " + added
-                        + " more do not fit; ask for fewer or delete topics",
+                "the cluster has " + present + " partitions" + ofDeleted + " and allows at most " + limit + ", so "
+                        + added + " more do not fit; ask for fewer or delete topics",
                 Map.of(
                         "partition_count", Integer.toString(added),
                         "cluster_partition_count", Integer.toString(present))));
@@ -82,7 +81,7 @@ final class PartitionCountRules {
                 ErrorCode.INVALID_PARTITION_COUNT,
                 "topic '" + command.topicName() + "' has " + present + " partitions and can have more, up to "
                         + Limits.TOPIC_PARTITIONS_MAX + ", but not " + wanted
-                        + (wanted < present ? ": partitions cannot be taken away; create another topic" : ""),
+                        + (wanted < present ? ": partitions cannot be removed; create another topic" : ""),
                 Map.of(
                         "topic", command.topicName(),
                         "partition_count", Integer.toString(wanted),
@@ -110,10 +109,10 @@ final class PartitionCountRules {
                     before,
                     new Rejected(
                             ErrorCode.INVALID_PARTITION_COUNT,
-                            added + " partitions more of topic '" + topic.name() + "' with " + topic.replicationFactor()
-                                    + " replicas each do not fit: the brokers have room for " + freeCapacity
-                                    + " more replicas; ask for fewer, add brokers, or give them more memory and a larger"
-                                    + " replicas.max",
+                            added + " more partitions of topic '" + topic.name() + "' with " + topic.replicationFactor()
+                                    + " replicas each do not fit: the brokers have capacity for " + freeCapacity
+                                    + " more replicas; ask for fewer, add brokers, or give them more memory and a"
+                                    + " larger replicas.max",
                             Map.of(
                                     "partition_count", Integer.toString(added),
                                     "replicas_room", Long.toString(freeCapacity))));

@@ -42,8 +42,7 @@ public final class RecoveryRules {
                                 && PartitionAssignment.sameMembers(partition.voters(), votersOf(job))
                         ? Optional.empty()
                         : refused(
-                                job,
-                                "the replicas of partition " + name + " have changed meanwhile; look at them again"))
+                                job, "the replicas of partition " + name + " have changed meanwhile; check them again"))
                 .or(() -> validateFeatureLevel(image, job));
     }
 
@@ -53,23 +52,25 @@ public final class RecoveryRules {
         if (partition.isRecovering()) {
             return refused(
                     job,
-                    "partition " + name + " is being recovered already; list the operations. If that recovery cannot"
-                            + " finish, cancel it and restart the partition with --empty-on");
+                    "partition " + name
+                            + " is already being recovered; list the operations. If that recovery cannot finish,"
+                            + " cancel it and restart the partition with --empty-on");
         }
         List<PeerId> voters = partition.voters();
         if (!voters.contains(job.survivor())) {
             return refused(
                     job,
-                    "broker " + job.survivor().nodeId() + " has no replica of partition " + name
-                            + " that votes; name one of " + brokers(voters));
+                    "broker " + job.survivor().nodeId() + " has no voting replica of partition " + name
+                            + "; name one of " + brokers(voters));
         }
         List<PeerId> open = open(image, job, voters);
         if (open.size() > voters.size() / 2) {
             return refused(
                     job,
-                    "a majority of the replicas of partition " + name + " lives: those on brokers " + brokers(open)
-                            + " of " + brokers(voters) + ". Nothing has to be given up: it elects a leader by itself."
-                            + " To have its replicas elsewhere, move it: flotilla partition move "
+                    "a majority of the replicas of partition " + name + " is available: those on brokers "
+                            + brokers(open) + " of " + brokers(voters)
+                            + ". No recovery is needed: it elects a leader by itself. To have its replicas elsewhere,"
+                            + " move it: flotilla partition move "
                             + topic.name() + " " + partition.partition() + " --to BROKERS");
         }
         List<PeerId> live = live(image, voters);
@@ -87,8 +88,8 @@ public final class RecoveryRules {
         return refused(
                 job,
                 "broker " + job.survivor().nodeId()
-                        + (registered.contains(job.survivor()) ? " is not heard of" : " has lost its data directory")
-                        + ", so partition " + name + " cannot go on from it; " + remedy);
+                        + (registered.contains(job.survivor()) ? " is fenced" : " has lost its data directory")
+                        + ", so partition " + name + " cannot be recovered from it; " + remedy);
     }
 
     private static Optional<Rejected> validateEmptyRestart(
@@ -100,7 +101,7 @@ public final class RecoveryRules {
                         && other.partition().equals(job.partition()));
         if (running) {
             return refused(
-                    job, "partition " + name + " is being recovered already; wait for that operation, or cancel it");
+                    job, "partition " + name + " is already being recovered; wait for that operation, or cancel it");
         }
         List<PeerId> open = open(image, job, partition.voters());
         if (!open.isEmpty()) {
@@ -113,8 +114,8 @@ public final class RecoveryRules {
         if (live(image, List.of(job.survivor())).isEmpty()) {
             return refused(
                     job,
-                    "broker " + job.survivor().nodeId() + " is not heard of, so partition " + name
-                            + " cannot restart there; name a broker that runs");
+                    "broker " + job.survivor().nodeId() + " is fenced, so partition " + name
+                            + " cannot restart there; name a running broker");
         }
         return Optional.empty();
     }
@@ -129,7 +130,7 @@ public final class RecoveryRules {
                 ErrorCode.UNSUPPORTED_VERSION,
                 (job.empty()
                                 ? "restarting a partition empty"
-                                : "giving up the closed replicas on brokers " + brokers(job.closed()))
+                                : "abandoning the closed replicas on brokers " + brokers(job.closed()))
                         + " needs feature level " + Feature.RECOVERY_WITHOUT_SURVIVOR.level()
                         + ", and the cluster is at level " + image.featureLevel()
                         + "; upgrade every broker and run 'flotilla cluster upgrade'",

@@ -117,7 +117,7 @@ final class SettingRules {
         return Optional.of(new Rejected(
                 ErrorCode.INVALID_CONFIG,
                 SettingNames.GROUP_HEARTBEAT_INTERVAL + " " + interval + " is not below "
-                        + SettingNames.GROUP_SESSION_TIMEOUT + " " + timeout + "; lower the one or raise the other",
+                        + SettingNames.GROUP_SESSION_TIMEOUT + " " + timeout + "; lower one or raise the other",
                 Map.of("config", SettingNames.GROUP_HEARTBEAT_INTERVAL)));
     }
 
@@ -125,7 +125,7 @@ final class SettingRules {
         return settings.size() <= Limits.RUNTIME_SETTINGS_MAX
                 ? Optional.empty()
                 : Rejections.refused(
-                        "the cluster would have " + settings.size() + " run-time settings and takes at most "
+                        "the cluster would have " + settings.size() + " run-time settings and allows at most "
                                 + Limits.RUNTIME_SETTINGS_MAX + "; remove those that are not needed",
                         Map.of("settings", Integer.toString(settings.size())));
     }

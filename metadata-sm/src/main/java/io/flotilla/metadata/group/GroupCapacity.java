@@ -44,8 +44,7 @@ public enum GroupCapacity {
         return groups.size() < groupsMax
                 ? reached(groups, newGroupBytesMax)
                 : Optional.of(new Reached(
-                        "there are " + groups.size()
-                                + " consumer groups, which is as many as there can be; delete some",
+                        "there are " + groups.size() + " consumer groups, which is the limit; delete some",
                         Map.of("groups_max", Integer.toString(groupsMax))));
     }
 
@@ -60,7 +59,7 @@ public enum GroupCapacity {
                 ? Optional.empty()
                 : Optional.of(new Reached(
                         "members and offsets of the consumer groups take " + bytes
-                                + " bytes, which is as much as there can be; delete groups, or commit shorter metadata",
+                                + " bytes, which is the limit; delete groups, or commit shorter metadata",
                         Map.of("bytes_max", Long.toString(limitBytes))));
     }
 }

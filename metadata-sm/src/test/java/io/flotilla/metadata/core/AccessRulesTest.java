@@ -143,7 +143,7 @@ class AccessRulesTest {
         Acl acl = reading("ann", "orders");
         return Stream.of(
                 arguments(password("", KEYS), "name is empty"),
-                arguments(password("*", KEYS), "'*' stands for everybody"),
+                arguments(password("*", KEYS), "'*' means every user"),
                 arguments(password("ANONYMOUS", KEYS), "have not logged in"),
                 arguments(password("User:ann", KEYS), "'User:ann' has a colon"),
                 arguments(password("a\u001b[2J\n", KEYS), "'a\\x1b[2J\\x0a' has a control character"),
@@ -154,17 +154,19 @@ class AccessRulesTest {
                 arguments(password("ann", ScramKeys.ofStored(new byte[129], key, key, 4_096)), "use 1 to 128"),
                 arguments(password("ann", keys(SHA_512, 1)), "do not have 32 bytes"),
                 arguments(new SetUser("ann", Map.of(SHA_256, KEYS), Set.of(SHA_256), true), "both set and removed"),
-                arguments(new DeleteUser("*"), "'*' stands for everybody"),
+                arguments(new DeleteUser("*"), "'*' means every user"),
                 arguments(new DeleteUser(""), "name is empty"),
                 arguments(adding(acl, rule("ann", "*", Resource.Type.TOPIC)), "'ann' does not begin with 'User:'"),
                 arguments(adding(reading("", "orders")), "name is empty"),
                 arguments(adding(reading("ANONYMOUS", "orders")), "have not logged in"),
-                arguments(adding(rule("User:ann", "localhost", Resource.Type.TOPIC)), "'localhost' is no IP address"),
+                arguments(
+                        adding(rule("User:ann", "localhost", Resource.Type.TOPIC)), "'localhost' is not an IP address"),
                 arguments(adding(rule("User:ann", "*", Resource.Type.CLUSTER)), "call it 'kafka-cluster'"),
                 arguments(adding(reading("ann", "")), "empty resource name"),
                 arguments(adding(reading("ann", TOO_LONG)), "256 characters"),
                 arguments(new ChangeAcls(List.of(acl), List.of(acl)), "both set and removed"),
-                arguments(limit(new QuotaSubject(Optional.empty(), Optional.empty()), CONNECTIONS_MAX, 1), "nobody"),
+                arguments(
+                        limit(new QuotaSubject(Optional.empty(), Optional.empty()), CONNECTIONS_MAX, 1), "no subject"),
                 arguments(limit(user("*"), CONNECTIONS_MAX, 1), "default user"),
                 arguments(limit(user(TOO_LONG), CONNECTIONS_MAX, 1), "256 characters"),
                 arguments(limit(client(TOO_LONG), PRODUCER_BYTE_RATE, 1), "256 characters"),

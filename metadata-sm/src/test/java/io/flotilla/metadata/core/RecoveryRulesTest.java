@@ -56,20 +56,23 @@ class RecoveryRulesTest {
         MetadataImage oneGone = imageAfter(led, fenced(3));
 
         assertThat(rejected(oneGone, recovery(ONE, TWO, THREE)).message())
-                .contains("a majority of the replicas of partition orders-0 lives", "brokers 1,2 of", "partition move");
+                .contains(
+                        "a majority of the replicas of partition orders-0 is available",
+                        "brokers 1,2 of",
+                        "partition move");
     }
 
     @Test
     void shouldRefuseASurvivorThatIsNotHeardOf() {
         assertThat(rejected(majorityGone, recovery(TWO, ONE, THREE)).message())
-                .contains("broker 2 is not heard of", "name one of 1");
+                .contains("broker 2 is fenced", "name one of 1");
     }
 
     @Test
     void shouldRefuseASurvivorThatIsNoVoter() {
         assertThat(rejected(majorityGone, recovery(new PeerId("4-dir_4"), TWO, THREE))
                         .message())
-                .contains("broker 4 has no replica of partition orders-0 that votes");
+                .contains("broker 4 has no voting replica of partition orders-0");
     }
 
     @Test
@@ -146,9 +149,9 @@ class RecoveryRulesTest {
         StartOperation again =
                 new StartOperation(new UUID(4, 3), new Job.Recover(orders.partitionId(0), ONE, List.of(), 2), 7_000);
 
-        assertThat(rejected(recovering, again).message()).contains("is being recovered already");
+        assertThat(rejected(recovering, again).message()).contains("is already being recovered");
         assertThat(rejected(imageAfter(recovering, reported(420)), again).message())
-                .contains("a majority of the replicas of partition orders-0 lives");
+                .contains("a majority of the replicas of partition orders-0 is available");
     }
 
     private StartOperation start(Job.Recover job) {
@@ -181,7 +184,7 @@ class RecoveryRulesTest {
         MetadataImage upgraded = majorityGone.withFeatureLevel(5);
 
         assertThat(rejected(upgraded, start(emptyOn(ONE))).message()).contains("still has its records on brokers 1");
-        assertThat(rejected(upgraded, start(emptyOn(TWO, ONE))).message()).contains("broker 2 is not heard of");
+        assertThat(rejected(upgraded, start(emptyOn(TWO, ONE))).message()).contains("broker 2 is fenced");
         assertThat(partition(imageAfter(upgraded, start(emptyOn(ONE, ONE)))).survivor())
                 .contains(ONE);
     }

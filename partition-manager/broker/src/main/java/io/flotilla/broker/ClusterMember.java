@@ -229,7 +229,7 @@ final class ClusterMember implements AutoCloseable {
     private ClusterClock openClock() throws IOException {
         ClockFile file = own(ClockFile.open(directory.path()));
         long millis = ClockFile.INTERVAL.toMillis();
-        BackgroundTask note = new BackgroundTask("noting the time", file::save);
+        BackgroundTask note = new BackgroundTask("saving the cluster time", file::save);
         ScheduledFuture<?> noting = threads.timer().scheduleWithFixedDelay(note, millis, millis, TimeUnit.MILLISECONDS);
         own(() -> noting.cancel(false));
         return file.clock();
@@ -376,7 +376,7 @@ final class ClusterMember implements AutoCloseable {
                         + membership.voters());
             }
         } catch (ExecutionException bug) {
-            throw new IllegalStateException("waiting for an image does not fail", bug);
+            throw new IllegalStateException("unexpected failure while waiting for a metadata image", bug);
         }
     }
 

@@ -32,7 +32,7 @@ final class CompactionCheckTest {
 
         assertThat(report.violated()).isEmpty();
         assertThat(report.of(CheckId.C14).status()).isEqualTo(Status.VALID);
-        assertThat(report.of(CheckId.C14).note()).isEqualTo("judged 2; a record was compacted away (3 times)");
+        assertThat(report.of(CheckId.C14).note()).isEqualTo("checked 2; a record was compacted away (3 times)");
     }
 
     @Test

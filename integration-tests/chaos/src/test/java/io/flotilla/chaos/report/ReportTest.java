@@ -41,14 +41,14 @@ class ReportTest {
     private static CheckReport report() {
         Map<CheckId, CheckResult> results = new EnumMap<>(CheckId.class);
         for (CheckId id : CheckId.values()) {
-            results.put(id, new CheckResult(id, Status.VALID, 0, List.of(), "judged 39 812"));
+            results.put(id, new CheckResult(id, Status.VALID, 0, List.of(), "checked 39 812"));
         }
         results.put(CheckId.C12, new CheckResult(CheckId.C12, Status.SKIPPED, 0, List.of(), ""));
         String example =
                 "value 1/70001 was acknowledged at orders-3 offset 418, where the final log has value 1/70002\n"
                         + "  0:41.2 send invoked by process 7 (episode 4: N3 on [5])\n  0:41.3 send ok at 418 "
                         + SyntheticRun.HOSTILE;
-        results.put(CheckId.C1, new CheckResult(CheckId.C1, Status.INVALID, 2, List.of(example), "judged 39 | 812"));
+        results.put(CheckId.C1, new CheckResult(CheckId.C1, Status.INVALID, 2, List.of(example), "checked 39 | 812"));
         return new CheckReport(results, new TreeMap<>(Map.of("sends acknowledged", 39_812L, "records read", 35_000L)));
     }
 
@@ -170,7 +170,7 @@ class ReportTest {
         FiguresMarkdown.write(run, report(), markdown);
 
         String page = Files.readString(markdown);
-        assertThat(page).contains("# Chaos run ").contains("| C1 | lost write | invalid | 2 | judged 39 \\| 812 |");
+        assertThat(page).contains("# Chaos run ").contains("| C1 | lost write | invalid | 2 | checked 39 \\| 812 |");
         assertThat(page).contains("| N1 | SIGKILL, and a start after a while | 2 | 2 | 0 | 8.0 s |");
         assertThat(page).contains("| sends acknowledged | 39\u2009812 |");
         assertThat(page.lines().filter(line -> line.startsWith("| N1 | ")).count())

@@ -88,7 +88,7 @@ final class ModelRaftLog {
     void checkResult(long index, Object result) {
         Object before = results.putIfAbsent(index, result);
         if (before != null && !before.equals(result)) {
-            throw new Violation("entry " + index + " was answered otherwise when it was applied again");
+            throw new Violation("entry " + index + " had a different result when it was applied again");
         }
     }
 }

@@ -74,7 +74,7 @@ public final class DiskMonitor implements AutoCloseable {
         this.metadataFailure = metadataFailure;
         this.full = full;
         this.fatal = fatal;
-        this.watcher = new Thread(this::watch, "disk-guard");
+        this.watcher = new Thread(this::watch, "disk-monitor");
         this.watcher.setDaemon(true);
     }
 

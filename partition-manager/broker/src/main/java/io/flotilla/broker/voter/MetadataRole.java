@@ -106,7 +106,7 @@ public final class MetadataRole implements MetadataGroup, AutoCloseable {
             internal.serve(opened);
         }
         internal.serve(new DescribeVotersHandler(metadata, this::voter, contacts));
-        this.thread = new Thread(this::run, "metadata-seat");
+        this.thread = new Thread(this::run, "metadata-role");
         this.thread.setDaemon(true);
     }
 

@@ -92,7 +92,7 @@ final class EntryProposer {
         return new Refused(
                 ErrorCode.LEADER_NOT_READY,
                 "partition " + partition
-                        + " had another leader between the parts of a large batch, which is not stored; send it again");
+                        + " changed its leader between the parts of a large batch, which is not stored; send it again");
     }
 
     /** As {@code Partition.advanceLogStart}, validated against {@code applied}. */

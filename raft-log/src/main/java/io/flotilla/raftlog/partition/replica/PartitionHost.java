@@ -278,7 +278,7 @@ public final class PartitionHost implements AutoCloseable {
     public void setBatchBytesMax(PartitionId id, int bytesMax) {
         PartitionReplica replica = replicas.get(id);
         if (replica != null && replica.setBatchBytesMax(bytesMax)) {
-            log.info("takes batches up to another size partition={} batchBytesMax={}", id, bytesMax);
+            log.info("changed the batch size limit partition={} batchBytesMax={}", id, bytesMax);
         }
     }
 

@@ -155,7 +155,7 @@ public final class LogCleaner {
             owner.failed(failure);
         } else if (!(failure instanceof InterruptedIOException)) {
             LOG.error(
-                    "could not compact, trying again in {} s folder={} order={}",
+                    "could not compact, trying again in {} s directory={} command={}",
                     PAUSE_AFTER_FAILURE.toSeconds(),
                     directory,
                     compaction,
@@ -179,7 +179,7 @@ public final class LogCleaner {
             done = written.number();
             busy.set(false);
             LOG.info(
-                    "compacted folder={} number={} upTo={} bytes={} millis={}",
+                    "compacted directory={} number={} upTo={} bytes={} millis={}",
                     directory,
                     written.number(),
                     written.upTo(),

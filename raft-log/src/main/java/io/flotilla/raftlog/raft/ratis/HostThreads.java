@@ -49,13 +49,13 @@ final class HostThreads implements AutoCloseable {
         memberPool = new WorkerPool(
                 Math.min(MEMBER_THREADS_MAX, Runtime.getRuntime().availableProcessors()),
                 MEMBER_THREADS_MAX,
-                named(self + "-raft-turns"));
+                named(self + "-raft-tasks"));
         timer = new ScheduledThreadPoolExecutor(1, named(self + "-raft-timer"));
         // Each request sets a timeout and nearly all cancel it.
         timer.setRemoveOnCancelPolicy(true);
         timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         work = pool(workThreads, named(self + "-raft-work"));
-        notifications = pool(1, named(self + "-raft-notices"));
+        notifications = pool(1, named(self + "-raft-notify"));
     }
 
     Executor memberPool() {

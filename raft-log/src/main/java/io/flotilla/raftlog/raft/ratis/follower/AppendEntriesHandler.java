@@ -57,7 +57,7 @@ public final class AppendEntriesHandler implements AutoCloseable {
         this.responder = responder;
         this.rejectionCounter = rejectionCounter;
         this.executor = executor;
-        this.timer = new ScheduledThreadPoolExecutor(1, DaemonThreads.named(name + "-raft-answers"));
+        this.timer = new ScheduledThreadPoolExecutor(1, DaemonThreads.named(name + "-raft-replies"));
         timer.setRemoveOnCancelPolicy(true);
     }
 

@@ -60,7 +60,7 @@ public final class PendingCalls {
         if (response.kind() == pending.responseType()) {
             pending.response().complete(response.part());
         } else {
-            pending.response().completeExceptionally(new NoResponseException(from + " answered: " + response.part()));
+            pending.response().completeExceptionally(new NoResponseException(from + " responded: " + response.part()));
         }
         return true;
     }

@@ -105,7 +105,7 @@ final class TransportRpc
                 server, self, wire, callIds, FastFailoverRules.Timeouts.of(properties), this::runBlocking);
         this.dispatcher = new RequestDispatcher(server, wire, fastFailover, options.refusals(), executor, name);
         this.leaders = HostProperties.of(server).leaders();
-        this.heartbeatScheduler = new HeartbeatScheduler(leaders, this, tickMillis(), name + "-raft-beat");
+        this.heartbeatScheduler = new HeartbeatScheduler(leaders, this, tickMillis(), name + "-raft-heartbeat");
     }
 
     @Override

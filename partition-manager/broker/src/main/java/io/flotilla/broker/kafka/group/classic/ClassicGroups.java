@@ -69,7 +69,7 @@ public final class ClassicGroups implements ClassicGroupReports, AutoCloseable {
         ClassicGroups groups = new ClassicGroups(access);
         access.include(groups, groups::upgrade);
         long millis = TICK.toMillis();
-        BackgroundTask tick = new BackgroundTask("looking after groups of Kafka's clients", groups.table::tick);
+        BackgroundTask tick = new BackgroundTask("maintaining classic groups", groups.table::tick);
         groups.ticking = timer.scheduleWithFixedDelay(tick, millis, millis, TimeUnit.MILLISECONDS);
         return groups;
     }
@@ -103,7 +103,7 @@ public final class ClassicGroups implements ClassicGroupReports, AutoCloseable {
         boolean crowded =
                 table.inspect(coordinator, known -> known.size() >= capacity.groupsMax() && !known.containsKey(group));
         Optional<String> limit = crowded
-                ? Optional.of("there are " + capacity.groupsMax() + " classic groups, which is as many as there can be")
+                ? Optional.of("there are " + capacity.groupsMax() + " classic groups, which is the limit")
                 : capacity.reachedFor(coordinator.groups(), group).map(GroupCapacity.Reached::message);
         limit.ifPresent(reason -> coordinator.log(group, new RebalanceEvent.MemberRejected(reason)));
         return limit.isPresent() ? Errors.GROUP_MAX_SIZE_REACHED : Errors.NONE;

@@ -173,7 +173,7 @@ public final class ConsumerGroupMembers {
         if (!heartbeat.complete()) {
             throw new Refused(
                     ErrorCode.LEADER_NOT_READY,
-                    "this broker has just become coordinator of group '" + key.group() + "'; say everything once more");
+                    "this broker has just become coordinator of group '" + key.group() + "'; send a full heartbeat");
         }
         boolean wants = heartbeat.names().isPresent() || heartbeat.pattern().isPresent();
         return MemberState.returning(wants ? Subscription.NONE : Subscription.to(now.topics()), heartbeat.epoch());
