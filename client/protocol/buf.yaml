@@ -14,6 +14,6 @@ modules:
       ignore: [vendor]
 lint:
   use: [STANDARD]
-# Against each release that is kept in released/. A change that is meant to break somebody is named here, with its reason.
+# Against each release that is kept in released/.
 breaking:
   use: [FILE]

@@ -9,16 +9,13 @@ from surface import Parameter, breaks, surface
 
 RELEASED = Path(__file__).parent / "released"
 
-# What breaks on purpose, as the test names it, with the reason.
-INTENDED: dict[str, str] = {}
 
-
-@pytest.mark.parametrize("release", ["ef44f48", "fe8bd5e"])
+@pytest.mark.parametrize("release", ["ef44f48", "fe8bd5e", "a8a76fc0"])
 def test_keeps_what_programs_use(release: str) -> None:
     before = json.loads((RELEASED / f"{release}.json").read_text())
 
     assert len(before) > 100
-    assert [change for change in breaks(before, surface()) if change not in INTENDED] == []
+    assert breaks(before, surface()) == []
 
 
 def test_names_every_kind_of_break() -> None:

@@ -12,45 +12,43 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What was written against an earlier release works with this one: its public classes, and every name of a command, an
- * option, a setting or a metric. What breaks on purpose stands in {@code intended-changes.txt}, with its reason.
+ * What was written against an earlier release works with this one: its public classes, and every name of its {@link
+ * ReleasedSurface}.
  */
 final class ReleasedPromisesTest {
-    private static final String INTENDED = "intended-changes.txt";
-    private static final String REASON = " # ";
-
-    @ParameterizedTest
-    @ValueSource(strings = {"ef44f48", "fe8bd5e"})
-    void shouldKeepEveryName(String release) throws IOException {
-        Set<String> today = ReleasedSurface.names();
-
-        List<String> gone = ReleasedSurface.lines(resource(release + "/names.txt")).stream()
-                .filter(Predicate.not(today::contains))
-                .toList();
-
-        assertThat(unintended(gone))
-                .as("names of release %s that are gone", release)
-                .isEmpty();
+    static List<String> releases() {
+        return List.of("ef44f48", "fe8bd5e", "a8a76fc0");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ef44f48", "fe8bd5e"})
+    @MethodSource("releases")
+    void shouldKeepEveryName(String release) throws IOException, ReflectiveOperationException {
+        Set<String> today = ReleasedSurface.names();
+
+        List<String> gone = new String(resource(release + "/names.txt").readAllBytes(), StandardCharsets.UTF_8)
+                .lines()
+                .filter(Predicate.not(today::contains))
+                .toList();
+
+        assertThat(gone).as("names of release %s that are gone", release).isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
     void shouldKeepPublicClassesCompatible(String release) throws IOException {
         byte[] before = resource(release + "/classes.jar").readAllBytes();
         JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
@@ -62,8 +60,7 @@ final class ReleasedPromisesTest {
                         new JApiCmpArchive(todaysClassesOf(before), "today", "today.jar"));
 
         assertThat(compared).isNotEmpty();
-        assertThat(unintended(
-                        compared.stream().flatMap(ReleasedPromisesTest::breaks).toList()))
+        assertThat(compared.stream().flatMap(ReleasedPromisesTest::breaks))
                 .as("changes that break programs written against release %s", release)
                 .isEmpty();
     }
@@ -101,18 +98,6 @@ final class ReleasedPromisesTest {
             }
         }
         return jar.toByteArray();
-    }
-
-    private static SortedSet<String> unintended(List<String> breaks) throws IOException {
-        Set<String> intended = new HashSet<>();
-        for (String line : ReleasedSurface.lines(resource(INTENDED))) {
-            int reason = line.indexOf(REASON);
-            assertThat(reason).as("the reason in %s of: %s", INTENDED, line).isPositive();
-            intended.add(line.substring(0, reason));
-        }
-        SortedSet<String> unintended = new TreeSet<>(breaks);
-        unintended.removeAll(intended);
-        return unintended;
     }
 
     private static InputStream resource(String name) {

@@ -17,6 +17,7 @@ import io.flotilla.client.Position;
 import io.flotilla.client.Producer;
 import io.flotilla.client.ProducerRecord;
 import io.flotilla.client.ProducerSettings;
+import io.flotilla.client.RuntimeSetting;
 import io.flotilla.client.TopicPartition;
 import io.flotilla.cluster.Awaiting;
 import io.flotilla.protocol.record.BatchBuilder;
@@ -37,8 +38,10 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +63,11 @@ final class StoredCluster {
 
     /** A partition that remembers a producer. */
     static final TopicPartition NUMBERED = new TopicPartition("numbered", 0);
+
+    /** The run-time settings, from release 0.3.0 on. */
+    static final List<RuntimeSetting> SETTINGS = List.of(
+            new RuntimeSetting(OptionalInt.empty(), "message.max.bytes", "500000"),
+            new RuntimeSetting(OptionalInt.of(2), "leader.replication.throttled.rate", "1000000"));
 
     private static final List<Integer> MOVE_FROM = List.of(1, 2);
     private static final int GROUP_OFFSET = 7;
@@ -93,14 +101,20 @@ final class StoredCluster {
             StoredFeatures.fill(cluster, client);
             StoredFeatures.grantAccess(client.access());
             client.admin().movePartition(MOVING, MOVE_FROM);
-            awaitMove(client, MOVE_FROM);
+            awaitMove(client, MOVING, MOVE_FROM);
+            StoredTransactions transactions = new StoredTransactions(cluster, client);
+            SETTINGS.forEach(setting -> client.admin()
+                    .alterSettings(setting.brokerId(), Map.of(setting.name(), setting.value()), List.of()));
             cluster.stop(3);
+            transactions.prepare();
             client.admin().movePartition(MOVING, MOVE_TO);
             StoredFeatures.sendBatchInParts(cluster);
             sendNumbered(cluster);
             Files.writeString(data.resolve(DESCRIPTION), describe(client));
             Files.writeString(data.resolve(StoredFeatures.ACCESS), StoredFeatures.describeAccess(client.access()));
-            Runtime.getRuntime().halt(0); // EmbeddedCluster.kill would still empty the shared Raft log
+            Files.write(data.resolve(StoredTransactions.STATES), StoredTransactions.states(client));
+            transactions.appendLastEntries();
+            Runtime.getRuntime().halt(0); // unlike EmbeddedCluster.kill, this closes no file
         }
     }
 
@@ -119,10 +133,10 @@ final class StoredCluster {
                 broker -> byBroker.getOrDefault(broker, Map.of()));
     }
 
-    /** Waits until the replicas of {@link #MOVING} are on these brokers. */
-    static void awaitMove(FlotillaClient client, List<Integer> brokers) {
-        Supplier<PartitionDescription> moving =
-                () -> client.admin().describeTopic(MOVING.topic()).partitions().get(0);
+    /** Waits until the replicas of a partition are on these brokers. */
+    static void awaitMove(FlotillaClient client, TopicPartition partition, List<Integer> brokers) {
+        Supplier<PartitionDescription> moving = () ->
+                client.admin().describeTopic(partition.topic()).partitions().get(partition.partition());
         Awaiting.until(
                 PATIENCE.multipliedBy(2),
                 "the end of the move",
@@ -141,6 +155,12 @@ final class StoredCluster {
         }
         admin.createTopic(NewTopic.of(MOVING.topic(), 1, 2));
         send(client, ProducerSettings.DEFAULT, MOVING);
+        admin.createTopic(new NewTopic(
+                "converted",
+                1,
+                BROKERS,
+                Map.of("compression.type", "zstd", "message.timestamp.type", "LogAppendTime")));
+        send(client, ProducerSettings.DEFAULT, new TopicPartition("converted", 0));
         admin.createTopic(NewTopic.of("trimmed", 1, BROKERS));
         send(client, ProducerSettings.DEFAULT, new TopicPartition("trimmed", 0));
         admin.trim(new TopicPartition("trimmed", 0), TRIMMED);
@@ -181,12 +201,19 @@ final class StoredCluster {
                         .setPartition(NUMBERED.partition()))
                 .setRecordBatch(ByteString.copyFrom(batch.build(NUMBERED_PRODUCER, (short) 0, 0)))
                 .build();
+        return call(cluster, leader, channel -> ProducerServiceGrpc.newBlockingStub(channel)
+                        .append(request))
+                .getAck();
+    }
+
+    /** Makes a gRPC call to one broker, without an SDK. */
+    static <T> T call(EmbeddedCluster cluster, int broker, Function<ManagedChannel, T> call) {
         ManagedChannel channel = NettyChannelBuilder.forTarget(
-                        cluster.brokers().get(leader - 1).grpc().toString())
+                        cluster.brokers().get(broker - 1).grpc().toString())
                 .usePlaintext()
                 .build();
         try {
-            return ProducerServiceGrpc.newBlockingStub(channel).append(request).getAck();
+            return call.apply(channel);
         } finally {
             channel.shutdownNow();
         }
@@ -209,42 +236,61 @@ final class StoredCluster {
         }
     }
 
-    /** Describes all that users see of the cluster: topics, settings, records, committed offsets. */
+    /** Describes the topics, settings, records and committed offsets, except those of {@link StoredTransactions}. */
     static String describe(FlotillaClient client) {
         StringBuilder text = new StringBuilder();
         Admin admin = client.admin();
-        admin.listTopics().forEach(topic -> {
-            text.append("topic ")
-                    .append(topic.name())
-                    .append(' ')
-                    .append(new TreeMap<>(admin.describeTopic(topic.name()).config()));
-            text.append('\n');
-            for (int partition = 0; partition < topic.partitionCount(); partition++) {
-                describe(client, new TopicPartition(topic.name(), partition), text);
-            }
-        });
-        admin.groups().list().forEach(group -> {
-            SortedMap<String, CommittedOffset> offsets = new TreeMap<>();
-            admin.groups().committed(group.group()).forEach((of, offset) -> offsets.put(of.toString(), offset));
-            text.append("group ")
-                    .append(group.group())
-                    .append(' ')
-                    .append(offsets)
-                    .append('\n');
-        });
+        admin.listTopics().stream()
+                .filter(topic -> !topic.name().startsWith(StoredTransactions.PREFIX))
+                .forEach(topic -> {
+                    text.append("topic ")
+                            .append(topic.name())
+                            .append(' ')
+                            .append(new TreeMap<>(
+                                    admin.describeTopic(topic.name()).config()));
+                    text.append('\n');
+                    for (int partition = 0; partition < topic.partitionCount(); partition++) {
+                        describe(client, new TopicPartition(topic.name(), partition), text);
+                    }
+                });
+        admin.groups().list().stream()
+                .filter(group -> !group.group().startsWith(StoredTransactions.PREFIX))
+                .forEach(group -> {
+                    SortedMap<String, CommittedOffset> offsets = new TreeMap<>();
+                    admin.groups().committed(group.group()).forEach((of, offset) -> offsets.put(of.toString(), offset));
+                    text.append("group ")
+                            .append(group.group())
+                            .append(' ')
+                            .append(offsets)
+                            .append('\n');
+                });
         return text.toString();
     }
 
     private static void describe(FlotillaClient client, TopicPartition partition, StringBuilder text) {
-        long end = client.admin().listOffsets(Map.of(partition, Position.end())).getOrDefault(partition, -1L);
-        text.append(partition).append(" ends at ").append(end).append('\n');
+        text.append(partition)
+                .append(" ends at ")
+                .append(endOf(client, partition))
+                .append('\n');
+        read(client, partition).forEach(record -> text.append(lineOf(record)));
+    }
+
+    /** Returns all committed records of a partition. */
+    static List<ConsumerRecord> read(FlotillaClient client, TopicPartition partition) {
+        long end = endOf(client, partition);
+        List<ConsumerRecord> records = new ArrayList<>();
         try (Consumer consumer = client.consumer()) {
             consumer.assign(List.of(partition), Position.beginning());
             long deadline = System.nanoTime() + PATIENCE.toNanos();
             while (consumer.position(partition) < end && System.nanoTime() < deadline) {
-                consumer.poll(Duration.ofMillis(100)).forEach(record -> text.append(lineOf(record)));
+                consumer.poll(Duration.ofMillis(100)).forEach(records::add);
             }
         }
+        return records;
+    }
+
+    private static long endOf(FlotillaClient client, TopicPartition partition) {
+        return client.admin().listOffsets(Map.of(partition, Position.end())).getOrDefault(partition, -1L);
     }
 
     private static String lineOf(ConsumerRecord record) {

@@ -7,10 +7,14 @@ import io.flotilla.broker.embedded.EmbeddedCluster;
 import io.flotilla.client.ClientSecurity;
 import io.flotilla.client.ClientSettings;
 import io.flotilla.client.FlotillaClient;
+import io.flotilla.client.Producer;
+import io.flotilla.client.ProducerRecord;
+import io.flotilla.client.ProducerSettings;
 import io.flotilla.cluster.Awaiting;
 import io.flotilla.protocol.address.HostPort;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
+import io.flotilla.protocol.record.Compression;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -23,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -45,7 +50,7 @@ final class StoredClusterTest {
         try (EmbeddedCluster cluster = StoredCluster.open(directory, Map.of(), Map.of());
                 FlotillaClient client = FlotillaClient.connect(cluster.bootstrap())) {
             assertWhole(cluster, client, stored);
-            StoredCluster.awaitMove(client, StoredCluster.MOVE_TO);
+            StoredCluster.awaitMove(client, StoredCluster.MOVING, StoredCluster.MOVE_TO);
 
             HostPort kafka = cluster.brokers().get(0).kafka().orElseThrow();
             assertThat(servesKafkasClients(kafka)).isFalse();
@@ -61,13 +66,31 @@ final class StoredClusterTest {
         }
     }
 
+    @Test
+    void shouldOpenWhatTheSecondReleaseStored(@TempDir Path data, @TempDir Path tls) throws IOException {
+        unpack("fe8bd5e.zip", data);
+        assertThat(hasSharedLog(data)).isTrue();
+
+        assertOpens(data, tls, (cluster, client) -> {});
+    }
+
     /** Releases are named by their commits; {@code keep-release} adds one. */
     @ParameterizedTest
-    @ValueSource(strings = "fe8bd5e")
+    @ValueSource(strings = "a8a76fc0")
     void shouldOpenWhatALaterReleaseStored(String release, @TempDir Path data, @TempDir Path tls) throws IOException {
         unpack(release + ".zip", data);
+        StoredCrashAssertions.assertUnfinished(data);
+
+        assertOpens(data, tls, (cluster, client) -> {
+            StoredCrashAssertions.assertResumed(cluster, client);
+            assertSettingsApply(client);
+        });
+    }
+
+    /** @param beforeUpgrade further checks, which run at the release's own feature level */
+    private static void assertOpens(Path data, Path tls, BiConsumer<EmbeddedCluster, FlotillaClient> beforeUpgrade)
+            throws IOException {
         String stored = Files.readString(data.resolve(StoredCluster.DESCRIPTION));
-        assertThat(hasSharedLog(data)).isTrue();
 
         try (EmbeddedCluster cluster =
                         StoredCluster.open(data, Map.of(), BrokerCertificates.issue(tls, StoredCluster.BROKERS));
@@ -80,7 +103,8 @@ final class StoredClusterTest {
             assertPasswordWorks(cluster, ClientSecurity.tls(tls.resolve("ca.pem")));
             assertNewestValues(client);
             assertClassicMemberResumes(cluster);
-            StoredCluster.awaitMove(client, StoredCluster.MOVE_TO);
+            beforeUpgrade.accept(cluster, client);
+            StoredCluster.awaitMove(client, StoredCluster.MOVING, StoredCluster.MOVE_TO);
 
             client.admin().upgradeCluster(OptionalInt.empty());
             restartAll(cluster);
@@ -118,6 +142,14 @@ final class StoredClusterTest {
             assertThatThrownBy(() -> wrong.admin().listTopics())
                     .isInstanceOfSatisfying(LogException.class, refusal -> assertThat(refusal.code())
                             .isEqualTo(ErrorCode.NOT_AUTHENTICATED));
+        }
+    }
+
+    private static void assertSettingsApply(FlotillaClient client) {
+        assertThat(client.admin().settings()).isEqualTo(StoredCluster.SETTINGS);
+        try (Producer producer = client.producer(ProducerSettings.DEFAULT.withCompression(Compression.NONE))) {
+            ProducerRecord tooLarge = ProducerRecord.of(StoredTransactions.REPLICATED, null, new byte[600_000]);
+            assertThatThrownBy(() -> producer.send(tooLarge).get()).hasMessageContaining("500000");
         }
     }
 

@@ -7,10 +7,8 @@ import io.flotilla.client.AccessResource;
 import io.flotilla.client.AccessRule;
 import io.flotilla.client.ClientSecurity;
 import io.flotilla.client.ClientSettings;
-import io.flotilla.client.Consumer;
 import io.flotilla.client.FlotillaClient;
 import io.flotilla.client.NewTopic;
-import io.flotilla.client.Position;
 import io.flotilla.client.Producer;
 import io.flotilla.client.ProducerRecord;
 import io.flotilla.client.ProducerSettings;
@@ -22,7 +20,6 @@ import io.flotilla.protocol.record.Compression;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -98,20 +95,11 @@ final class StoredFeatures {
             }
             var unused = producer.send(ProducerRecord.of(COMPACTED, key(KEYS - 1), null));
         }
-        Awaiting.until(PATIENCE, "the compaction", () -> countCompacted(client) == KEYS, COMPACTED::toString);
-    }
-
-    private static int countCompacted(FlotillaClient client) {
-        long end = client.admin().listOffsets(Map.of(COMPACTED, Position.end())).getOrDefault(COMPACTED, -1L);
-        List<Long> offsets = new ArrayList<>();
-        try (Consumer consumer = client.consumer()) {
-            consumer.assign(List.of(COMPACTED), Position.beginning());
-            long deadline = System.nanoTime() + PATIENCE.toNanos();
-            while (consumer.position(COMPACTED) < end && System.nanoTime() < deadline) {
-                consumer.poll(Duration.ofMillis(100)).forEach(record -> offsets.add(record.offset()));
-            }
-        }
-        return offsets.size();
+        Awaiting.until(
+                PATIENCE,
+                "the compaction",
+                () -> StoredCluster.read(client, COMPACTED).size() == KEYS,
+                COMPACTED::toString);
     }
 
     /** Appends a batch that is larger than two Raft entries. */
