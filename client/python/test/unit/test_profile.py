@@ -68,7 +68,7 @@ def test_quotation_marks_are_removed_as_a_broker_does(folder: Path) -> None:
     assert settings == ClientSettings("a:1,b:2", security=Security(user="reader", password=" a #1 "))
 
 
-@pytest.mark.parametrize("line", ["user=reader # comment", "bootstrap=a:1 # first", "tls.ca.file=ca.pem # the CA"])
+@pytest.mark.parametrize("line", ["bootstrap=a:1 # first", "tls.ca.file=ca.pem # the CA"])
 def test_a_comment_after_a_value_is_refused(folder: Path, line: str) -> None:
     with pytest.raises(ValueError, match="in line 2 of .* a line of its own"):
         read(folder, f"tls=true\n{line}")
@@ -82,6 +82,14 @@ def test_ambiguous_values_that_work_as_written_are_kept(folder: Path, caplog: py
     assert settings.security == Security(ca_file=folder / "ca #2.pem", user="ann", password=f"'{SECRET} #1,")
     assert "password in line 4" in caplog.text
     assert SECRET not in caplog.text
+
+
+@pytest.mark.parametrize("user", ["team #1", "james'", "ann,"])
+def test_an_ambiguous_user_name_is_kept_with_a_warning(folder: Path, caplog: pytest.LogCaptureFixture, user: str) -> None:
+    settings = read(folder, f"bootstrap=a:1\ntls=true\nuser={user}\npassword={SECRET}")
+
+    assert settings.security == Security(user=user, password=SECRET)
+    assert "user in line 3" in caplog.text
 
 
 def test_paths_begin_beside_the_profile_or_at_home(folder: Path, tmp_path: Path) -> None:

@@ -169,6 +169,9 @@ def _text(key: str, written: str, origin: str, directory: Path) -> str:
     try:
         return settings_file.plain(written)
     except ValueError as ambiguous:
+        if key == "user":
+            _LOG.warning("%s is used as written, but %s", origin, ambiguous)
+            return literal
         if key.endswith(".file") and (directory / _with_home(literal)).exists():
             return literal
         if key == "bootstrap" and _ADDRESSES.fullmatch(literal):

@@ -122,7 +122,7 @@ public final class Profile {
     /**
      * Checks that the keys are consistent, and reads the password.
      *
-     * @param warnings receives a warning about a password that others can read, or that may end in a comment
+     * @param warnings receives a warning about a password that others can read, and about an ambiguous user or password
      */
     public ClientSecurity security(Consumer<String> warnings) {
         if (!isEncrypted()) {
@@ -189,6 +189,7 @@ public final class Profile {
         if (source == null) {
             throw user.error("lacks a password; set password.file, or FLOTILLA_PASSWORD in the environment");
         }
+        user.warning().ifPresent(warnings);
         String password = values.containsKey(ProfileKey.PASSWORD_FILE)
                 ? passwordIn(source.path(home), warnings)
                 : written(source, warnings);

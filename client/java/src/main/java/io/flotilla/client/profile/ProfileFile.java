@@ -63,6 +63,10 @@ final class ProfileFile {
         try {
             return written.withText(SettingValue.of(written.text(), true));
         } catch (IllegalArgumentException ambiguous) {
+            if (key == ProfileKey.USER) { // only the cluster knows whether there is such a user
+                return literal.withWarning(
+                        Optional.of(written.origin() + " is used as written, but " + ambiguous.getMessage()));
+            }
             boolean usable = key.isFile()
                     ? Files.exists(literal.path(home))
                     : key == ProfileKey.BOOTSTRAP

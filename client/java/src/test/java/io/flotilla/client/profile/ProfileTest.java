@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ProfileTest {
     @TempDir
@@ -102,10 +103,9 @@ final class ProfileTest {
             value = {
                 "tls=true;s3cret                                 | line 2 of | write key=value",
                 "tls=true;s3cret==                               | line 2 of | a profile has bootstrap",
-                "tls=true;user=reader # comment                  | user in line 2 | a line of its own",
                 "bootstrap=a:1 # s3cret                          | bootstrap in line 1 | a line of its own",
                 "tls.ca.file=ca.pem # the CA                     | tls.ca.file in line 1 | a line of its own",
-                "tls=true;user=\"ann;password=s3cret             | user in line 2 | at one end only",
+                "tls=\"true;user=ann;password=s3cret             | tls in line 1 | at one end only",
                 "pasword=s3cret                                  | line 1 of | did you mean 'password'?",
                 "security.protocol=SSL                           | security.protocol | a profile has",
                 "password=s3cret;;PASSWORD=s3cret                | line 3 of | repeats password in line 1",
@@ -160,6 +160,15 @@ final class ProfileTest {
                 .asString()
                 .contains("password in line 4", "comment")
                 .doesNotContain("s3cret");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"team #1", "james'", "ann,"})
+    void shouldKeepAnAmbiguousUserNameAndWarn(String user) throws IOException {
+        String name = profile("tls=true;user=" + user + ";password=s3cret");
+
+        assertThat(security(name, Map.of())).isEqualTo(ClientSecurity.tls().withPassword(user, "s3cret"));
+        assertThat(warnings).singleElement().asString().contains("user in line 2", "as written");
     }
 
     @Test
