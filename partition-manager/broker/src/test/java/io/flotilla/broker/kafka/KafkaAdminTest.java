@@ -153,6 +153,17 @@ class KafkaAdminTest {
     }
 
     @Test
+    void shouldAcceptARequestForTheCurrentPartitionCount() throws Exception {
+        create(new NewTopic("unchanged", 2, (short) 1));
+
+        admin.createPartitions(Map.of("unchanged", NewPartitions.increaseTo(2)))
+                .all()
+                .get();
+
+        assertThat(partitionsOf("unchanged")).isEqualTo(2);
+    }
+
+    @Test
     void shouldGrowAndDeleteTopics() throws Exception {
         create(topic("grown"), topic("byId"));
 

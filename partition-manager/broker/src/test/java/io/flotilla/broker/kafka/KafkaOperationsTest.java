@@ -202,7 +202,7 @@ class KafkaOperationsTest {
                 .hasCauseInstanceOf(InvalidReplicaAssignmentException.class);
         assertThatThrownBy(grow("placed", NewPartitions.increaseTo(4, List.of(List.of(1))))::get)
                 .hasCauseInstanceOf(InvalidReplicaAssignmentException.class);
-        assertThatThrownBy(grow("placed", NewPartitions.increaseTo(3))::get)
+        assertThatThrownBy(grow("placed", NewPartitions.increaseTo(3, List.of(List.of(1, 2))))::get)
                 .hasCauseInstanceOf(InvalidPartitionsException.class);
         assertThatThrownBy(create(new NewTopic("placed", 1, (short) 1))::get)
                 .hasCauseInstanceOf(TopicExistsException.class)

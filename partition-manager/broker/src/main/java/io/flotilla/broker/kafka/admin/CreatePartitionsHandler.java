@@ -27,7 +27,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Handles CreatePartitions: adds partitions to topics, and responds when they have their leaders. */
+/**
+ * Handles CreatePartitions: adds partitions to topics, and responds when they have their leaders. Unlike in Kafka,
+ * a request for the current count succeeds, unless it assigns replicas.
+ */
 public final class CreatePartitionsHandler implements Handler<CreatePartitionsRequestData> {
     private final ClusterMetadata metadata;
     private final TopicAdmin topics;
@@ -67,7 +70,7 @@ public final class CreatePartitionsHandler implements Handler<CreatePartitionsRe
             authorizer.require(Operation.ALTER, Resource.topic(topic.name()));
             Optional<Integer> present = metadata.image().topic(topic.name()).map(known -> known.partitions()
                     .size());
-            if (present.equals(Optional.of(topic.count()))) { // the command itself is idempotent
+            if (topic.assignments() != null && present.equals(Optional.of(topic.count()))) {
                 throw new Refused(
                         ErrorCode.INVALID_PARTITION_COUNT, "Topic already has " + topic.count() + " partition(s).");
             }
