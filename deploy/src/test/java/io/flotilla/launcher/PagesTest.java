@@ -30,7 +30,6 @@ class PagesTest {
     private static final Pattern UNMARKED_COMMAND =
             Pattern.compile("(?m)^(?: {4}|```\n)(?:flotilla|deploy/|integration-tests/|mvn) ?.*$");
     private static final Pattern COMMAND_IN_TEXT = Pattern.compile("`flotilla ([^`A-Z]+)`");
-    private static final Pattern SUITE = Pattern.compile("integration-tests/run ([a-z][a-z-]+)");
     private static final Pattern SETTING = Pattern.compile("`([a-z]+(?:\\.[a-z]+)+)`");
 
     static List<Path> manual() throws IOException {
@@ -93,7 +92,7 @@ class PagesTest {
                             .containsAll(block.group(2).lines().toList());
                 case "kubernetes", "kubernetes-closed" ->
                     assertThat(read("deploy/test/install/containers")).contains("\"sh " + block.group(1) + "\"");
-                // These need an idle machine and many minutes. The next test checks their names.
+                // These need an idle machine and many minutes. SuitesTest checks their names and options.
                 case "suite" ->
                     assertThat(block.group(2).lines()).allMatch(line -> line.startsWith("integration-tests/run "));
                 // The page says that no test has a container engine.
@@ -102,14 +101,6 @@ class PagesTest {
                     assertThat(block.group(1))
                             .isIn("archive", "maven", "pip", "tour", "tour-cluster", "build", "verify");
             }
-        }
-    }
-
-    @ParameterizedTest
-    @MethodSource("manual")
-    void shouldNameSuitesThatExist(Path page) throws IOException {
-        for (MatchResult suite : all(SUITE, page)) {
-            assertThat(read("integration-tests/run")).contains("\n  " + suite.group(1) + ")");
         }
     }
 

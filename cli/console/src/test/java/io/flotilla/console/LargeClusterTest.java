@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The work and the responses do not grow with 10,000 partitions and 1,000 groups. The suite console-scale measures the time. */
+/** The work and the responses do not grow with 10,000 partitions and 1,000 groups. */
 class LargeClusterTest {
     @Test
     void shouldAskEachBrokerOnceAndDescribeOnlyAFewOfTheStuckGroups() {

@@ -10,8 +10,8 @@ public final class BenchCommandProvider implements CommandProvider {
     @Override
     public CommandLine command(Terminal terminal) {
         return new CommandLine(new Noun())
-                .addSubcommand(new CommandLine(new ThroughputBenchmark()).setCommandName("throughput"))
-                .addSubcommand(new CommandLine(new LatencyBenchmark()).setCommandName("latency"));
+                .addSubcommand(new ThroughputBenchmark())
+                .addSubcommand(new LatencyBenchmark());
     }
 
     @Command(

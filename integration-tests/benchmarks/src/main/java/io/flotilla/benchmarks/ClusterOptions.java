@@ -2,6 +2,7 @@ package io.flotilla.benchmarks;
 
 import io.flotilla.client.ClientSettings;
 import io.flotilla.client.FlotillaClient;
+import io.flotilla.runner.WorkDirectory;
 import java.io.IOException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -41,12 +42,12 @@ final class ClusterOptions {
     }
 
     /** Starts or connects to the cluster. The caller closes it. */
-    MeasuredCluster open(BenchmarkContext context) throws IOException {
+    MeasuredCluster open(WorkDirectory directory) throws IOException {
         if (profile != null) {
             return new MeasuredCluster(FlotillaClient.connect(ClientSettings.profile(profile)));
         }
         return bootstrap == null
-                ? context.cluster(heapMib, Map.of())
+                ? MeasuredCluster.start(directory, heapMib, Map.of())
                 : new MeasuredCluster(FlotillaClient.connect(bootstrap));
     }
 }

@@ -1,10 +1,13 @@
 package io.flotilla.benchmarks;
 
 import io.flotilla.client.ProducerSettings;
+import io.flotilla.runner.Listing;
+import io.flotilla.runner.Suite;
+import io.flotilla.runner.Verdict;
+import io.flotilla.runner.WorkDirectory;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -14,11 +17,11 @@ import picocli.CommandLine.Option;
  * acknowledgement.
  */
 @Command(
-        name = "run latency",
-        mixinStandardHelpOptions = true,
+        name = "latency",
         description = "Measures the acknowledgement latency of single records: first one at a time, then at a"
                 + " fixed rate, where latency counts from the time a record was due.")
-public final class LatencyBenchmark implements Callable<Integer> {
+@Listing(duration = "2 min", needs = "2 cores, 4 GiB", benchmark = true)
+public final class LatencyBenchmark extends Suite {
     private static final List<Integer> PARTITION_COUNTS = List.of(1, 16);
 
     @Option(names = "--record-bytes", description = "Size of each record's value in bytes; default ${DEFAULT-VALUE}.")
@@ -34,28 +37,19 @@ public final class LatencyBenchmark implements Callable<Integer> {
     private ClusterOptions choice;
 
     @Mixin
-    private BenchmarkRunner runner;
-
-    LatencyBenchmark() {}
-
-    public static void main(String[] arguments) {
-        BenchmarkRunner.launch(new LatencyBenchmark(), arguments);
-    }
+    private final WorkDirectory directory = workDirectory();
 
     @Override
-    public Integer call() throws IOException {
+    protected Verdict run() throws IOException {
         if (rate < 1) {
             throw new IllegalArgumentException("--rate " + rate + " sends nothing; give 1 or more");
         }
-        return runner.run(choice.environment(), "", this::measure);
-    }
-
-    private String measure(BenchmarkContext context) throws IOException {
+        System.out.println(choice.environment());
         ResultTable resultTable = new ResultTable("LOAD", "PARTITIONS");
         ProducerSettings settings = ProducerSettings.DEFAULT.withLinger(Duration.ZERO);
-        try (MeasuredCluster cluster = choice.open(context)) {
+        try (MeasuredCluster cluster = choice.open(directory)) {
             for (int count : PARTITION_COUNTS) {
-                try (var load = new ProducerLoad(cluster, count, settings, recordBytes, ProducerLoad.FULL_BUFFER)) {
+                try (var load = new ProducerLoad(cluster, count, settings, recordBytes)) {
                     repetitions.measure(
                             resultTable.row("one at a time", count), (time, row) -> add(load.oneAtATime(time), row));
                     repetitions.measure(
@@ -66,7 +60,7 @@ public final class LatencyBenchmark implements Callable<Integer> {
         resultTable.lines().forEach(System.out::println);
         System.out.println("records of " + recordBytes + " bytes, " + MeasuredCluster.REPLICAS
                 + " replicas, fsync on a majority before each acknowledgement; " + repetitions.withoutRanges());
-        return "";
+        return Verdict.passed("");
     }
 
     private static void add(Latencies latencies, ResultTable.Row row) {

@@ -6,9 +6,13 @@ import io.flotilla.client.BrokerAddress;
 import io.flotilla.client.FlotillaClient;
 import io.flotilla.client.NewTopic;
 import io.flotilla.client.ReplicaDescription;
+import io.flotilla.cluster.ClusterSettings;
 import io.flotilla.cluster.ProcessCluster;
+import io.flotilla.runner.WorkDirectory;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +29,7 @@ public final class MeasuredCluster implements AutoCloseable {
     private final @Nullable ProcessCluster processes;
     private int topics;
 
-    /** Takes ownership of brokers that were started on this machine. */
-    MeasuredCluster(ProcessCluster processes) {
+    private MeasuredCluster(ProcessCluster processes) {
         this.client = processes.client();
         this.processes = processes;
     }
@@ -37,12 +40,23 @@ public final class MeasuredCluster implements AutoCloseable {
         this.processes = null;
     }
 
-    public FlotillaClient client() {
+    /**
+     * Starts three brokers. The caller closes the cluster.
+     *
+     * @param overrides settings for every broker, named as in its configuration file
+     */
+    public static MeasuredCluster start(WorkDirectory directory, int heapMib, Map<String, String> overrides)
+            throws IOException {
+        return new MeasuredCluster(ProcessCluster.start(
+                new ClusterSettings(REPLICAS, directory.newDirectory("cluster"), heapMib, overrides)));
+    }
+
+    FlotillaClient client() {
         return client;
     }
 
     public ProcessCluster processes() {
-        return requireNonNull(processes, "the brokers of the user's cluster are no processes of ours");
+        return requireNonNull(processes, "the benchmark did not start the brokers of this cluster");
     }
 
     /**

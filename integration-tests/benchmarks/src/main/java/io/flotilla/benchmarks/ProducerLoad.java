@@ -5,7 +5,6 @@ import io.flotilla.client.ProducerRecord;
 import io.flotilla.client.ProducerSettings;
 import io.flotilla.protocol.record.Compression;
 import java.time.Duration;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
@@ -14,13 +13,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: one thread sends; acknowledgements are counted on the producer's thread.
  */
-public final class ProducerLoad implements AutoCloseable {
-    /** An in-flight limit that leaves only the producer's buffer to apply backpressure. */
-    static final int FULL_BUFFER = Integer.MAX_VALUE;
+final class ProducerLoad implements AutoCloseable {
 
     /** The records and bytes acknowledged in an interval. */
-    public record Acknowledged(long records, long bytes, double seconds) {
-        public double megabytes() {
+    record Acknowledged(long records, long bytes, double seconds) {
+        double megabytes() {
             return bytes / 1e6;
         }
     }
@@ -29,35 +26,26 @@ public final class ProducerLoad implements AutoCloseable {
     private final byte[] value;
     private final Producer producer;
     private final String topic;
-    private final Semaphore inFlightPermits;
     private final LongAdder acknowledged = new LongAdder();
     private volatile @Nullable Throwable failure;
 
-    public ProducerLoad(
-            MeasuredCluster cluster, int partitions, ProducerSettings settings, int recordBytes, int inFlightMax) {
+    ProducerLoad(MeasuredCluster cluster, int partitions, ProducerSettings settings, int recordBytes) {
         this.cluster = cluster;
         this.value = Payload.ofBytes(recordBytes);
         this.producer = cluster.client().producer(settings.withCompression(Compression.NONE));
         this.topic = cluster.newTopic(partitions);
-        this.inFlightPermits = new Semaphore(inFlightMax);
-    }
-
-    public String topic() {
-        return topic;
     }
 
     /**
      * Sends as fast as possible. Records still in flight at the end count toward the next call, unless they are flushed
      * first.
      */
-    public Acknowledged atFullSpeed(Duration time) {
+    Acknowledged atFullSpeed(Duration time) {
         long before = acknowledged.sum();
         long startNanos = System.nanoTime();
         long nowNanos = startNanos;
         while (nowNanos - startNanos < time.toNanos()) {
-            inFlightPermits.acquireUninterruptibly();
             var unused = producer.send(record()).whenComplete((metadata, failed) -> {
-                inFlightPermits.release();
                 if (failed == null) {
                     acknowledged.increment();
                 } else {
@@ -70,7 +58,7 @@ public final class ProducerLoad implements AutoCloseable {
         return new Acknowledged(records, records * value.length, (nowNanos - startNanos) / 1e9);
     }
 
-    public Latencies oneAtATime(Duration time) {
+    Latencies oneAtATime(Duration time) {
         Latencies latencies = new Latencies();
         long sentNanos = System.nanoTime();
         long endNanos = sentNanos + time.toNanos();
@@ -84,7 +72,7 @@ public final class ProducerLoad implements AutoCloseable {
     }
 
     /** Sends at a fixed rate. Latency counts from the time a record was due, which avoids coordinated omission. */
-    public Latencies atRate(int perSecond, Duration time) {
+    Latencies atRate(int perSecond, Duration time) {
         Latencies latencies = new Latencies();
         long records = perSecond * time.toSeconds();
         long startNanos = System.nanoTime();
@@ -110,7 +98,7 @@ public final class ProducerLoad implements AutoCloseable {
      *
      * @throws IllegalStateException if a record has failed
      */
-    public void flush() {
+    void flush() {
         producer.flush();
         if (failure != null) {
             throw new IllegalStateException("records failed: " + failure);

@@ -1,9 +1,12 @@
 package io.flotilla.benchmarks;
 
 import io.flotilla.client.ProducerSettings;
+import io.flotilla.runner.Listing;
+import io.flotilla.runner.Suite;
+import io.flotilla.runner.Verdict;
+import io.flotilla.runner.WorkDirectory;
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -13,10 +16,10 @@ import picocli.CommandLine.Option;
  * speed.
  */
 @Command(
-        name = "run throughput",
-        mixinStandardHelpOptions = true,
+        name = "throughput",
         description = "Measures the acknowledged records per second of one producer, without compression.")
-public final class ThroughputBenchmark implements Callable<Integer> {
+@Listing(duration = "2 min", needs = "2 cores, 4 GiB", benchmark = true)
+public final class ThroughputBenchmark extends Suite {
     private static final List<Integer> PARTITION_COUNTS = List.of(1, 16);
     private static final List<Integer> BATCH_KIB = List.of(64, 1024);
 
@@ -30,22 +33,13 @@ public final class ThroughputBenchmark implements Callable<Integer> {
     private ClusterOptions choice;
 
     @Mixin
-    private BenchmarkRunner runner;
-
-    ThroughputBenchmark() {}
-
-    public static void main(String[] arguments) {
-        BenchmarkRunner.launch(new ThroughputBenchmark(), arguments);
-    }
+    private final WorkDirectory directory = workDirectory();
 
     @Override
-    public Integer call() throws IOException {
-        return runner.run(choice.environment(), "", this::measure);
-    }
-
-    private String measure(BenchmarkContext context) throws IOException {
+    protected Verdict run() throws IOException {
+        System.out.println(choice.environment());
         ResultTable resultTable = new ResultTable("PARTITIONS", "BATCH");
-        try (MeasuredCluster cluster = choice.open(context)) {
+        try (MeasuredCluster cluster = choice.open(directory)) {
             for (int partitions : PARTITION_COUNTS) {
                 for (int kib : BATCH_KIB) {
                     measure(cluster, partitions, kib << 10, resultTable.row(partitions, kib + " KiB"));
@@ -55,13 +49,13 @@ public final class ThroughputBenchmark implements Callable<Integer> {
         resultTable.lines().forEach(System.out::println);
         System.out.println("records of " + recordBytes + " bytes, " + MeasuredCluster.REPLICAS
                 + " replicas, fsync on a majority before each acknowledgement; " + repetitions.withRanges());
-        return "";
+        return Verdict.passed("");
     }
 
     private void measure(MeasuredCluster cluster, int partitions, int batchBytes, ResultTable.Row into)
             throws IOException {
         ProducerSettings settings = ProducerSettings.DEFAULT.withBatchBytes(batchBytes);
-        try (var load = new ProducerLoad(cluster, partitions, settings, recordBytes, ProducerLoad.FULL_BUFFER)) {
+        try (var load = new ProducerLoad(cluster, partitions, settings, recordBytes)) {
             repetitions.measure(into, (time, row) -> {
                 ProducerLoad.Acknowledged sent = load.atFullSpeed(time);
                 row.addRanged("RECORDS/S", 0, sent.records() / sent.seconds());

@@ -1,29 +1,28 @@
 package io.flotilla.simulation.storage;
 
+import io.flotilla.runner.Listing;
+import io.flotilla.runner.Suite;
+import io.flotilla.runner.Verdict;
 import io.flotilla.simulation.disk.CrashStates;
 import io.flotilla.simulation.disk.SyncRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.SplittableRandom;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Entry point of {@code integration-tests/run crash-states}. */
 @Command(
-        name = "run crash-states",
-        mixinStandardHelpOptions = true,
+        name = "crash-states",
         description = "Cuts the power of a simulated disk after every operation of a partition's storage and"
                 + " of the write-ahead log, recovers from each possible crash state, and compares the"
                 + " result with a model.")
-public final class CrashStatesSuite implements Callable<Integer> {
+@Listing(duration = "15 min", needs = "2 cores, 2 GiB")
+public final class CrashStatesSuite extends Suite {
     private static final int WAL_STEPS = 600;
     private static final int COMPACTION_STEPS = 60;
     private static final StorageSimulation.Plan ALL_MOMENTS =
@@ -36,7 +35,7 @@ public final class CrashStatesSuite implements Callable<Integer> {
     private long states = 10_000_000;
 
     @Option(names = "--seed", paramLabel = "S", description = "First of the consecutive seeds; random by default.")
-    private long firstSeed = new SplittableRandom().nextInt(1_000_000);
+    private long firstSeed = randomSeed();
 
     @Option(
             names = "--step",
@@ -54,34 +53,27 @@ public final class CrashStatesSuite implements Callable<Integer> {
     private final AtomicLong nextSeed = new AtomicLong();
     private final List<Violation> violations = new ArrayList<>();
 
-    private CrashStatesSuite() {}
-
-    public static void main(String[] arguments) {
-        System.exit(new CommandLine(new CrashStatesSuite()).execute(arguments));
-    }
-
     @Override
-    public Integer call() throws InterruptedException, ExecutionException {
-        long startNanos = System.nanoTime();
+    protected Verdict run() throws InterruptedException, ExecutionException {
         nextSeed.set(firstSeed);
         if (step >= 0) {
-            run(new StorageSimulation.Plan(ALL_MOMENTS.commands(), ALL_MOMENTS.limits(), step));
+            runNextSeed(new StorageSimulation.Plan(ALL_MOMENTS.commands(), ALL_MOMENTS.limits(), step));
         } else {
             runOnAllThreads();
         }
-        double seconds = (System.nanoTime() - startNanos) / 1e9;
+        double seconds = elapsed().toNanos() / 1e9;
         violations.forEach(violation -> System.out.println(violation.getMessage()));
-        System.out.println(String.format(
-                Locale.ROOT,
-                "VERDICT crash-states %s states=%d violations=%d first_seed=%d seeds=%d seconds=%.1f states_per_second=%.0f",
-                violations.isEmpty() ? "PASS" : "FAIL",
-                tried.get(),
-                violations.size(),
-                firstSeed,
-                nextSeed.get() - firstSeed,
-                seconds,
-                tried.get() / seconds));
-        return violations.isEmpty() ? 0 : 1;
+        return Verdict.of(
+                violations.isEmpty(),
+                String.format(
+                        Locale.ROOT,
+                        "states=%d violations=%d first_seed=%d seeds=%d seconds=%.1f states_per_second=%.0f",
+                        tried.get(),
+                        violations.size(),
+                        firstSeed,
+                        nextSeed.get() - firstSeed,
+                        seconds,
+                        tried.get() / seconds));
     }
 
     private void runOnAllThreads() throws InterruptedException, ExecutionException {
@@ -91,7 +83,7 @@ public final class CrashStatesSuite implements Callable<Integer> {
             for (int thread = 0; thread < threads; thread++) {
                 runs.add(executor.submit(() -> {
                     while (tried.get() < states && violationCount() == 0) {
-                        run(ALL_MOMENTS);
+                        runNextSeed(ALL_MOMENTS);
                     }
                 }));
             }
@@ -103,7 +95,7 @@ public final class CrashStatesSuite implements Callable<Integer> {
         }
     }
 
-    private void run(StorageSimulation.Plan plan) {
+    private void runNextSeed(StorageSimulation.Plan plan) {
         long seed = nextSeed.getAndIncrement();
         try {
             long done = StorageSimulation.run(seed, plan, Machine.HONEST);

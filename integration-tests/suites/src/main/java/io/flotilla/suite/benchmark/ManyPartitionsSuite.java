@@ -1,7 +1,5 @@
 package io.flotilla.suite.benchmark;
 
-import io.flotilla.benchmarks.BenchmarkContext;
-import io.flotilla.benchmarks.BenchmarkRunner;
 import io.flotilla.benchmarks.Environment;
 import io.flotilla.benchmarks.MeasuredCluster;
 import io.flotilla.benchmarks.Pauses;
@@ -12,6 +10,12 @@ import io.flotilla.cluster.Awaiting;
 import io.flotilla.cluster.LogTail;
 import io.flotilla.cluster.ProcessCluster;
 import io.flotilla.protocol.error.LogException;
+import io.flotilla.runner.Listing;
+import io.flotilla.runner.Suite;
+import io.flotilla.runner.Verdict;
+import io.flotilla.runner.WorkDirectory;
+import io.flotilla.suite.checkout.JvmFlags;
+import io.flotilla.suite.scenario.ProgressLog;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,7 +24,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -28,13 +31,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Entry point of {@code integration-tests/run many-partitions}. */
 @Command(
-        name = "run many-partitions",
-        mixinStandardHelpOptions = true,
+        name = "many-partitions",
         description = "Measures the resources that three brokers on this machine use for many idle partitions"
                 + " with replication factor 3.")
-public final class ManyPartitionsSuite implements Callable<Integer> {
+@Listing(duration = "10 min", needs = "2 cores, 8 GiB", benchmark = true)
+public final class ManyPartitionsSuite extends Suite {
     private static final int HEAP_MIB = 1024;
     private static final Pattern ELECTED = Pattern.compile("became leader partition=(\\S+)");
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
@@ -51,32 +53,28 @@ public final class ManyPartitionsSuite implements Callable<Integer> {
     private List<Integer> partitionCounts = List.of(10_000);
 
     @Mixin
-    private BenchmarkRunner benchmarkRunner;
-
-    private ManyPartitionsSuite() {}
-
-    public static void main(String[] arguments) {
-        BenchmarkRunner.launch(new ManyPartitionsSuite(), arguments);
-    }
+    private final WorkDirectory directory = workDirectory();
 
     @Override
-    public Integer call() throws IOException {
-        int exitCode = 0;
-        for (int count : partitionCounts) {
-            exitCode |=
-                    benchmarkRunner.run(Environment.line(), "partitions=" + count, context -> measure(context, count));
+    protected Verdict run() throws IOException {
+        JvmFlags.useProduction();
+        System.out.println(Environment.line());
+        int last = partitionCounts.size() - 1;
+        for (int count : partitionCounts.subList(0, last)) {
+            print(measure(count));
         }
-        return exitCode;
+        return measure(partitionCounts.get(last));
     }
 
-    private static String measure(BenchmarkContext context, int partitions) throws IOException {
+    private Verdict measure(int partitions) throws IOException {
+        ProgressLog progress = new ProgressLog(name());
         // The derived limit also depends on this machine's limit of open files.
         try (MeasuredCluster cluster =
-                context.cluster(HEAP_MIB, Map.of("replicas.max", Integer.toString(partitions)))) {
-            double began = context.seconds();
+                MeasuredCluster.start(directory, HEAP_MIB, Map.of("replicas.max", Integer.toString(partitions)))) {
+            Duration began = elapsed();
             cluster.newTopic(partitions);
-            double creation = context.seconds() - began;
-            context.report("every partition has a leader");
+            double creation = elapsed().minus(began).toMillis() / 1e3;
+            progress.print("every partition has a leader");
 
             Pauses.of(SETTLING);
             List<ResourceUsage> before = workOfEach(cluster.processes());
@@ -86,18 +84,19 @@ public final class ManyPartitionsSuite implements Callable<Integer> {
                     .mapToObj(i -> ResultTable.decimal(
                             after.get(i).since(before.get(i)).cores(IDLE), 3))
                     .toList();
-            context.report("idle cores " + cores);
+            progress.print("idle cores " + cores);
 
-            return String.format(
+            return Verdict.passed(String.format(
                     Locale.ROOT,
-                    "creation=%.1fs failover=%.1fs restart=%.1fs idle_cores=%s rss_mib=%s threads=%s files=%s",
+                    "partitions=%d creation=%.1fs failover=%.1fs restart=%.1fs idle_cores=%s rss_mib=%s threads=%s files=%s",
+                    partitions,
                     creation,
                     failoverSeconds(cluster),
                     restartSeconds(cluster, partitions),
                     cores,
                     after.stream().map(work -> work.residentBytes() >> 20).toList(),
                     after.stream().map(ResourceUsage::threads).toList(),
-                    after.stream().map(ResourceUsage::openFiles).toList());
+                    after.stream().map(ResourceUsage::openFiles).toList()));
         }
     }
 
@@ -149,7 +148,7 @@ public final class ManyPartitionsSuite implements Callable<Integer> {
         processes.launch(victim);
         Awaiting.until(
                 TIMEOUT,
-                "all replicas of broker " + victim + " to take part",
+                "all replicas of broker " + victim + " to lead or follow",
                 () -> takingPart(cluster, victim) == partitions,
                 () -> takingPart(cluster, victim) + " of " + partitions + "\n"
                         + processes.log(victim).tail());

@@ -2,7 +2,6 @@ package io.flotilla.suite.benchmark;
 
 import io.flotilla.cluster.Brokers;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -14,13 +13,11 @@ import java.util.stream.Stream;
  * The resources that broker processes have used since they started, read from Linux's {@code /proc}.
  *
  * @param cpuMillis user and system CPU time
- * @param contextSwitches of live threads only; the counts of terminated threads are not available
  * @param threads the number of live threads
  * @param residentBytes the resident set size
  * @param writtenBytes the bytes that they have caused to be written to a disk
  */
-public record ResourceUsage(
-        long cpuMillis, long contextSwitches, int threads, long residentBytes, long openFiles, long writtenBytes) {
+public record ResourceUsage(long cpuMillis, int threads, long residentBytes, long openFiles, long writtenBytes) {
     /** Linux reports CPU time in hundredths of a second on every architecture that Java supports. */
     private static final long MILLIS_PER_TICK = 10;
 
@@ -31,7 +28,7 @@ public record ResourceUsage(
 
     /** Returns the sum over all brokers, which must be running. */
     public static ResourceUsage of(Brokers brokers) throws IOException {
-        ResourceUsage sum = new ResourceUsage(0, 0, 0, 0, 0, 0);
+        ResourceUsage sum = new ResourceUsage(0, 0, 0, 0, 0);
         for (int id : brokers.brokerIds()) {
             sum = sum.plus(of(brokers.pid(id)));
         }
@@ -43,29 +40,13 @@ public record ResourceUsage(
         String stat = Files.readString(process.resolve("stat"));
         List<String> fields = List.of(stat.substring(stat.lastIndexOf(')') + 2).split(" "));
         long ticks = Long.parseLong(fields.get(USER_TICKS)) + Long.parseLong(fields.get(KERNEL_TICKS));
-        long switches = 0;
-        int threads = 0;
-        try (DirectoryStream<Path> tasks = Files.newDirectoryStream(process.resolve("task"))) {
-            for (Path task : tasks) {
-                switches += contextSwitchesOf(task);
-                threads++;
-            }
-        }
+        int threads = (int) sumOf(process.resolve("status"), "Threads:");
         try (Stream<Path> files = Files.list(process.resolve("fd"))) {
             long residentBytes = sumOf(process.resolve("status"), "VmRSS:") << 10;
             Path io = process.resolve("io");
             // The first name is part of the second.
             long writtenBytes = sumOf(io, "write_bytes:") - sumOf(io, "cancelled_write_bytes:");
-            return new ResourceUsage(
-                    ticks * MILLIS_PER_TICK, switches, threads, residentBytes, files.count(), writtenBytes);
-        }
-    }
-
-    private static long contextSwitchesOf(Path task) {
-        try {
-            return sumOf(task.resolve("status"), "ctxt_switches:");
-        } catch (IOException ended) { // ESRCH, if the thread ends after the file is opened
-            return 0;
+            return new ResourceUsage(ticks * MILLIS_PER_TICK, threads, residentBytes, files.count(), writtenBytes);
         }
     }
 
@@ -84,7 +65,6 @@ public record ResourceUsage(
     private ResourceUsage plus(ResourceUsage other) {
         return new ResourceUsage(
                 cpuMillis + other.cpuMillis,
-                contextSwitches + other.contextSwitches,
                 threads + other.threads,
                 residentBytes + other.residentBytes,
                 openFiles + other.openFiles,
@@ -92,17 +72,11 @@ public record ResourceUsage(
     }
 
     /**
-     * Returns the CPU time, context switches and written bytes since an earlier sample, with the current values of the other fields.
+     * Returns the CPU time and written bytes since an earlier sample, with the current values of the other fields.
      */
     public ResourceUsage since(ResourceUsage earlier) {
-        long switches = contextSwitches - earlier.contextSwitches;
         return new ResourceUsage(
-                cpuMillis - earlier.cpuMillis,
-                switches,
-                threads,
-                residentBytes,
-                openFiles,
-                writtenBytes - earlier.writtenBytes);
+                cpuMillis - earlier.cpuMillis, threads, residentBytes, openFiles, writtenBytes - earlier.writtenBytes);
     }
 
     /** Returns the average number of busy cores if this CPU time was used during {@code time}. */

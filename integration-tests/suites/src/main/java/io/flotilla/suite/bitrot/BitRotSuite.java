@@ -1,27 +1,25 @@
 package io.flotilla.suite.bitrot;
 
 import io.flotilla.chaos.fault.data.Corruption;
+import io.flotilla.runner.Listing;
+import io.flotilla.runner.Suite;
+import io.flotilla.runner.Verdict;
 import io.flotilla.suite.scenario.ProgressLog;
 import io.flotilla.suite.scenario.ScenarioResult;
 import io.flotilla.suite.scenario.ScenarioRunner;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
-import java.util.SplittableRandom;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Entry point of {@code integration-tests/run bit-rot}. */
 @Command(
-        name = "run bit-rot",
-        mixinStandardHelpOptions = true,
+        name = "bit-rot",
         description = "Damages the files of one of three brokers before each of its starts, at most one file"
                 + " per replica, and reports the outcome of each. Passes if no wrong data was served,"
                 + " writes continued, and all damage was repaired or harmless.")
-public final class BitRotSuite implements Callable<Integer> {
+@Listing(duration = "4 min", needs = "2 cores, 4 GiB")
+public final class BitRotSuite extends Suite {
     @Option(
             names = {"--places", "--flips"},
             paramLabel = "N",
@@ -29,45 +27,35 @@ public final class BitRotSuite implements Callable<Integer> {
     private int places = 200;
 
     @Option(names = "--seed", paramLabel = "S", description = "Seed for the places and mutations; random by default.")
-    private long seed = new SplittableRandom().nextInt(1_000_000);
+    private long seed = randomSeed();
 
     @Option(
             names = "--mutations",
             split = ",",
             paramLabel = "KIND",
             description =
-                    "Any of flip, truncate, zero, swap and delete, separated by commas; default all, mostly" + " flip.")
+                    "Any of flip, truncate, zero, swap and delete, separated by commas; default all, mostly flip.")
     private List<Corruption> mutations = List.of(Corruption.values());
 
     @Mixin
     private ScenarioRunner runner;
 
-    private BitRotSuite() {}
-
-    public static void main(String[] arguments) {
-        System.exit(new CommandLine(new BitRotSuite())
-                .setCaseInsensitiveEnumValuesAllowed(true)
-                .execute(arguments));
-    }
-
     @Override
-    public Integer call() throws IOException {
-        long startNanos = System.nanoTime();
+    protected Verdict run() throws IOException {
         BitRotScenario run = new BitRotScenario(seed, places, mutations, new ProgressLog("seed " + seed)::print);
-        ScenarioResult scenarioResult = runner.run("bit-rot", seed, run);
+        ScenarioResult result = runner.run(name(), seed, run);
         OutcomeCounts outcomeCounts = run.outcomes();
-        boolean passed = scenarioResult.passed() && outcomeCounts.healthy() == places;
+        boolean passed = result.passed() && outcomeCounts.healthy() == places;
         System.out.println(outcomeCounts);
-        return ScenarioRunner.verdict(
-                "bit-rot",
+        return Verdict.of(
                 passed,
                 "seed=" + seed + " places=" + outcomeCounts.places() + " sound=" + outcomeCounts.healthy()
                         + counts(outcomeCounts)
-                        + " violations=" + scenarioResult.problems().size()
-                        + " acknowledged=" + scenarioResult.sends().acknowledged()
+                        + " violations=" + result.problems().size()
+                        + " acknowledged=" + result.sends().acknowledged()
                         + " ledByVictim=" + run.ledByVictim() + " leftOut=" + run.unhealthyReplicas()
                         + " seconds="
-                        + Duration.ofNanos(System.nanoTime() - startNanos).toSeconds()
+                        + elapsed().toSeconds()
                         + (passed || run.directory() == null ? "" : " data=" + run.directory()));
     }
 

@@ -1,23 +1,23 @@
 package io.flotilla.suite.catchup;
 
+import io.flotilla.runner.Listing;
+import io.flotilla.runner.Suite;
+import io.flotilla.runner.Verdict;
 import io.flotilla.suite.scenario.ScenarioResult;
 import io.flotilla.suite.scenario.ScenarioRunner;
 import java.io.IOException;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** Entry point of {@code integration-tests/run catch-up}. */
 @Command(
-        name = "run catch-up",
-        mixinStandardHelpOptions = true,
+        name = "catch-up",
         description = "Stops a broker until the others have purged the Raft entries that it lacks, restarts"
                 + " it, and measures the bytes and the time that its replica needs to catch up.")
-public final class CatchUpSuite implements Callable<Integer> {
+@Listing(duration = "1 min", needs = "2 cores, 3 GiB")
+public final class CatchUpSuite extends Suite {
     private static final long MIB = 1 << 20;
     private static final long BYTES_MIN = 48 * MIB;
 
@@ -34,18 +34,11 @@ public final class CatchUpSuite implements Callable<Integer> {
 
     @Option(
             names = "--kill",
-            description =
-                    "Also kill the broker while it is fetching. The number of bytes fetched is then not" + " checked.")
+            description = "Also kill the broker while it is fetching. The number of bytes fetched is then not checked.")
     private boolean kill = false;
 
     @Mixin
-    private ScenarioRunner runner = new ScenarioRunner();
-
-    private CatchUpSuite() {}
-
-    public static void main(String[] arguments) {
-        System.exit(new CommandLine(new CatchUpSuite()).execute(arguments));
-    }
+    private ScenarioRunner runner;
 
     /** Parses sizes such as {@code 100}, {@code 100MiB} and {@code 1GiB}. */
     private static final class Bytes implements ITypeConverter<Long> {
@@ -59,18 +52,18 @@ public final class CatchUpSuite implements Callable<Integer> {
                     return value;
                 }
             } catch (ArithmeticException | NumberFormatException malformed) {
-                throw new TypeConversionException("'" + text + "' is no number of bytes such as 96MiB or 1GiB");
+                throw new TypeConversionException("'" + text + "' is not a size such as 96MiB or 1GiB");
             }
             throw new TypeConversionException(
-                    "'" + text + "' is below 48MiB: the others' Raft logs would hold what the broker lacks");
+                    "'" + text + "' is below 48MiB: the other brokers would not purge the missed entries");
         }
     }
 
     @Override
-    public Integer call() throws IOException {
+    protected Verdict run() throws IOException {
         var run = new CatchUpScenario(bytes, kill);
-        ScenarioResult scenarioResult = runner.run("catch-up", SEED, run);
-        String failure = scenarioResult.passed() ? "" : run.logs() + scenarioResult.cause();
-        return ScenarioRunner.verdict("catch-up", scenarioResult.passed(), run.figures() + failure);
+        ScenarioResult result = runner.run(name(), SEED, run);
+        String failure = result.passed() ? "" : run.logs() + result.cause();
+        return Verdict.of(result.passed(), run.figures() + failure);
     }
 }

@@ -1,11 +1,15 @@
 package io.flotilla.suite.compare;
 
-import io.flotilla.benchmarks.BenchmarkContext;
-import io.flotilla.benchmarks.BenchmarkRunner;
+import io.flotilla.benchmarks.Environment;
 import io.flotilla.benchmarks.ResultTable;
 import io.flotilla.cli.output.Json;
 import io.flotilla.cluster.ClusterSettings;
 import io.flotilla.cluster.ProcessCluster;
+import io.flotilla.runner.Listing;
+import io.flotilla.runner.Suite;
+import io.flotilla.runner.Verdict;
+import io.flotilla.runner.WorkDirectory;
+import io.flotilla.suite.checkout.JvmFlags;
 import io.flotilla.suite.kafka.KafkaCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,19 +23,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Entry point of {@code integration-tests/run compare}. */
 @Command(
-        name = "run compare",
-        mixinStandardHelpOptions = true,
+        name = "compare",
         description = "Benchmarks Flotilla and Apache Kafka alternately, with three brokers each, using"
                 + " Kafka's own tools.")
-public final class CompareSuite implements Callable<Integer> {
+@Listing(duration = "70 min", needs = "2 cores, 8 GiB", benchmark = true)
+public final class CompareSuite extends Suite {
     private static final int BROKERS = 3;
     private static final String FLOTILLA = "Flotilla";
     private static final String KAFKA = "Kafka";
@@ -115,37 +117,29 @@ public final class CompareSuite implements Callable<Integer> {
     private @Nullable Path json;
 
     @Mixin
-    private BenchmarkRunner benchmarkRunner;
-
-    private CompareSuite() {}
-
-    public static void main(String[] arguments) {
-        BenchmarkRunner.launch(new CompareSuite(), arguments);
-    }
+    private final WorkDirectory directory = workDirectory();
 
     @Override
-    public Integer call() throws IOException {
-        return benchmarkRunner.run(this::measure);
-    }
-
-    private String measure(BenchmarkContext context) throws IOException {
-        Path directory = context.newDirectory("clusters");
+    protected Verdict run() throws IOException {
+        JvmFlags.useProduction();
+        String environment = Environment.line();
+        System.out.println(environment);
+        Path root = directory.path();
         Map<String, String> ours = new TreeMap<>(Map.of("topic.delete.grace.ms", "0"));
         if (parts.contains(Part.MANY)) {
             ours.put("replicas.max", Integer.toString(2 * manyPartitions + 10 * WIDE_PARTITIONS));
         }
         ours.putAll(settings);
-        Files.createDirectories(directory);
-        double diskMegabytes = DiskBenchmark.bytesPerSecond(directory.resolve("probe")) / 1e6;
+        double diskMegabytes = DiskBenchmark.bytesPerSecond(root.resolve("probe")) / 1e6;
         System.out.println("the disk writes " + ResultTable.decimal(diskMegabytes, 0) + " MB/s, which allows "
                 + ResultTable.decimal(diskMegabytes / BROKERS, 0) + " MB/s with " + BROKERS + " replicas on it");
         Map<String, String> theirs =
                 Map.of("group.initial.rebalance.delay.ms", "0", "log.segment.delete.delay.ms", "1000");
         try (ProcessCluster flotilla = ProcessCluster.start(
-                        new ClusterSettings(BROKERS, directory.resolve("flotilla"), heapMib, ours, true));
-                KafkaCluster kafka = KafkaCluster.start(
-                        new KafkaCluster.Settings(BROKERS, directory.resolve("kafka"), heapMib, theirs));
-                KafkaTools tools = KafkaTools.start(directory.resolve("tools.log"))) {
+                        new ClusterSettings(BROKERS, root.resolve("flotilla"), heapMib, ours, true));
+                KafkaCluster kafka =
+                        KafkaCluster.start(new KafkaCluster.Settings(BROKERS, root.resolve("kafka"), heapMib, theirs));
+                KafkaTools tools = KafkaTools.start(root.resolve("tools.log"))) {
             List<SystemUnderTest> systems = List.of(
                     SystemUnderTest.of(FLOTILLA, flotilla),
                     new SystemUnderTest("Flotilla, gRPC", flotilla, Map.of(), Optional.of(flotilla.client())),
@@ -157,9 +151,9 @@ public final class CompareSuite implements Callable<Integer> {
                 load(new LoadBenchmarks(systems, tools, resultTable, repetitions));
                 disrupt(systems, resultTable);
             } finally {
-                report(context.environment(), systems, resultTable);
+                report(environment, systems, resultTable);
             }
-            return ratios(resultTable);
+            return Verdict.passed(ratios(resultTable));
         }
     }
 

@@ -1,6 +1,6 @@
 package io.flotilla.suite.compare;
 
-import io.flotilla.suite.kafka.KafkaCluster;
+import io.flotilla.suite.checkout.Checkout;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -58,7 +58,7 @@ final class KafkaTools implements AutoCloseable {
                 "-Xmx1g",
                 "-Duser.language=en", // fixes the number format
                 "-cp",
-                KafkaCluster.libraries().resolve("*") + ":" + ownClasses(),
+                Checkout.kafkaLibraries().resolve("*") + ":" + ownClasses(),
                 mainClass);
     }
 

@@ -1,25 +1,22 @@
 package io.flotilla.suite.controlplane;
 
+import io.flotilla.runner.Listing;
+import io.flotilla.runner.Suite;
+import io.flotilla.runner.Verdict;
 import io.flotilla.suite.scenario.ScenarioResult;
 import io.flotilla.suite.scenario.ScenarioRunner;
 import java.io.IOException;
-import java.util.SplittableRandom;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Entry point of {@code integration-tests/run control-plane}. */
 @Command(
-        name = "run control-plane",
-        mixinStandardHelpOptions = true,
+        name = "control-plane",
         description = "Creates and deletes topics while brokers are stopped and killed, and checks each"
                 + " broker's metadata against a replay of the committed log and against the responses to"
                 + " clients.")
-public final class ControlPlaneSuite implements Callable<Integer> {
-    private static final String NAME = "control-plane";
-
+@Listing(duration = "3 min a seed", needs = "2 cores, 3 GiB")
+public final class ControlPlaneSuite extends Suite {
     @Option(names = "--calls", paramLabel = "N", description = "Total number of calls; default ${DEFAULT-VALUE}.")
     private int calls = 1_000;
 
@@ -39,30 +36,28 @@ public final class ControlPlaneSuite implements Callable<Integer> {
     private int seeds = 1;
 
     @Option(names = "--seed", paramLabel = "S", description = "Seed of the first run; random by default.")
-    private long firstSeed = new SplittableRandom().nextInt(1_000_000);
+    private long firstSeed = randomSeed();
 
     @Mixin
     private ScenarioRunner runner;
 
-    private ControlPlaneSuite() {}
-
-    public static void main(String[] arguments) {
-        System.exit(new CommandLine(new ControlPlaneSuite()).execute(arguments));
-    }
-
     @Override
-    public Integer call() throws IOException {
+    protected Verdict run() throws IOException {
         int failed = 0;
         for (long seed = firstSeed; seed < firstSeed + seeds; seed++) {
             try (ControlPlaneScenario run = new ControlPlaneScenario(calls, workers, restarts, seed)) {
-                ScenarioResult scenarioResult = runner.run(NAME, seed, run);
-                failed += ScenarioRunner.verdict(
-                        NAME,
-                        scenarioResult.passed(),
+                ScenarioResult result = runner.run(name(), seed, run);
+                Verdict verdict = Verdict.of(
+                        result.passed(),
                         "seed=" + seed + " " + run.details() + " complaints="
-                                + scenarioResult.problems().size() + scenarioResult.cause());
+                                + result.problems().size() + result.cause());
+                if (seeds == 1) {
+                    return verdict;
+                }
+                print(verdict);
+                failed += result.passed() ? 0 : 1;
             }
         }
-        return seeds == 1 ? failed : ScenarioRunner.verdict(NAME, failed == 0, "seeds=" + seeds + " failed=" + failed);
+        return Verdict.of(failed == 0, "seeds=" + seeds + " failed=" + failed);
     }
 }

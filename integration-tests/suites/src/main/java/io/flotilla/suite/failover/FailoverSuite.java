@@ -1,33 +1,35 @@
 package io.flotilla.suite.failover;
 
-import io.flotilla.benchmarks.BenchmarkContext;
-import io.flotilla.benchmarks.BenchmarkRunner;
+import io.flotilla.benchmarks.Environment;
 import io.flotilla.client.ClientSettings;
 import io.flotilla.cluster.BrokerNetworks;
 import io.flotilla.cluster.DirectoryTree;
+import io.flotilla.runner.Listing;
+import io.flotilla.runner.Suite;
+import io.flotilla.runner.Verdict;
+import io.flotilla.runner.WorkDirectory;
+import io.flotilla.suite.checkout.JvmFlags;
+import io.flotilla.suite.scenario.ProgressLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.SplittableRandom;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Entry point of {@code integration-tests/run failover}. */
 @Command(
-        name = "run failover",
-        mixinStandardHelpOptions = true,
+        name = "failover",
         description = "Repeatedly kills, pauses, disconnects or drains the broker that leads the most"
                 + " partitions, and measures how long each of them acknowledges nothing. Then reads"
                 + " everything back. The kind cut needs root and iproute2 for network namespaces, and is"
                 + " skipped without them.")
-public final class FailoverSuite implements Callable<Integer> {
+@Listing(duration = "20 s a trial", needs = "2 cores, 4 GiB")
+public final class FailoverSuite extends Suite {
     /** Short, so that the result is the cluster's failover time rather than the client's backoff. */
     private static final Duration EAGER_RETRY_MIN = Duration.ofMillis(5);
 
@@ -55,84 +57,71 @@ public final class FailoverSuite implements Callable<Integer> {
 
     @Option(
             names = "--default-client",
-            description =
-                    "Use the SDK's default retry backoff and leader check interval instead of very short" + " ones.")
+            description = "Use the SDK's default retry backoff and leader check interval instead of very short ones.")
     private boolean defaultClient;
 
     @Option(names = "--seed", paramLabel = "S", description = "Seed for the times of the faults; random by default.")
-    private long seed = new SplittableRandom().nextInt(1_000_000);
+    private long seed = randomSeed();
 
     @Mixin
-    private BenchmarkRunner benchmarkRunner;
+    private final WorkDirectory directory = workDirectory();
 
+    private final ProgressLog progress = new ProgressLog("failover");
     private final List<Outages> outages = new ArrayList<>();
     private final List<String> skipped = new ArrayList<>();
     private long acknowledged;
     private int failed;
 
-    private FailoverSuite() {}
-
-    public static void main(String[] arguments) {
-        BenchmarkRunner.launch(new FailoverSuite(), arguments);
-    }
-
     @Override
-    public Integer call() throws IOException {
-        return benchmarkRunner.run(this::measure);
-    }
-
-    private String measure(BenchmarkContext context) throws IOException {
+    protected Verdict run() throws IOException {
+        JvmFlags.useProduction();
+        System.out.println(Environment.line());
         var plan =
                 new FailoverRun.Plan(trials, partitions, seed, defaultClient ? client -> client : FailoverSuite::eager);
         for (LeaderFault leaderFault : kinds) {
             if (leaderFault.needsNetworks()) {
-                runOnNetworks(context, leaderFault, plan);
+                runOnNetworks(leaderFault, plan);
             } else {
-                run(context, leaderFault, plan, null);
+                runTrials(leaderFault, plan, null);
             }
         }
         Outages.table(outages).forEach(System.out::println);
-        context.setStatus(
-                failed > 0
-                        ? BenchmarkContext.Status.FAIL
-                        : outages.isEmpty() ? BenchmarkContext.Status.SKIPPED : BenchmarkContext.Status.PASS);
-        return String.format(
+        String details = String.format(
                 Locale.ROOT,
-                "%s acknowledged=%d missing=%d failed=%d seed=%d seconds=%.0f skipped=%s",
+                "%s acknowledged=%d missing=%d failed=%d seed=%d seconds=%d skipped=%s",
                 outages.stream().map(Outages::figures).collect(Collectors.joining(" ")),
                 acknowledged,
                 outages.stream().mapToInt(Outages::missing).sum(),
                 failed,
                 seed,
-                context.seconds(),
+                elapsed().toSeconds(),
                 skipped.isEmpty() ? "none" : String.join(",", skipped));
+        return failed == 0 && outages.isEmpty() ? Verdict.skipped(details) : Verdict.of(failed == 0, details);
     }
 
     private static ClientSettings eager(ClientSettings settings) {
         return settings.withRetryBackoff(EAGER_RETRY_MIN, EAGER_RETRY_MAX).withLeaderCheckInterval(EAGER_LEADER_CHECK);
     }
 
-    private void runOnNetworks(BenchmarkContext context, LeaderFault leaderFault, FailoverRun.Plan plan)
-            throws IOException {
+    private void runOnNetworks(LeaderFault leaderFault, FailoverRun.Plan plan) throws IOException {
         BrokerNetworks made;
         try {
             made = BrokerNetworks.create(FailoverRun.BROKERS);
-        } catch (IOException obstacle) {
-            System.out.println(leaderFault + " is skipped: " + obstacle.getMessage());
+        } catch (IOException unsupported) {
+            System.out.println(leaderFault + " is skipped: " + unsupported.getMessage());
             skipped.add(leaderFault.toString());
             return;
         }
         try (BrokerNetworks networks = made) {
-            run(context, leaderFault, plan, networks);
+            runTrials(leaderFault, plan, networks);
         }
     }
 
-    private void run(
-            BenchmarkContext context, LeaderFault leaderFault, FailoverRun.Plan plan, @Nullable BrokerNetworks networks)
+    private void runTrials(LeaderFault leaderFault, FailoverRun.Plan plan, @Nullable BrokerNetworks networks)
             throws IOException {
-        Path runDirectory = context.newDirectory(leaderFault.toString());
+        Path runDirectory = directory.newDirectory(leaderFault.toString());
         try {
-            FailoverRun.Result result = new FailoverRun(leaderFault, plan, runDirectory, context::report).run(networks);
+            FailoverRun.Result result = new FailoverRun(leaderFault, plan, runDirectory, progress::print).run(networks);
             outages.add(result.outages());
             acknowledged += result.acknowledged();
             if (result.problems().isEmpty()) {
@@ -144,6 +133,6 @@ public final class FailoverSuite implements Callable<Integer> {
             failure.printStackTrace(System.out);
         }
         failed++;
-        context.report(leaderFault + " FAILED, data and logs in " + runDirectory);
+        progress.print(leaderFault + " FAILED, data and logs in " + runDirectory);
     }
 }

@@ -1,26 +1,25 @@
 package io.flotilla.suite.groups;
 
 import io.flotilla.chaos.port.ClientKind;
+import io.flotilla.runner.Listing;
+import io.flotilla.runner.Suite;
+import io.flotilla.runner.Verdict;
 import io.flotilla.suite.scenario.ScenarioResult;
 import io.flotilla.suite.scenario.ScenarioRunner;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Entry point of {@code integration-tests/run groups}. */
 @Command(
-        name = "run groups",
-        mixinStandardHelpOptions = true,
+        name = "groups",
         description = "Restarts all members of a consumer group or all brokers one by one, or kills members,"
                 + " brokers and the group coordinator. Checks what the members processed and committed.")
-public final class GroupsSuite implements Callable<Integer> {
+@Listing(duration = "8 min", needs = "2 cores, 6 GiB")
+public class GroupsSuite extends Suite {
     private static final List<Disturbance> RUNS = List.of(Disturbance.RESTARTS, Disturbance.KILLS);
     private static final List<Disturbance> RUNS_OF_KAFKA =
             List.of(Disturbance.RESTARTS, Disturbance.BROKER_RESTARTS, Disturbance.COORDINATOR_KILLS);
@@ -35,7 +34,7 @@ public final class GroupsSuite implements Callable<Integer> {
             names = "--client",
             paramLabel = "CLIENT",
             description = "Client library of the members: ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}.")
-    private ClientKind client = ClientKind.FLOTILLA;
+    private ClientKind client;
 
     @Option(
             names = "--runs",
@@ -77,21 +76,26 @@ public final class GroupsSuite implements Callable<Integer> {
             names = "--seed",
             paramLabel = "S",
             description = "Seed that determines what is killed when; random by default.")
-    private long seed = new SplittableRandom().nextInt(1_000_000);
+    private long seed = randomSeed();
 
     @Mixin
-    private ScenarioRunner runner = new ScenarioRunner();
+    private ScenarioRunner runner;
 
-    private GroupsSuite() {}
+    GroupsSuite() {
+        this(ClientKind.FLOTILLA);
+    }
 
-    public static void main(String[] arguments) {
-        System.exit(new CommandLine(new GroupsSuite())
-                .setCaseInsensitiveEnumValuesAllowed(true)
-                .execute(arguments));
+    private GroupsSuite(ClientKind client) {
+        this.client = client;
     }
 
     @Override
-    public Integer call() throws IOException {
+    protected String name() {
+        return client == ClientKind.KAFKA ? "kafka-groups" : "groups";
+    }
+
+    @Override
+    protected Verdict run() throws IOException {
         boolean kafka = client == ClientKind.KAFKA;
         boolean passed = true;
         for (Disturbance disturbance : runs.isEmpty() ? (kafka ? RUNS_OF_KAFKA : RUNS) : runs) {
@@ -99,7 +103,7 @@ public final class GroupsSuite implements Callable<Integer> {
                 passed &= run(disturbance);
             }
         }
-        return ScenarioRunner.verdict(kafka ? "kafka-groups" : "groups", passed, "seed=" + seed);
+        return Verdict.of(passed, "seed=" + seed);
     }
 
     private boolean run(Disturbance disturbance) throws IOException {
@@ -112,13 +116,21 @@ public final class GroupsSuite implements Callable<Integer> {
                 disturbance == Disturbance.KILLS ? GAP_AFTER_KILLS_MAX : Duration.ofSeconds(gapMaxSeconds),
                 seed);
         var run = new GroupsScenario(settings, disturbance);
-        ScenarioResult scenarioResult = runner.run("groups-" + disturbance, seed, run);
-        System.out.println("RESULT " + disturbance + (scenarioResult.passed() ? " PASS" : " FAIL")
-                + " records=" + scenarioResult.sends().acknowledged() + " failed="
-                + scenarioResult.sends().unacknowledged()
+        ScenarioResult result = runner.run("groups-" + disturbance, seed, run);
+        System.out.println("RESULT " + disturbance + (result.passed() ? " PASS" : " FAIL")
+                + " records=" + result.sends().acknowledged() + " failed="
+                + result.sends().unacknowledged()
                 + " " + run.figures() + " complaints="
-                + scenarioResult.problems().size()
-                + scenarioResult.cause().lines().findFirst().orElse(""));
-        return scenarioResult.passed();
+                + result.problems().size()
+                + result.cause().lines().findFirst().orElse(""));
+        return result.passed();
+    }
+
+    @Command(name = "kafka-groups", description = "Runs the suite groups with Kafka's consumers.")
+    @Listing(duration = "8 min", needs = "2 cores, 6 GiB")
+    public static final class WithKafkaClients extends GroupsSuite {
+        WithKafkaClients() {
+            super(ClientKind.KAFKA);
+        }
     }
 }

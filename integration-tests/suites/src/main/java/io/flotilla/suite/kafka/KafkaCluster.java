@@ -7,6 +7,8 @@ import io.flotilla.cluster.BrokerProcess;
 import io.flotilla.cluster.Brokers;
 import io.flotilla.cluster.LineWatch;
 import io.flotilla.cluster.SystemCommand;
+import io.flotilla.suite.checkout.Checkout;
+import io.flotilla.suite.checkout.JvmFlags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,12 +31,6 @@ import java.util.stream.Stream;
  * <p>The caller closes the cluster; otherwise a shutdown hook kills the brokers.
  */
 public final class KafkaCluster implements Brokers, AutoCloseable {
-    /** The environment variable that names the directory of Kafka's jars. {@code integration-tests/run} sets it. */
-    private static final String LIBRARIES = "FLOTILLA_KAFKA_LIB";
-
-    /** The system property with additional JVM flags for Kafka's brokers, separated by spaces. */
-    private static final String EXTRA_JVM_FLAGS = "flotilla.kafka.jvm.flags";
-
     private static final String CLUSTER_ID = "RmxvdGlsbGEtdG8tYmUtMQ";
     private static final String HOST = "127.0.0.1";
 
@@ -213,21 +209,12 @@ public final class KafkaCluster implements Brokers, AutoCloseable {
         command.add("-Xms" + settings.heapMib() + "m"); // as in Kafka's start script
         command.add("-Xmx" + settings.heapMib() + "m");
         command.addAll(JVM_FLAGS);
-        Stream.of(System.getProperty(EXTRA_JVM_FLAGS, "").split("\\s+"))
+        Stream.of(System.getProperty(JvmFlags.KAFKA, "").split("\\s+"))
                 .filter(flag -> !flag.isEmpty())
                 .forEach(command::add);
-        command.addAll(List.of("-cp", libraries().resolve("*").toString(), mainClass));
+        command.addAll(List.of("-cp", Checkout.kafkaLibraries().resolve("*").toString(), mainClass));
         command.addAll(List.of(arguments));
         return command;
-    }
-
-    /** Returns the directory with the jars of Kafka's release, including its tools. */
-    public static Path libraries() {
-        return Optional.ofNullable(System.getenv(LIBRARIES))
-                .map(Path::of)
-                .filter(Files::isDirectory)
-                .orElseThrow(() -> new IllegalStateException("there are no jars of Apache Kafka, " + LIBRARIES
-                        + " names no directory; start the suite with integration-tests/run"));
     }
 
     @Override

@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Injects five faults into three brokers, in an order chosen by the seed. While one broker is down, the others must
+ * Injects up to five faults into three brokers, in an order chosen by the seed. While one broker is down, the others must
  * take over and keep serving. Finally the clients stop and all brokers are killed, so that the final reads see what
  * survives a crash.
  */
@@ -39,7 +39,7 @@ final class ReplicationScenario extends LosslessScenario {
     /** The number of acknowledgements that shows that the cluster is serving. */
     private static final int PROGRESS_RECORDS = 300;
 
-    private enum Disruption {
+    enum Disruption {
         KILL_LEADER,
         KILL_FOLLOWER,
         KILL_ALL,
@@ -48,10 +48,12 @@ final class ReplicationScenario extends LosslessScenario {
     }
 
     private final long seed;
+    private final List<Disruption> selected;
     private List<Workload> clients = List.of();
 
-    ReplicationScenario(long seed) {
+    ReplicationScenario(long seed, List<Disruption> selected) {
         this.seed = seed;
+        this.selected = selected;
     }
 
     @Override
@@ -81,7 +83,7 @@ final class ReplicationScenario extends LosslessScenario {
 
     @Override
     protected void run(ScenarioContext context, ProcessCluster cluster) throws IOException {
-        List<Disruption> disruptions = new ArrayList<>(List.of(Disruption.values()));
+        List<Disruption> disruptions = new ArrayList<>(selected);
         Collections.shuffle(disruptions, new Random(seed));
         context.awaitAcknowledged(PROGRESS_RECORDS, SERVICE_TIMEOUT);
         for (Disruption disruption : disruptions) {
@@ -122,7 +124,7 @@ final class ReplicationScenario extends LosslessScenario {
                 cluster.stop(id);
                 awaitLeaders(cluster);
                 cluster.start(id);
-                return "it ended in order, and is process " + cluster.pid(id) + " now";
+                return "shut down gracefully and restarted as process " + cluster.pid(id);
             });
             context.awaitAcknowledged(PROGRESS_RECORDS, SERVICE_TIMEOUT);
         }

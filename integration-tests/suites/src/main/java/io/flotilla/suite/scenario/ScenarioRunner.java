@@ -1,5 +1,6 @@
 package io.flotilla.suite.scenario;
 
+import io.flotilla.chaos.backend.disk.LoopDisk;
 import io.flotilla.chaos.backend.local.LocalBackend;
 import io.flotilla.chaos.backend.local.LocalSettings;
 import io.flotilla.chaos.check.CheckReport;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -45,9 +47,12 @@ public final class ScenarioRunner {
                     + " ${COMPLETION-CANDIDATES}.")
     private @Nullable InjectedBug bug;
 
-    /** Returns the directory in which each run creates its own. */
-    public Path parent() {
-        return parent;
+    /** Returns why the runs cannot have disks with this file system and a power switch, or empty if they can. */
+    public Optional<String> unsupportedReason(LoopDisk.Kind fileSystem) throws IOException {
+        Path probe = Files.createTempDirectory(Files.createDirectories(parent), "flotilla-probe-");
+        Optional<String> reason = LoopDisk.unsupportedReason(fileSystem, probe);
+        DirectoryTree.delete(probe);
+        return reason;
     }
 
     /**
@@ -69,8 +74,8 @@ public final class ScenarioRunner {
         }
         scenarioResult.problems().forEach(System.out::println);
         if (bug != null) {
-            System.out.println("planted " + bug + " (" + bug.description() + "): found by " + scenarioResult.violated()
-                    + ", rules that were never met " + bug.missingHits(directory));
+            System.out.println("injected " + bug + " (" + bug.description() + "): found by " + scenarioResult.violated()
+                    + ", rules that never fired " + bug.missingHits(directory));
         }
         if (scenarioResult.passed()) {
             DirectoryTree.delete(directory);
@@ -97,7 +102,7 @@ public final class ScenarioRunner {
             // The checker does not see a fault that could not be injected or had no target.
             problems.addAll(summary.unverified());
             if (summary.counts().containsKey("fault skipped")) {
-                problems.add("a fault struck nobody; the history's step 'skipped' says why");
+                problems.add("a fault had no target; the history's step 'skipped' says why");
             }
             problems.addAll(scenario.verify(backend));
             return problems;
@@ -114,17 +119,6 @@ public final class ScenarioRunner {
         }
         return new ScenarioResult(
                 report.violated(), List.copyOf(problems), SendStatistics.of(history), report.counters());
-    }
-
-    /**
-     * Prints a suite's verdict line and returns its exit code.
-     *
-     * @param details only the first line is printed
-     */
-    public static int verdict(String suite, boolean passed, String details) {
-        System.out.println("VERDICT " + suite + (passed ? " PASS " : " FAIL ")
-                + details.lines().findFirst().orElse(""));
-        return passed ? 0 : 1;
     }
 
     /** Formats a duration for a verdict line. */

@@ -1,19 +1,19 @@
 package io.flotilla.suite.sdk;
 
+import io.flotilla.runner.Listing;
+import io.flotilla.runner.Suite;
+import io.flotilla.runner.Verdict;
 import java.io.IOException;
 import java.util.Locale;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Entry point of {@code integration-tests/run sdk}. */
 @Command(
-        name = "run sdk",
-        mixinStandardHelpOptions = true,
+        name = "sdk",
         description = "Starts and stops embedded clusters as a user's tests would. Measures the start time,"
                 + " and checks that no thread, open file, listening port or directory is leaked.")
-public final class SdkSuite implements Callable<Integer> {
+@Listing(duration = "5 min", needs = "2 cores, 3 GiB")
+public final class SdkSuite extends Suite {
     /** The target for the median start time on two processors. */
     private static final long MEDIAN_MILLIS_MAX = 3_000;
 
@@ -34,39 +34,33 @@ public final class SdkSuite implements Callable<Integer> {
             description = "Measure the median start time without enforcing its limit, for a busy machine.")
     private boolean noLimit = false;
 
-    private SdkSuite() {}
-
-    public static void main(String[] arguments) {
-        System.exit(new CommandLine(new SdkSuite()).execute(arguments));
-    }
-
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    protected Verdict run() throws IOException, InterruptedException {
         EmbeddedStartBenchmark.Result result = new EmbeddedStartBenchmark(brokers, starts).run();
-        result.leaks().forEach(leak -> System.out.println("  left behind: " + leak));
+        result.leaks().forEach(leak -> System.out.println("  leaked: " + leak));
         boolean slow = !noLimit && result.medianMillis() > MEDIAN_MILLIS_MAX;
         if (slow) {
             System.out.println("  the median start took more than " + MEDIAN_MILLIS_MAX + " ms");
         }
         boolean passed = result.leaks().isEmpty() && !slow;
-        System.out.println(String.format(
-                Locale.ROOT,
-                "VERDICT sdk %s brokers=%d starts=%d firstMillis=%d medianMillis=%d maxMillis=%d threads=%d/%d files=%d/%d"
-                        + " ports=%d/%d folders=%d leaks=%d",
-                passed ? "PASS" : "FAIL",
-                brokers,
-                starts,
-                result.firstMillis(),
-                result.medianMillis(),
-                result.maxMillis(),
-                result.before().threadCount(),
-                result.after().threadCount(),
-                result.before().fileCount(),
-                result.after().fileCount(),
-                result.before().listeningPorts(), // one port reserves this process's block of ports
-                result.after().listeningPorts(),
-                result.after().directories(),
-                result.leaks().size()));
-        return passed ? 0 : 1;
+        return Verdict.of(
+                passed,
+                String.format(
+                        Locale.ROOT,
+                        "brokers=%d starts=%d firstMillis=%d medianMillis=%d maxMillis=%d threads=%d/%d files=%d/%d"
+                                + " ports=%d/%d folders=%d leaks=%d",
+                        brokers,
+                        starts,
+                        result.firstMillis(),
+                        result.medianMillis(),
+                        result.maxMillis(),
+                        result.before().threadCount(),
+                        result.after().threadCount(),
+                        result.before().fileCount(),
+                        result.after().fileCount(),
+                        result.before().listeningPorts(), // one port reserves this process's block of ports
+                        result.after().listeningPorts(),
+                        result.after().directories(),
+                        result.leaks().size()));
     }
 }

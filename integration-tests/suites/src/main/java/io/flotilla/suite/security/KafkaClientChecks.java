@@ -2,7 +2,7 @@ package io.flotilla.suite.security;
 
 import io.flotilla.chaos.port.ClientKind;
 import io.flotilla.client.ClientSecurity;
-import io.flotilla.suite.kafka.KafkaCluster;
+import io.flotilla.suite.checkout.Checkout;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -97,7 +97,7 @@ final class KafkaClientChecks {
     private String tool(String mainClass, String line, Object... values) throws IOException {
         Stream<Object> first = Stream.of(
                 Path.of(System.getProperty("java.home"), "bin", "java"),
-                KafkaCluster.libraries().resolve("*"),
+                Checkout.kafkaLibraries().resolve("*"),
                 securedCluster.keys.resolve("admin"));
         return securedCluster.commands.run(
                 0,

@@ -1,9 +1,14 @@
 package io.flotilla.suite.security;
 
 import io.flotilla.cluster.DirectoryTree;
+import io.flotilla.runner.Listing;
+import io.flotilla.runner.Suite;
+import io.flotilla.runner.Verdict;
+import io.flotilla.runner.WorkDirectory;
+import io.flotilla.suite.checkout.Checkout;
+import io.flotilla.suite.checkout.JvmFlags;
 import io.flotilla.suite.security.SecuredCluster.Mode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,18 +17,17 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Entry point of {@code integration-tests/run security}. */
 @Command(
-        name = "run security",
-        mixinStandardHelpOptions = true,
+        name = "security",
         description = "Tests TLS, authentication, ACLs and quotas on real brokers, and searches their files"
-                + " and output for leaked secrets.")
-public final class SecuritySuite implements Callable<Integer> {
+                + " and output for leaked secrets. The part roll needs openssl, and the part clients has the"
+                + " requirements of kafka-clients.")
+@Listing(duration = "15 min", needs = "2 cores, 9 GiB")
+public final class SecuritySuite extends Suite {
     /** The parts of the suite, in the order in which they run. */
     enum Part {
         ROLL,
@@ -54,9 +58,9 @@ public final class SecuritySuite implements Callable<Integer> {
 
     @Option(
             names = "--scripts",
-            paramLabel = "FOLDER",
+            paramLabel = "DIR",
             description = "Directory with the client programs for the part CLIENTS.")
-    private Path scripts = Path.of("deploy/test/kafka");
+    private Path scripts = Checkout.resolve("deploy/test/kafka");
 
     @Option(
             names = "--tls-provider",
@@ -64,17 +68,12 @@ public final class SecuritySuite implements Callable<Integer> {
             description = "The brokers' tls.provider; default ${DEFAULT-VALUE}.")
     private String tlsProvider = "jdk";
 
-    private SecuritySuite() {}
-
-    public static void main(String[] arguments) {
-        System.exit(new CommandLine(new SecuritySuite())
-                .setCaseInsensitiveEnumValuesAllowed(true)
-                .execute(arguments));
-    }
+    @Mixin
+    private final WorkDirectory directory = workDirectory();
 
     @Override
-    public Integer call() throws IOException {
-        Path directory = Files.createTempDirectory("flotilla-security-");
+    protected Verdict run() throws IOException {
+        JvmFlags.useProduction();
         StringBuilder figures = new StringBuilder();
         List<String> failed = new ArrayList<>();
         for (Part part : EnumSet.copyOf(parts)) {
@@ -82,8 +81,8 @@ public final class SecuritySuite implements Callable<Integer> {
             System.out.println("== " + name);
             Instant began = Instant.now();
             try {
-                figures.append(' ').append(run(part, directory.resolve(name)));
-                DirectoryTree.delete(directory.resolve(name));
+                figures.append(' ').append(run(part, directory.path().resolve(name)));
+                DirectoryTree.delete(directory.path().resolve(name));
             } catch (IOException | RuntimeException failure) {
                 failure.printStackTrace(System.out);
                 failed.add(name);
@@ -91,24 +90,17 @@ public final class SecuritySuite implements Callable<Integer> {
             System.out.println(
                     name + " took " + Duration.between(began, Instant.now()).toSeconds() + " s");
         }
-        if (!failed.isEmpty()) {
-            System.out.println(
-                    "VERDICT security FAIL failed=" + String.join(",", failed) + figures + " logs=" + directory);
-            return 1;
-        }
-        DirectoryTree.delete(directory);
-        System.out.println("VERDICT security PASS" + figures);
-        return 0;
+        return Verdict.of(failed.isEmpty(), (failed.isEmpty() ? "" : "failed=" + String.join(",", failed)) + figures);
     }
 
     /**
      * Runs a part and returns its results. Two parts use a single broker: quotas are enforced per broker, and all
      * clients must reconnect to the same one.
      */
-    private String run(Part part, Path directory) throws IOException {
+    private String run(Part part, Path root) throws IOException {
         int brokers = part == Part.QUOTA || part == Part.CROWD ? 1 : 3;
         try (SecuredCluster securedCluster =
-                SecuredCluster.start(directory, brokers, part == Part.ROLL ? Mode.OFF : Mode.REQUIRED, tlsProvider)) {
+                SecuredCluster.start(root, brokers, part == Part.ROLL ? Mode.OFF : Mode.REQUIRED, tlsProvider)) {
             return switch (part) {
                 case ROLL -> new RollingSecurityChange(securedCluster).run();
                 case CLIENTS -> new KafkaClientChecks(securedCluster, scripts).run();
@@ -116,8 +108,8 @@ public final class SecuritySuite implements Callable<Integer> {
                 case CROWD -> new ReconnectStorm(securedCluster).run(crowd);
                 case SPEED -> {
                     try (SecuredCluster open =
-                                    SecuredCluster.start(directory.resolve("open"), brokers, Mode.OFF, tlsProvider);
-                            KafkaWithTls kafka = KafkaWithTls.start(directory.resolve("kafka"), securedCluster)) {
+                                    SecuredCluster.start(root.resolve("open"), brokers, Mode.OFF, tlsProvider);
+                            KafkaWithTls kafka = KafkaWithTls.start(root.resolve("kafka"), securedCluster)) {
                         yield ThroughputChecks.compared(open, securedCluster, kafka, Duration.ofSeconds(seconds));
                     }
                 }

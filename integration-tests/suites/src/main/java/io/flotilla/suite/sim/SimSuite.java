@@ -1,27 +1,26 @@
 package io.flotilla.suite.sim;
 
+import io.flotilla.runner.Listing;
+import io.flotilla.runner.Suite;
+import io.flotilla.runner.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.SplittableRandom;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.LongStream;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Entry point of {@code integration-tests/run sim}. */
 @Command(
-        name = "run sim",
-        mixinStandardHelpOptions = true,
+        name = "sim",
         description = "Runs a partition's real replicas in one process over an in-memory network, kills,"
                 + " disconnects and wipes them according to a seed, and compares them at the end. Threads"
                 + " and clocks are real, so a failing seed may not fail every time.")
-public final class SimSuite implements Callable<Integer> {
+@Listing(duration = "3 min", needs = "2 cores, 2 GiB")
+public final class SimSuite extends Suite {
     /** A simulation spends most of its time waiting for elections and for members to stop. */
     private static final int SIDE_BY_SIDE_PER_PROCESSOR = 4;
 
@@ -29,7 +28,7 @@ public final class SimSuite implements Callable<Integer> {
     private int seeds = 200;
 
     @Option(names = "--seed", paramLabel = "S", description = "First of the consecutive seeds; random by default.")
-    private long firstSeed = new SplittableRandom().nextInt(1_000_000);
+    private long firstSeed = randomSeed();
 
     @Option(
             names = "--side-by-side",
@@ -40,42 +39,37 @@ public final class SimSuite implements Callable<Integer> {
     @Option(names = "--plan", description = "Only print the plan of the first seed.")
     private boolean planOnly;
 
-    private SimSuite() {}
-
-    public static void main(String[] arguments) {
-        System.exit(new CommandLine(new SimSuite()).execute(arguments));
-    }
-
     @Override
-    public Integer call() throws InterruptedException, ExecutionException {
+    protected Verdict run() throws InterruptedException, ExecutionException {
+        // Logback reads this when the first logger is created.
+        System.setProperty("logback.configurationFile", "io/flotilla/suite/sim/sim-logback.xml");
         if (planOnly) {
             System.out.println(SimPlan.of(firstSeed));
-            return 0;
+            return Verdict.skipped("--plan runs nothing");
         }
-        long startNanos = System.nanoTime();
         List<SimResult> results = runAll();
-        double seconds = (System.nanoTime() - startNanos) / 1e9;
+        double seconds = elapsed().toNanos() / 1e9;
         List<SimResult> failed =
                 results.stream().filter(result -> !result.passed()).toList();
         failed.forEach(result -> System.out.println(result.report()));
-        System.out.println(String.format(
-                Locale.ROOT,
-                "VERDICT sim %s seeds=%d failed=%d first_seed=%d acknowledged=%d read=%d terms=%d recovery_ms_max=%d"
-                        + " seconds=%.1f seeds_per_second=%.2f",
-                failed.isEmpty() ? "PASS" : "FAIL",
-                results.size(),
-                failed.size(),
-                firstSeed,
-                results.stream().mapToLong(SimResult::acknowledged).sum(),
-                results.stream().mapToLong(SimResult::read).sum(),
-                results.stream().mapToLong(SimResult::terms).sum(),
-                results.stream()
-                        .mapToLong(result -> result.recovery().toMillis())
-                        .max()
-                        .orElse(0),
-                seconds,
-                results.size() / seconds));
-        return failed.isEmpty() ? 0 : 1;
+        return Verdict.of(
+                failed.isEmpty(),
+                String.format(
+                        Locale.ROOT,
+                        "seeds=%d failed=%d first_seed=%d acknowledged=%d read=%d terms=%d recovery_ms_max=%d"
+                                + " seconds=%.1f seeds_per_second=%.2f",
+                        results.size(),
+                        failed.size(),
+                        firstSeed,
+                        results.stream().mapToLong(SimResult::acknowledged).sum(),
+                        results.stream().mapToLong(SimResult::read).sum(),
+                        results.stream().mapToLong(SimResult::terms).sum(),
+                        results.stream()
+                                .mapToLong(result -> result.recovery().toMillis())
+                                .max()
+                                .orElse(0),
+                        seconds,
+                        results.size() / seconds));
     }
 
     private List<SimResult> runAll() throws InterruptedException, ExecutionException {

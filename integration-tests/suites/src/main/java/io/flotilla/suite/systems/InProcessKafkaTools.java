@@ -1,6 +1,6 @@
 package io.flotilla.suite.systems;
 
-import io.flotilla.suite.kafka.KafkaCluster;
+import io.flotilla.suite.checkout.Checkout;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -26,7 +26,7 @@ final class InProcessKafkaTools implements AutoCloseable {
 
     InProcessKafkaTools() throws IOException, ReflectiveOperationException {
         List<URL> urls = new ArrayList<>();
-        try (Stream<Path> files = Files.list(KafkaCluster.libraries())) {
+        try (Stream<Path> files = Files.list(Checkout.kafkaLibraries())) {
             for (Path jar : files.filter(file -> !file.toString().contains("log4j-slf4j"))
                     .toList()) {
                 urls.add(jar.toUri().toURL());

@@ -1,27 +1,28 @@
 package io.flotilla.suite.systems;
 
 import io.flotilla.cluster.ClusterSettings;
-import io.flotilla.cluster.DirectoryTree;
 import io.flotilla.cluster.ProcessCluster;
+import io.flotilla.runner.Listing;
+import io.flotilla.runner.Suite;
+import io.flotilla.runner.Verdict;
+import io.flotilla.runner.WorkDirectory;
+import io.flotilla.suite.checkout.Checkout;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Entry point of {@code integration-tests/run kafka-systems}. */
 @Command(
-        name = "run kafka-systems",
-        mixinStandardHelpOptions = true,
+        name = "kafka-systems",
         description = "Runs systems of the Kafka ecosystem against Flotilla while each broker is killed in"
-                + " turn, and compares their output with their input.")
-public final class SystemsSuite implements Callable<Integer> {
+                + " turn, and compares their output with their input. Needs PostgreSQL and python3-confluent-kafka.")
+@Listing(duration = "14 min", needs = "2 cores, 8 GiB")
+public final class SystemsSuite extends Suite {
     enum Kind {
         STREAMS,
         CONNECT,
@@ -39,36 +40,21 @@ public final class SystemsSuite implements Callable<Integer> {
             description = "Systems to run; default ${DEFAULT-VALUE}.")
     private Set<Kind> systems = EnumSet.allOf(Kind.class);
 
-    @Option(names = "--examples", hidden = true)
-    private Path examples = Path.of("client/examples/systems");
-
-    private SystemsSuite() {}
-
-    public static void main(String[] arguments) {
-        System.exit(new CommandLine(new SystemsSuite())
-                .setCaseInsensitiveEnumValuesAllowed(true)
-                .execute(arguments));
-    }
+    @Mixin
+    private final WorkDirectory directory = workDirectory();
 
     @Override
-    public Integer call() throws IOException {
-        Path directory = Files.createTempDirectory("flotilla-systems-");
+    protected Verdict run() throws IOException {
         List<Kind> failed = new ArrayList<>();
         for (Kind system : systems) {
             try {
-                attempt(system, directory.resolve(system.name()));
+                attempt(system, directory.path().resolve(system.name()));
             } catch (IOException | RuntimeException failure) {
                 failure.printStackTrace(System.out);
                 failed.add(system);
             }
         }
-        if (!failed.isEmpty()) {
-            System.out.println("VERDICT kafka-systems FAIL failed=" + failed + " logs=" + directory);
-            return 1;
-        }
-        DirectoryTree.delete(directory);
-        System.out.println("VERDICT kafka-systems PASS systems=" + systems);
-        return 0;
+        return failed.isEmpty() ? Verdict.passed("systems=" + systems) : Verdict.failed("failed=" + failed);
     }
 
     private void attempt(Kind system, Path systemDirectory) throws IOException {
@@ -78,7 +64,8 @@ public final class SystemsSuite implements Callable<Integer> {
                 .with("log.cleaner.backoff.ms", "1000")
                 .with("log.cleaner.min.cleanable.ratio", "0");
         try (ProcessCluster cluster = ProcessCluster.start(compactingOften);
-                SystemHarness systemHarness = new SystemHarness(cluster, examples, systemDirectory)) {
+                SystemHarness systemHarness =
+                        new SystemHarness(cluster, Checkout.resolve("client/examples/systems"), systemDirectory)) {
             switch (system) {
                 case STREAMS -> SystemScenarios.streams(systemHarness);
                 case CONNECT -> new ConnectScenario(systemHarness).run();

@@ -3,8 +3,12 @@ package io.flotilla.suite.systems;
 import io.flotilla.cluster.Awaiting;
 import io.flotilla.cluster.Brokers;
 import io.flotilla.cluster.ClusterSettings;
-import io.flotilla.cluster.DirectoryTree;
 import io.flotilla.cluster.ProcessCluster;
+import io.flotilla.runner.Listing;
+import io.flotilla.runner.Suite;
+import io.flotilla.runner.Verdict;
+import io.flotilla.runner.WorkDirectory;
+import io.flotilla.suite.checkout.Checkout;
 import io.flotilla.suite.kafka.KafkaCluster;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,22 +23,20 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
-/**
- * The part of {@code integration-tests/run kafka-tools} that runs the commands in {@code session.txt} against Kafka and
- * Flotilla and compares their output.
- */
-public final class ToolsSuite {
+/** Runs {@code deploy/test/kafka-tools}, and then the commands in {@code session.txt}. */
+@Command(
+        name = "kafka-tools",
+        description = "Runs Kafka's command-line tools against Flotilla and Kafka, and compares the output.")
+@Listing(duration = "2 min", needs = "2 cores, 4 GiB")
+public final class ToolsSuite extends Suite {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String TOOLS = "org.apache.kafka.tools.";
 
-    private final InProcessKafkaTools tools;
-    private final Path directory;
-
-    private ToolsSuite(InProcessKafkaTools tools, Path directory) {
-        this.tools = tools;
-        this.directory = directory;
-    }
+    @Mixin
+    private final WorkDirectory directory = workDirectory();
 
     /** One command with its expectations. The header of {@code session.txt} describes the format. */
     private record Step(List<String> lines) {
@@ -64,19 +66,19 @@ public final class ToolsSuite {
         }
     }
 
-    public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
-        Path directory = Files.createTempDirectory("flotilla-tools-");
+    @Override
+    protected Verdict run() throws IOException, ReflectiveOperationException {
+        if (!Checkout.run(
+                List.of("deploy/test/kafka-tools", Checkout.kafkaLibraries().toString()), line -> {})) {
+            return Verdict.failed("");
+        }
         List<Step> steps = steps();
-        int faults;
         try (InProcessKafkaTools tools = new InProcessKafkaTools()) {
-            faults = new ToolsSuite(tools, directory).compare(steps);
+            int differing = compare(tools, steps);
+            return differing == 0
+                    ? Verdict.passed("commands=" + steps.size())
+                    : Verdict.failed("differing=" + differing);
         }
-        if (faults == 0) {
-            DirectoryTree.delete(directory);
-        }
-        System.out.println("VERDICT kafka-tools "
-                + (faults == 0 ? "PASS commands=" + steps.size() : "FAIL differing=" + faults + " logs=" + directory));
-        System.exit(faults == 0 ? 0 : 1);
     }
 
     private static List<Step> steps() throws IOException {
@@ -88,36 +90,36 @@ public final class ToolsSuite {
         }
     }
 
-    private int compare(List<Step> steps) throws IOException {
+    private int compare(InProcessKafkaTools tools, List<Step> steps) throws IOException {
         List<String> theirs;
         List<String> ours;
         try (KafkaCluster kafka = KafkaCluster.start(new KafkaCluster.Settings(
                 3,
-                directory,
+                directory.path(),
                 512,
                 Map.of("auto.leader.rebalance.enable", "false", "offsets.topic.num.partitions", "1")))) {
-            theirs = runSteps(steps, kafka);
+            theirs = runSteps(tools, steps, kafka);
         }
         try (ProcessCluster flotilla = ProcessCluster.start(
-                ClusterSettings.of(3, directory).withKafka().with("leader.return.delay.ms", "3600000"))) {
-            ours = runSteps(steps, flotilla);
+                ClusterSettings.of(3, directory.path()).withKafka().with("leader.return.delay.ms", "3600000"))) {
+            ours = runSteps(tools, steps, flotilla);
         }
-        int faults = 0;
+        int differing = 0;
         for (int i = 0; i < steps.size(); i++) {
             Step step = steps.get(i);
             if (!step.isMet("says", ours.get(i)) || !step.compared(ours.get(i)).equals(step.compared(theirs.get(i)))) {
                 System.out.println(
                         step.lines().get(0) + "\n--- Kafka\n" + theirs.get(i) + "--- Flotilla\n" + ours.get(i));
-                faults++;
+                differing++;
             }
         }
-        return faults;
+        return differing;
     }
 
-    private List<String> runSteps(List<Step> steps, Brokers brokers) throws IOException {
+    private List<String> runSteps(InProcessKafkaTools tools, List<Step> steps, Brokers brokers) throws IOException {
         List<String> printed = new ArrayList<>();
         for (Step step : steps) {
-            Path file = Files.write(directory.resolve("input"), step.marked("file"));
+            Path file = Files.write(directory.path().resolve("input"), step.marked("file"));
             List<String> words = List.of(step.marked("$").get(0).split(" ", -1));
             String tool = words.get(0).startsWith("kafka.") ? words.get(0) : TOOLS + words.get(0);
             List<String> arguments = Stream.concat(

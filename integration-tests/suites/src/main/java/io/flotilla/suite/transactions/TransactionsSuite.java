@@ -1,29 +1,26 @@
 package io.flotilla.suite.transactions;
 
 import io.flotilla.chaos.port.ClientKind;
+import io.flotilla.runner.Listing;
+import io.flotilla.runner.Suite;
+import io.flotilla.runner.Verdict;
 import io.flotilla.suite.scenario.ScenarioResult;
 import io.flotilla.suite.scenario.ScenarioRunner;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.SplittableRandom;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The command of the suite. */
 @Command(
-        name = "run transactions",
-        mixinStandardHelpOptions = true,
+        name = "transactions",
         description = "Runs transactions and exactly-once copying while brokers are killed, paused and cut off, and"
                 + " requests are delayed and duplicated. Checks what read_committed consumers get.")
-public final class TransactionsSuite implements Callable<Integer> {
-    private static final String NAME = "transactions";
-
+@Listing(duration = "4 min a run", needs = "2 cores, 4 GiB")
+public final class TransactionsSuite extends Suite {
     @Option(
             names = "--clients",
             paramLabel = "CLIENT,…",
@@ -38,7 +35,7 @@ public final class TransactionsSuite implements Callable<Integer> {
     private int seeds = 20;
 
     @Option(names = "--seed", paramLabel = "S", description = "Seed of the first run; random by default.")
-    private long firstSeed = new SplittableRandom().nextInt(1_000_000);
+    private long firstSeed = randomSeed();
 
     @Option(
             names = "--seconds",
@@ -47,30 +44,21 @@ public final class TransactionsSuite implements Callable<Integer> {
     private int seconds = 180;
 
     @Mixin
-    private ScenarioRunner runner = new ScenarioRunner();
-
-    private TransactionsSuite() {}
-
-    public static void main(String[] arguments) {
-        System.exit(new CommandLine(new TransactionsSuite())
-                .setCaseInsensitiveEnumValuesAllowed(true)
-                .execute(arguments));
-    }
+    private ScenarioRunner runner;
 
     @Override
-    public Integer call() throws IOException {
+    protected Verdict run() throws IOException {
         int failed = 0;
         for (long seed = firstSeed; seed < firstSeed + seeds; seed++) {
             for (ClientKind client : clients) {
                 failed += run(new TransactionsScenario(seed, client, Duration.ofSeconds(seconds))) ? 0 : 1;
             }
         }
-        return ScenarioRunner.verdict(
-                NAME, failed == 0, "seed=" + firstSeed + " runs=" + seeds * clients.size() + " failed=" + failed);
+        return Verdict.of(failed == 0, "seed=" + firstSeed + " runs=" + seeds * clients.size() + " failed=" + failed);
     }
 
     private boolean run(TransactionsScenario scenario) throws IOException {
-        ScenarioResult result = runner.run(NAME, scenario.seed(), scenario);
+        ScenarioResult result = runner.run(name(), scenario.seed(), scenario);
         System.out.println("RESULT " + scenario.client() + (result.passed() ? " PASS" : " FAIL") + " seed="
                 + scenario.seed() + " transaction.version=" + scenario.version()
                 + Stream.of(

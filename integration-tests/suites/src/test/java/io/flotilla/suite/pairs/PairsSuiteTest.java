@@ -2,6 +2,7 @@ package io.flotilla.suite.pairs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.runner.Suite;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +20,9 @@ class PairsSuiteTest {
     void shouldRefuseAnInvalidOptionBeforeItStartsAnything(String option, String message) {
         StringWriter errors = new StringWriter();
 
-        int exitCode = PairsSuite.commandLine().setErr(new PrintWriter(errors)).execute(option);
+        int exitCode = Suite.commandLine(PairsSuite.class)
+                .setErr(new PrintWriter(errors))
+                .execute(option);
 
         assertThat(exitCode).isEqualTo(2);
         assertThat(errors.toString()).contains(message);

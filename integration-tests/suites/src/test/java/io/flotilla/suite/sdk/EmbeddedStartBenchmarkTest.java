@@ -2,6 +2,7 @@ package io.flotilla.suite.sdk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.suite.Suites;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,7 +28,8 @@ class EmbeddedStartBenchmarkTest {
                         "-Djava.io.tmpdir=" + directory,
                         "-cp",
                         System.getProperty("java.class.path"),
-                        SdkSuite.class.getName(),
+                        Suites.class.getName(),
+                        "sdk",
                         "--starts",
                         Integer.toString(ROUNDS),
                         "--no-limit")

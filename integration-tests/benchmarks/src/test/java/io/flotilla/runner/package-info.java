@@ -1,4 +1,4 @@
 @NullMarked
-package io.flotilla.suite.benchmark;
+package io.flotilla.runner;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,98 @@
+package io.flotilla.suite.checkout;
+
+import io.flotilla.cluster.DirectoryTree;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import org.apache.kafka.common.utils.AppInfoParser;
+
+/**
+ * The clone that the suites were built in. Downloads and builds are cached in {@code integration-tests/target}.
+ *
+ * <p>Threading: thread-safe.
+ */
+public final class Checkout {
+    /** This class is loaded from a jar or a directory in {@code integration-tests/suites/target}. */
+    private static final Path ROOT = Path.of(URI.create(Checkout.class
+                    .getProtectionDomain()
+                    .getCodeSource()
+                    .getLocation()
+                    .toString()))
+            .resolve("../../../..")
+            .normalize();
+
+    private Checkout() {}
+
+    public static Path resolve(String path) {
+        return ROOT.resolve(path);
+    }
+
+    /** Returns the directory with the jars of Apache Kafka's broker and tools, and downloads them if necessary. */
+    public static Path kafkaLibraries() {
+        String version = AppInfoParser.getVersion();
+        return cached(
+                "kafka-" + version,
+                "mvn -B -q -f integration-tests/kafka.xml dependency:copy-dependencies -Dkafka.version=" + version
+                        + " -DincludeScope=runtime -DoutputDirectory=\"$1\"");
+    }
+
+    /** Returns the class path of an earlier release, and builds it from its commit if necessary. */
+    public static String releaseClassPath(String commit) {
+        Path release = cached(
+                "release-" + commit,
+                "git archive " + commit + " | tar -x -C \"$1\"; cd \"$1\";"
+                        + " mvn -B -q -Dquick -Dmaven.test.skip=true -pl deploy -am package");
+        return release.resolve("deploy/target/lib/*") + ":" + release.resolve("deploy/target/tools/*");
+    }
+
+    /** @param script fills the directory {@code $1}, which gets its final name only if the script succeeds */
+    private static synchronized Path cached(String name, String script) {
+        Path directory = resolve("integration-tests/target/" + name);
+        if (Files.isDirectory(directory)) {
+            return directory;
+        }
+        System.out.println("preparing " + directory);
+        try {
+            Path partial = directory.resolveSibling(name + ".part");
+            DirectoryTree.delete(Files.createDirectories(partial));
+            Files.createDirectory(partial);
+            if (!run(List.of("bash", "-eo", "pipefail", "-c", script, name, partial.toString()), line -> {})) {
+                throw new IllegalStateException(
+                        "cannot prepare " + directory + "; correct the error above and run again");
+            }
+            return Files.move(partial, directory);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    /**
+     * Runs a command in the root directory, prints its output, and returns whether it succeeded.
+     *
+     * @param observer also receives each line of the standard output
+     */
+    public static boolean run(List<String> command, Consumer<String> observer) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .directory(ROOT.toFile())
+                .inheritIO()
+                .redirectOutput(ProcessBuilder.Redirect.PIPE);
+        // Both were set for this JVM. With the first, deploy/flotilla would start the suites again.
+        builder.environment().remove("FLOTILLA_MAIN");
+        builder.environment().remove("GLIBC_TUNABLES");
+        Process process = builder.start();
+        Thread terminator = new Thread(process::destroy, "terminate-command");
+        Runtime.getRuntime().addShutdownHook(terminator);
+        try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
+            output.lines().forEach(observer.andThen(System.out::println));
+        }
+        int exitCode = process.onExit().join().exitValue();
+        Runtime.getRuntime().removeShutdownHook(terminator);
+        return exitCode == 0;
+    }
+}
