@@ -36,6 +36,8 @@ final class ArchitectureTest {
     private static final String METADATA = "io.flotilla.metadata..";
     private static final String MANAGER = "io.flotilla.manager..";
     private static final String BROKER = "io.flotilla.broker..";
+    private static final String BROKER_CONFIG = "io.flotilla.broker.config..";
+    private static final String LISTENER_SETTINGS = "io.flotilla.broker.config.listener";
     private static final String JUNIT = "io.flotilla.junit..";
     private static final String CLI = "io.flotilla.cli..";
     private static final String CONSOLE = "io.flotilla.console..";
@@ -67,6 +69,7 @@ final class ArchitectureTest {
                 onlyUses(METADATA, RAFT_LOG, PROTOCOL),
                 onlyUses(MANAGER, METADATA, RAFT_LOG, PROTOCOL),
                 onlyUses(BROKER, MANAGER, METADATA, RAFT_LOG, PROTOCOL, KAFKA_MESSAGES),
+                onlyUses(BROKER_CONFIG, MANAGER, METADATA, RAFT_LOG, PROTOCOL, KAFKA_MESSAGES),
                 onlyUses(JUNIT, BROKER, CLIENT, PROTOCOL),
                 onlyUses(CLI, CLIENT, PROTOCOL),
                 onlyUses(CONSOLE, CLI, CLIENT, PROTOCOL),
@@ -165,6 +168,7 @@ final class ArchitectureTest {
                         // These two create the TLS contexts and install them on the gRPC listener.
                         "io.flotilla.broker.access..",
                         "io.flotilla.broker.grpc.auth..",
+                        LISTENER_SETTINGS, // parses the addresses in a certificate
                         "io.flotilla.broker.kafka.net..",
                         "io.flotilla.broker.kafka.codec..",
                         "io.flotilla.chaos.net..",
@@ -174,6 +178,7 @@ final class ArchitectureTest {
                         "io.flotilla.broker",
                         "io.flotilla.broker.kafka..",
                         "io.flotilla.broker.access..", // applies Kafka's principal mapping rules
+                        LISTENER_SETTINGS, // validates them
                         "io.flotilla.suite.differential.."),
                 Fence.around(
                         "io.grpc..",

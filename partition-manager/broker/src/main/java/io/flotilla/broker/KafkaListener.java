@@ -2,6 +2,8 @@ package io.flotilla.broker;
 
 import io.flotilla.broker.access.Security;
 import io.flotilla.broker.config.BrokerConfig;
+import io.flotilla.broker.config.listener.ClientListener;
+import io.flotilla.broker.config.listener.KafkaLimits;
 import io.flotilla.broker.group.CoordinatorLookup;
 import io.flotilla.broker.kafka.Handlers;
 import io.flotilla.broker.kafka.access.AccessHandlers;
@@ -37,8 +39,6 @@ import io.flotilla.broker.kafka.group.consumer.ConsumerGroupHeartbeatHandler;
 import io.flotilla.broker.kafka.group.consumer.ConsumerGroupMembers;
 import io.flotilla.broker.kafka.group.offsets.OffsetCommitHandler;
 import io.flotilla.broker.kafka.group.offsets.OffsetFetchHandler;
-import io.flotilla.broker.kafka.net.ClientListener;
-import io.flotilla.broker.kafka.net.KafkaLimits;
 import io.flotilla.broker.kafka.net.SocketServer;
 import io.flotilla.broker.kafka.sasl.SaslHandlers;
 import io.flotilla.broker.kafka.transaction.TransactionHandlers;

@@ -2,8 +2,8 @@ package io.flotilla.broker;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.flotilla.broker.config.BrokerConfig;
+import io.flotilla.broker.config.listener.ClientListener;
 import io.flotilla.broker.kafka.Handlers;
-import io.flotilla.broker.kafka.net.ClientListener;
 import io.flotilla.broker.kafka.net.SocketServer;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.raftlog.feature.Feature;

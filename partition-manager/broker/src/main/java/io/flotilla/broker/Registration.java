@@ -1,8 +1,7 @@
 package io.flotilla.broker;
 
 import io.flotilla.broker.config.BrokerConfig;
-import io.flotilla.broker.kafka.ListenerName;
-import io.flotilla.broker.kafka.net.ClientListener;
+import io.flotilla.broker.config.listener.ClientListener;
 import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.metadata.Endpoint;
 import io.flotilla.metadata.FeatureLevels;
@@ -63,7 +62,7 @@ final class Registration {
 
     /** A broker whose only listener is KAFKA needs no names, so its registration is the same at every feature level. */
     private static Map<String, Endpoint> byName(List<ClientListener> listeners) {
-        return listeners.stream().allMatch(listener -> listener.name().equals(ListenerName.DEFAULT.value()))
+        return listeners.stream().allMatch(listener -> listener.name().equals(ClientListener.DEFAULT_NAME))
                 ? Map.of()
                 : listeners.stream()
                         .collect(Collectors.toMap(ClientListener::name, listener -> endpoint(listener.address())));

@@ -1,5 +1,6 @@
 package io.flotilla.broker.group;
 
+import io.flotilla.broker.config.coordinator.GroupSettings;
 import io.flotilla.protocol.time.LeaseClock;
 import io.flotilla.raftlog.clock.SteadyClock;
 

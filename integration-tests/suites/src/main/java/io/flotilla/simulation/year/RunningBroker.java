@@ -1,12 +1,12 @@
 package io.flotilla.simulation.year;
 
+import io.flotilla.broker.config.coordinator.GroupSettings;
+import io.flotilla.broker.config.coordinator.TransactionSettings;
 import io.flotilla.broker.group.GroupCoordinator;
-import io.flotilla.broker.group.GroupSettings;
 import io.flotilla.broker.group.GroupStore;
 import io.flotilla.broker.group.SteppedCoordinator;
 import io.flotilla.broker.transaction.MarkerWriter;
 import io.flotilla.broker.transaction.TransactionCoordinator;
-import io.flotilla.broker.transaction.TransactionSettings;
 import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.manager.controller.SteppedPurger;
 import io.flotilla.metadata.Endpoint;

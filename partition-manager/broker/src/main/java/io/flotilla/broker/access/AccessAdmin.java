@@ -1,5 +1,6 @@
 package io.flotilla.broker.access;
 
+import io.flotilla.broker.config.listener.SecurityMode;
 import io.flotilla.broker.metadata.ImageAwaiter;
 import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.metadata.MetadataCommand.ChangeAccess;

@@ -1,6 +1,7 @@
 package io.flotilla.broker.access;
 
 import io.flotilla.broker.access.AuditLog.Reason;
+import io.flotilla.broker.config.listener.SecurityMode;
 import io.flotilla.metadata.access.Acl;
 import io.flotilla.metadata.access.AclAuthorizer;
 import io.flotilla.metadata.access.Operation;

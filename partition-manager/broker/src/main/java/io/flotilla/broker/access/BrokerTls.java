@@ -1,6 +1,7 @@
 package io.flotilla.broker.access;
 
-import io.flotilla.broker.access.SecuritySettings.Certificates;
+import io.flotilla.broker.config.listener.BrokerCertificate;
+import io.flotilla.broker.config.listener.SecuritySettings.Certificates;
 import io.flotilla.metadata.access.Principal;
 import io.flotilla.raftlog.tls.CaTrustManager;
 import io.flotilla.raftlog.tls.Reloadable;

@@ -38,18 +38,6 @@ public final class CertificatePrincipals {
         this.mapper = SslPrincipalMapper.fromRules(mappingRules);
     }
 
-    /** @throws IllegalArgumentException if these are not valid principal mapping rules */
-    public static String checkedRules(String rules) {
-        try {
-            SslPrincipalMapper unused = SslPrincipalMapper.fromRules(rules);
-            return rules;
-        } catch (IllegalArgumentException wrong) {
-            throw new IllegalArgumentException(
-                    "these are no rules (" + wrong.getMessage() + "); write DEFAULT or RULE:pattern/replacement/",
-                    wrong);
-        }
-    }
-
     Principal principalOf(SSLSession session) {
         Certificate[] shown;
         try {

@@ -1,6 +1,8 @@
 package io.flotilla.broker.access;
 
 import io.flotilla.broker.access.AuditLog.Reason;
+import io.flotilla.broker.config.listener.SecurityMode;
+import io.flotilla.broker.config.listener.SecuritySettings;
 import io.flotilla.broker.metrics.Metric;
 import io.flotilla.broker.metrics.Samples;
 import io.flotilla.manager.ClusterMetadata;

@@ -1,10 +1,10 @@
 package io.flotilla.broker.config;
 
-import io.flotilla.broker.access.SecuritySettings;
-import io.flotilla.broker.group.GroupSettings;
-import io.flotilla.broker.kafka.net.KafkaLimits;
-import io.flotilla.broker.kafka.sasl.SaslSettings;
-import io.flotilla.broker.transaction.TransactionSettings;
+import io.flotilla.broker.config.coordinator.GroupSettings;
+import io.flotilla.broker.config.coordinator.TransactionSettings;
+import io.flotilla.broker.config.listener.KafkaLimits;
+import io.flotilla.broker.config.listener.SaslSettings;
+import io.flotilla.broker.config.listener.SecuritySettings;
 import io.flotilla.manager.LeaderReconcilerSettings;
 import io.flotilla.manager.controller.ControllerSettings;
 import io.flotilla.protocol.address.HostPort;

@@ -3,9 +3,9 @@ package io.flotilla.broker.config;
 import static io.flotilla.broker.config.ConfigKey.integer;
 import static io.flotilla.broker.config.ConfigKey.text;
 
-import io.flotilla.broker.group.GroupSettings;
-import io.flotilla.broker.group.KafkaGroupSettings;
-import io.flotilla.broker.group.MigrationPolicy;
+import io.flotilla.broker.config.coordinator.GroupSettings;
+import io.flotilla.broker.config.coordinator.KafkaGroupSettings;
+import io.flotilla.broker.config.coordinator.MigrationPolicy;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;

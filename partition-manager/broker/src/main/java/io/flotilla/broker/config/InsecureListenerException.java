@@ -1,8 +1,8 @@
 package io.flotilla.broker.config;
 
-import io.flotilla.broker.access.SecurityMode;
-import io.flotilla.broker.kafka.net.ClientListener;
-import io.flotilla.broker.kafka.net.ListenerProtocol;
+import io.flotilla.broker.config.listener.ClientListener;
+import io.flotilla.broker.config.listener.ListenerProtocol;
+import io.flotilla.broker.config.listener.SecurityMode;
 import io.flotilla.protocol.address.HostPort;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

@@ -1,6 +1,6 @@
 package io.flotilla.broker.config;
 
-import io.flotilla.broker.kafka.net.ClientListener;
+import io.flotilla.broker.config.listener.ClientListener;
 import io.flotilla.protocol.address.HostPort;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,8 +1,7 @@
 package io.flotilla.broker.config;
 
-import io.flotilla.broker.kafka.ListenerName;
-import io.flotilla.broker.kafka.net.ClientListener;
-import io.flotilla.broker.kafka.net.ListenerProtocol;
+import io.flotilla.broker.config.listener.ClientListener;
+import io.flotilla.broker.config.listener.ListenerProtocol;
 import io.flotilla.protocol.address.HostPort;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -29,7 +28,7 @@ public record Listeners(
         Optional<HostPort> http,
         List<ClientListener> kafkaListeners,
         Optional<HostPort> https) {
-    static final String KAFKA = ListenerName.DEFAULT.value();
+    static final String KAFKA = ClientListener.DEFAULT_NAME;
 
     /** The listeners that do not speak Kafka's protocol. */
     static final Set<String> OWN_NAMES = Set.of("GRPC", "INTERNAL", "HTTP", "HTTPS");

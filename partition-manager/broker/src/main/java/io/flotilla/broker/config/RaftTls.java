@@ -1,6 +1,6 @@
 package io.flotilla.broker.config;
 
-import io.flotilla.broker.access.SecurityMode;
+import io.flotilla.broker.config.listener.SecurityMode;
 import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.tls.TlsFiles;
 import io.flotilla.raftlog.tls.TlsFiles.Part;

@@ -1,14 +1,12 @@
 package io.flotilla.broker.config;
 
-import io.flotilla.broker.access.BrokerCertificate;
-import io.flotilla.broker.access.CertificatePrincipals;
-import io.flotilla.broker.access.SecurityMode;
-import io.flotilla.broker.access.SecuritySettings;
-import io.flotilla.broker.access.SecuritySettings.Certificates;
-import io.flotilla.broker.kafka.net.ClientListener;
-import io.flotilla.broker.kafka.net.ListenerProtocol;
-import io.flotilla.broker.kafka.sasl.SaslExchange;
-import io.flotilla.broker.kafka.sasl.SaslSettings;
+import io.flotilla.broker.config.listener.BrokerCertificate;
+import io.flotilla.broker.config.listener.ClientListener;
+import io.flotilla.broker.config.listener.ListenerProtocol;
+import io.flotilla.broker.config.listener.SaslSettings;
+import io.flotilla.broker.config.listener.SecurityMode;
+import io.flotilla.broker.config.listener.SecuritySettings;
+import io.flotilla.broker.config.listener.SecuritySettings.Certificates;
 import io.flotilla.protocol.address.HostPort;
 import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.tls.TlsFiles;
@@ -56,7 +54,7 @@ final class SecurityKeys {
                     + " subject, such as CN=ann.");
     private static final ConfigKey MECHANISMS = ConfigKey.text(
             "sasl.enabled.mechanisms",
-            String.join(",", SaslExchange.MECHANISMS),
+            String.join(",", SaslSettings.MECHANISMS),
             "The mechanisms that listeners with the protocol SASL_SSL or SASL_PLAINTEXT accept. Other mechanisms than"
                     + " these three are ignored.");
     private static final ConfigKey SESSION_LIFETIME = ConfigKey.integer(
@@ -131,7 +129,7 @@ final class SecurityKeys {
                         required(settings, BROKERS_CA),
                         provider(settings)),
                 path(settings, USERS_CA),
-                settings.parsed(MAPPING_RULES, CertificatePrincipals::checkedRules),
+                settings.parsed(MAPPING_RULES, SecuritySettings::checkedRules),
                 settings.integer(BrokerKeys.NODE_ID),
                 Stream.concat(Stream.of(advertised.grpc()), addressesWithTls(advertised))
                         .map(HostPort::host)
@@ -165,13 +163,13 @@ final class SecurityKeys {
         List<String> named =
                 List.of(settings.text(MECHANISMS).toUpperCase(Locale.ROOT).split("\\s*,\\s*"));
         List<String> mechanisms =
-                SaslExchange.MECHANISMS.stream().filter(named::contains).toList();
+                SaslSettings.MECHANISMS.stream().filter(named::contains).toList();
         if (mechanisms.isEmpty()
                 && bound.kafkaListeners().stream()
                         .anyMatch(listener -> listener.protocol().requiresSasl())) {
             throw settings.invalid(
                     MECHANISMS,
-                    "no client could log in; name one or more of " + String.join(", ", SaslExchange.MECHANISMS));
+                    "no client could log in; name one or more of " + String.join(", ", SaslSettings.MECHANISMS));
         }
         return new SaslSettings(mechanisms, Duration.ofMillis(settings.number(SESSION_LIFETIME)));
     }

@@ -2,7 +2,7 @@ package io.flotilla.broker.config;
 
 import static io.flotilla.broker.config.ConfigKey.integer;
 
-import io.flotilla.broker.transaction.TransactionSettings;
+import io.flotilla.broker.config.coordinator.TransactionSettings;
 import java.time.Duration;
 import java.util.List;
 

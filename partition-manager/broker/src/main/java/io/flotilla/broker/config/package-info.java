@@ -7,7 +7,7 @@
  * of any source, and {@code PathValue} expands paths. {@code KafkaSettings}, {@code KafkaAddresses} and {@code KafkaSeeds}
  * convert a Kafka configuration, from a file or from {@code KafkaVariables}.
  * Each {@link io.flotilla.broker.config.ConfigProblem} is collected, and all are reported together.
- * Everything that the package returns is immutable.
+ * Everything that the package returns is immutable, and it uses no other package of the broker.
  */
 @NullMarked
 package io.flotilla.broker.config;

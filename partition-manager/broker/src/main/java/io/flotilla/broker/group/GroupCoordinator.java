@@ -1,5 +1,6 @@
 package io.flotilla.broker.group;
 
+import io.flotilla.broker.config.coordinator.GroupSettings;
 import io.flotilla.broker.group.upkeep.GroupUpkeep;
 import io.flotilla.broker.group.upkeep.TopicChangeDetector;
 import io.flotilla.metadata.MetadataCommand;

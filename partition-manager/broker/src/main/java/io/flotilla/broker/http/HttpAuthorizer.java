@@ -4,7 +4,7 @@ import io.flotilla.broker.access.BasicAuth;
 import io.flotilla.broker.access.ClientConnection;
 import io.flotilla.broker.access.Requester;
 import io.flotilla.broker.access.Security;
-import io.flotilla.broker.access.SecurityMode;
+import io.flotilla.broker.config.listener.SecurityMode;
 import io.flotilla.metadata.access.Operation;
 import io.flotilla.metadata.access.Principal;
 import io.flotilla.metadata.access.Resource;

@@ -1,5 +1,7 @@
 package io.flotilla.broker.kafka;
 
+import io.flotilla.broker.config.listener.ClientListener;
+
 /**
  * The listener that a request came in on. A response names each broker by the address of its listener of the same name.
  *
@@ -9,5 +11,5 @@ package io.flotilla.broker.kafka;
  */
 public record ListenerName(String value, boolean first) {
     /** The listener of a broker that has only one. */
-    public static final ListenerName DEFAULT = new ListenerName("KAFKA", true);
+    public static final ListenerName DEFAULT = new ListenerName(ClientListener.DEFAULT_NAME, true);
 }

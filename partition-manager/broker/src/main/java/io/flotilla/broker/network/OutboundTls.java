@@ -2,7 +2,7 @@ package io.flotilla.broker.network;
 
 import io.flotilla.broker.access.BrokerTls;
 import io.flotilla.broker.access.Security;
-import io.flotilla.broker.access.SecurityMode;
+import io.flotilla.broker.config.listener.SecurityMode;
 import io.flotilla.protocol.address.HostPort;
 import io.flotilla.raftlog.tls.PlaintextFallback;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;

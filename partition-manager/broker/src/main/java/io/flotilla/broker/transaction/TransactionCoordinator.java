@@ -1,6 +1,7 @@
 package io.flotilla.broker.transaction;
 
 import io.flotilla.broker.concurrent.Batcher;
+import io.flotilla.broker.config.coordinator.TransactionSettings;
 import io.flotilla.broker.group.GroupStore;
 import io.flotilla.metadata.MetadataCommand;
 import io.flotilla.metadata.MetadataImage;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.flotilla.broker.config.listener.SecurityMode;
 import io.flotilla.metadata.access.AclAuthorizer;
 import io.flotilla.metadata.access.Operation;
 import io.flotilla.metadata.access.Principal;

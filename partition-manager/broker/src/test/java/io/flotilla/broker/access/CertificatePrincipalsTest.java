@@ -8,8 +8,6 @@ import java.net.URI;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class CertificatePrincipalsTest {
     private static final TestCa BROKERS = new TestCa("brokers");
@@ -42,18 +40,5 @@ class CertificatePrincipalsTest {
     void shouldNameUsersByKafkasRules() {
         assertThat(nameOf(USERS, TestCa.of("Ann"), "RULE:^CN=(.*)$/$1/L")).isEqualTo(Principal.user("ann"));
         assertThat(nameOf(USERS, TestCa.of("Ann"), "RULE:^OU=(.*)$/$1/")).isEqualTo(Principal.ANONYMOUS);
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "Broker-1, broker-1, true",
-        "*.example.org, a.example.org, true",
-        "*.example.org, a.b.example.org, false",
-        "*.example.org, example.org, false",
-        "0:0:0:0:0:0:0:1, ::1, true",
-        "*.0.0.1, 127.0.0.1, false"
-    })
-    void shouldMatchHostsAsClientsDo(String name, String host, boolean covers) {
-        assertThat(BrokerCertificate.covers(name, host)).isEqualTo(covers);
     }
 }

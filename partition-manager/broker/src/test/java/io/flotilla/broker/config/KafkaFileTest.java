@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.broker.Broker;
 import io.flotilla.broker.config.ConfigSources.Loaded;
-import io.flotilla.broker.kafka.net.ClientListener;
-import io.flotilla.broker.kafka.net.KafkaLimits;
+import io.flotilla.broker.config.listener.ClientListener;
+import io.flotilla.broker.config.listener.KafkaLimits;
 import io.flotilla.broker.ports.FreePorts;
 import io.flotilla.protocol.address.HostPort;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package io.flotilla.broker.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.broker.config.coordinator.GroupSettings;
 import io.flotilla.metadata.MetadataCommand;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome;

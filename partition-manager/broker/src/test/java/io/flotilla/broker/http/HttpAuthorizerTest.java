@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.broker.access.SecuredCluster;
 import io.flotilla.broker.access.Security;
-import io.flotilla.broker.access.SecurityMode;
-import io.flotilla.broker.access.SecuritySettings;
-import io.flotilla.broker.access.SecuritySettings.Certificates;
 import io.flotilla.broker.access.TestCa;
+import io.flotilla.broker.config.listener.SecurityMode;
+import io.flotilla.broker.config.listener.SecuritySettings;
+import io.flotilla.broker.config.listener.SecuritySettings.Certificates;
 import io.flotilla.broker.ports.FreePorts;
 import io.flotilla.metadata.access.Acl;
 import io.flotilla.metadata.access.Operation;

@@ -4,7 +4,7 @@ import io.flotilla.broker.access.AccessAdmin;
 import io.flotilla.broker.access.AuditLog;
 import io.flotilla.broker.access.ClientConnection;
 import io.flotilla.broker.access.ClientRegistry;
-import io.flotilla.broker.access.SecurityMode;
+import io.flotilla.broker.config.listener.SecurityMode;
 import io.flotilla.broker.grpc.auth.CallAuthorizer;
 import io.flotilla.broker.grpc.wire.ErrorResponses;
 import io.flotilla.broker.grpc.wire.UnaryResponder;

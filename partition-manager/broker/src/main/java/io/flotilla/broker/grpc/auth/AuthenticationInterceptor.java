@@ -3,7 +3,7 @@ package io.flotilla.broker.grpc.auth;
 import io.flotilla.broker.access.BasicAuth;
 import io.flotilla.broker.access.Requester;
 import io.flotilla.broker.access.Security;
-import io.flotilla.broker.access.SecurityMode;
+import io.flotilla.broker.config.listener.SecurityMode;
 import io.flotilla.broker.grpc.wire.ErrorResponses;
 import io.flotilla.broker.internal.v1.InternalServiceGrpc;
 import io.flotilla.metadata.access.Principal;

@@ -2,7 +2,7 @@ package io.flotilla.broker.grpc.auth;
 
 import io.flotilla.broker.access.AuditLog;
 import io.flotilla.broker.access.BrokerTls;
-import io.flotilla.broker.access.SecurityMode;
+import io.flotilla.broker.config.listener.SecurityMode;
 import io.grpc.Attributes;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.InternalProtocolNegotiationEvent;

@@ -1,6 +1,6 @@
 package io.flotilla.broker.grpc.group;
 
-import io.flotilla.broker.group.GroupSettings;
+import io.flotilla.broker.config.coordinator.GroupSettings;
 import io.flotilla.broker.group.StartPolicy;
 import io.flotilla.broker.group.subscription.Subscription;
 import io.flotilla.broker.group.subscription.TopicPattern;

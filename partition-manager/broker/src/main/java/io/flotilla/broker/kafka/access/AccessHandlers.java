@@ -1,7 +1,7 @@
 package io.flotilla.broker.kafka.access;
 
 import io.flotilla.broker.access.Security;
-import io.flotilla.broker.access.SecurityMode;
+import io.flotilla.broker.config.listener.SecurityMode;
 import io.flotilla.broker.kafka.Handlers;
 import io.flotilla.broker.kafka.codec.Api;
 import io.flotilla.manager.ClusterMetadata;

@@ -1,8 +1,8 @@
 package io.flotilla.broker.kafka.net;
 
+import io.flotilla.broker.config.listener.ListenerProtocol;
+import io.flotilla.broker.config.listener.SaslSettings;
 import io.flotilla.broker.kafka.ListenerName;
-import io.flotilla.broker.kafka.sasl.SaslExchange;
-import io.flotilla.broker.kafka.sasl.SaslSettings;
 import java.util.List;
 
 /** How the clients of one listener log in. */
@@ -12,7 +12,7 @@ record LoginPolicy(ListenerName listener, ListenerProtocol protocol, SaslSetting
 
     /** The setting restricts only listeners that name a SASL protocol, because it had no effect before those existed. */
     List<String> mechanisms() {
-        return protocol.requiresSasl() ? sasl.mechanisms() : SaslExchange.MECHANISMS;
+        return protocol.requiresSasl() ? sasl.mechanisms() : SaslSettings.MECHANISMS;
     }
 
     /** Returns what to change in a client that this listener refuses. */

@@ -4,6 +4,8 @@ import io.flotilla.broker.access.ClientConnection;
 import io.flotilla.broker.access.ClientRegistry;
 import io.flotilla.broker.access.Requester;
 import io.flotilla.broker.access.Security;
+import io.flotilla.broker.config.listener.KafkaLimits;
+import io.flotilla.broker.config.listener.ListenerProtocol;
 import io.flotilla.broker.kafka.ConnectionThrottle;
 import io.flotilla.broker.kafka.Handlers;
 import io.flotilla.broker.kafka.ProduceOrder;

@@ -2,10 +2,12 @@ package io.flotilla.broker.kafka.net;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.flotilla.broker.access.Security;
-import io.flotilla.broker.access.SecurityMode;
+import io.flotilla.broker.config.listener.ClientListener;
+import io.flotilla.broker.config.listener.KafkaLimits;
+import io.flotilla.broker.config.listener.SaslSettings;
+import io.flotilla.broker.config.listener.SecurityMode;
 import io.flotilla.broker.kafka.Handlers;
 import io.flotilla.broker.kafka.ListenerName;
-import io.flotilla.broker.kafka.sasl.SaslSettings;
 import io.flotilla.broker.produce.ByteBudget;
 import io.flotilla.protocol.address.HostPort;
 import io.netty.bootstrap.ServerBootstrap;

@@ -10,7 +10,6 @@ import java.util.concurrent.CompletableFuture;
 
 /** SASL/PLAIN: the client sends its user name and password in one token (RFC 4616). */
 final class PlainExchange implements SaslExchange {
-    static final String NAME = "PLAIN";
 
     private static final int FIELDS = 3;
 

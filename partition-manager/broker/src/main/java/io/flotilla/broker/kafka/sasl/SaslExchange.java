@@ -1,10 +1,10 @@
 package io.flotilla.broker.kafka.sasl;
 
 import io.flotilla.broker.access.PasswordAuthenticator;
+import io.flotilla.broker.config.listener.SaslSettings;
 import io.flotilla.metadata.access.Principal;
 import io.flotilla.metadata.access.ScramMechanism;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -14,9 +14,6 @@ import java.util.concurrent.CompletableFuture;
  * <p>Threading: called by one thread at a time, and only after the previous step has completed.
  */
 public interface SaslExchange {
-    /** The advertised mechanisms. */
-    List<String> MECHANISMS =
-            List.of(ScramMechanism.SHA_256.mechanismName(), ScramMechanism.SHA_512.mechanismName(), PlainExchange.NAME);
 
     /**
      * The result of one token.
@@ -28,7 +25,7 @@ public interface SaslExchange {
 
     /** Returns empty for an unsupported mechanism. */
     static Optional<SaslExchange> by(String mechanism, PasswordAuthenticator passwordAuthenticator, String host) {
-        return mechanism.equals(PlainExchange.NAME)
+        return mechanism.equals(SaslSettings.PLAIN)
                 ? Optional.of(new PlainExchange(passwordAuthenticator, host))
                 : ScramMechanism.named(mechanism).map(scram -> new ScramExchange(scram, passwordAuthenticator, host));
     }

@@ -1,6 +1,6 @@
 package io.flotilla.broker.kafka.sasl;
 
-import io.flotilla.broker.access.SecurityMode;
+import io.flotilla.broker.config.listener.SecurityMode;
 import io.flotilla.broker.kafka.Handlers;
 import io.flotilla.broker.kafka.RefusalLog;
 import io.flotilla.broker.kafka.Response;

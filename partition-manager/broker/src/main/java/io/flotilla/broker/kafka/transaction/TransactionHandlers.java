@@ -1,5 +1,6 @@
 package io.flotilla.broker.kafka.transaction;
 
+import io.flotilla.broker.config.coordinator.TransactionSettings;
 import io.flotilla.broker.kafka.Handlers;
 import io.flotilla.broker.kafka.codec.Api;
 import io.flotilla.broker.kafka.group.offsets.OffsetCommitHandler;
@@ -7,7 +8,6 @@ import io.flotilla.broker.metadata.BrokerMetadata;
 import io.flotilla.broker.service.DataServices;
 import io.flotilla.broker.transaction.TransactionCoordinator;
 import io.flotilla.broker.transaction.TransactionRouter;
-import io.flotilla.broker.transaction.TransactionSettings;
 import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.thirdparty.kafka.common.message.AddOffsetsToTxnRequestData;
 import io.flotilla.thirdparty.kafka.common.message.AddPartitionsToTxnRequestData;

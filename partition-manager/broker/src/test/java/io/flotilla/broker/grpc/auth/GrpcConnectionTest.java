@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.broker.access.Security;
-import io.flotilla.broker.access.SecuritySettings;
+import io.flotilla.broker.config.listener.SecuritySettings;
 import io.flotilla.metadata.access.Principal;
 import io.flotilla.protocol.error.Refused;
 import io.netty.channel.embedded.EmbeddedChannel;

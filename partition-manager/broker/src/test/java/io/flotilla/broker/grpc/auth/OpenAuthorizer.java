@@ -2,7 +2,7 @@ package io.flotilla.broker.grpc.auth;
 
 import io.flotilla.broker.access.Requester;
 import io.flotilla.broker.access.Security;
-import io.flotilla.broker.access.SecuritySettings;
+import io.flotilla.broker.config.listener.SecuritySettings;
 import io.flotilla.metadata.access.Principal;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.flotilla.broker.access.Security;
-import io.flotilla.broker.access.SecuritySettings;
+import io.flotilla.broker.config.listener.ClientListener;
+import io.flotilla.broker.config.listener.KafkaLimits;
+import io.flotilla.broker.config.listener.ListenerProtocol;
+import io.flotilla.broker.config.listener.SaslSettings;
+import io.flotilla.broker.config.listener.SecuritySettings;
 import io.flotilla.broker.kafka.Handlers;
 import io.flotilla.broker.kafka.WireKafka;
-import io.flotilla.broker.kafka.sasl.SaslSettings;
 import io.flotilla.broker.metrics.BrokerMetrics;
 import io.flotilla.broker.ports.FreePorts;
 import io.flotilla.broker.produce.ByteBudget;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.broker.access.ClientConnection;
 import io.flotilla.broker.access.Security;
-import io.flotilla.broker.access.SecurityMode;
-import io.flotilla.broker.access.SecuritySettings;
 import io.flotilla.broker.access.TestCa;
+import io.flotilla.broker.config.listener.SecurityMode;
+import io.flotilla.broker.config.listener.SecuritySettings;
 import io.flotilla.broker.kafka.Handlers;
 import io.flotilla.broker.kafka.RefusalLog;
 import io.flotilla.broker.metrics.BrokerMetrics;

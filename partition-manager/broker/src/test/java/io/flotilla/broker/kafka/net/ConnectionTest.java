@@ -3,6 +3,7 @@ package io.flotilla.broker.kafka.net;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.broker.access.ClientRegistry;
+import io.flotilla.broker.config.listener.KafkaLimits;
 import io.flotilla.broker.kafka.Handlers;
 import io.flotilla.broker.kafka.Response;
 import io.flotilla.broker.kafka.codec.Api;

@@ -1,8 +1,8 @@
 package io.flotilla.broker.kafka.group.classic;
 
+import io.flotilla.broker.config.coordinator.KafkaGroupSettings;
 import io.flotilla.broker.group.ClassicGroupReport;
 import io.flotilla.broker.group.GroupStatus;
-import io.flotilla.broker.group.KafkaGroupSettings;
 import io.flotilla.broker.group.RebalanceEvent;
 import io.flotilla.broker.kafka.group.ConsumerProtocol;
 import io.flotilla.metadata.group.ClassicProtocol;

@@ -1,6 +1,6 @@
 package io.flotilla.broker.kafka.group.classic;
 
-import io.flotilla.broker.group.GroupSettings;
+import io.flotilla.broker.config.coordinator.GroupSettings;
 import io.flotilla.broker.kafka.Handler;
 import io.flotilla.broker.kafka.RequestContext;
 import io.flotilla.broker.kafka.Response;

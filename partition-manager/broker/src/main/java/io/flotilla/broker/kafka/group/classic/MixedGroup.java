@@ -1,9 +1,9 @@
 package io.flotilla.broker.kafka.group.classic;
 
+import io.flotilla.broker.config.coordinator.KafkaGroupSettings;
+import io.flotilla.broker.config.coordinator.MigrationPolicy;
 import io.flotilla.broker.group.GroupCoordinator;
-import io.flotilla.broker.group.KafkaGroupSettings;
 import io.flotilla.broker.group.MemberKey;
-import io.flotilla.broker.group.MigrationPolicy;
 import io.flotilla.broker.kafka.group.ConsumerProtocol;
 import io.flotilla.broker.kafka.group.GroupErrors;
 import io.flotilla.metadata.group.ClassicProtocol;

@@ -1,6 +1,6 @@
 package io.flotilla.broker.kafka.group.classic;
 
-import io.flotilla.broker.group.KafkaGroupSettings;
+import io.flotilla.broker.config.coordinator.KafkaGroupSettings;
 import io.flotilla.broker.kafka.group.ConsumerProtocol;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.group.AssignorKind;

@@ -3,7 +3,7 @@ package io.flotilla.broker.kafka.group.consumer;
 import static io.flotilla.broker.kafka.group.consumer.HeartbeatError.JOIN_EPOCH;
 import static io.flotilla.broker.kafka.group.consumer.HeartbeatError.STATIC_LEAVE_EPOCH;
 
-import io.flotilla.broker.group.GroupSettings;
+import io.flotilla.broker.config.coordinator.GroupSettings;
 import io.flotilla.broker.group.MemberKey;
 import io.flotilla.broker.kafka.Handler;
 import io.flotilla.broker.kafka.RequestContext;

@@ -3,10 +3,10 @@ package io.flotilla.broker.kafka.group.classic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.flotilla.broker.config.coordinator.KafkaGroupSettings;
+import io.flotilla.broker.config.coordinator.MigrationPolicy;
 import io.flotilla.broker.group.GroupStatus;
 import io.flotilla.broker.group.GroupStatus.State;
-import io.flotilla.broker.group.KafkaGroupSettings;
-import io.flotilla.broker.group.MigrationPolicy;
 import io.flotilla.broker.group.RebalanceEvent;
 import io.flotilla.metadata.group.GroupLimits;
 import io.flotilla.metadata.group.OpaqueBytes;

@@ -4,12 +4,12 @@ import static io.flotilla.broker.kafka.group.classic.MigratingClient.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.flotilla.broker.config.coordinator.GroupSettings;
+import io.flotilla.broker.config.coordinator.KafkaGroupSettings;
+import io.flotilla.broker.config.coordinator.MigrationPolicy;
 import io.flotilla.broker.group.CoordinatorLookup;
 import io.flotilla.broker.group.GroupCoordinator;
-import io.flotilla.broker.group.GroupSettings;
 import io.flotilla.broker.group.GroupStore;
-import io.flotilla.broker.group.KafkaGroupSettings;
-import io.flotilla.broker.group.MigrationPolicy;
 import io.flotilla.broker.kafka.group.classic.MigratingClient.Protocol;
 import io.flotilla.metadata.MetadataCommand;
 import io.flotilla.metadata.MetadataImage;

@@ -3,7 +3,7 @@ package io.flotilla.broker.kafka.group.classic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.flotilla.broker.group.KafkaGroupSettings;
+import io.flotilla.broker.config.coordinator.KafkaGroupSettings;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.PartitionAssignment;
 import io.flotilla.metadata.Topic;

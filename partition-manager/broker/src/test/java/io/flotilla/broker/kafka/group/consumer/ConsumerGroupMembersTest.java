@@ -2,9 +2,9 @@ package io.flotilla.broker.kafka.group.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.broker.config.coordinator.GroupSettings;
 import io.flotilla.broker.group.CoordinatorLookup;
 import io.flotilla.broker.group.GroupCoordinator;
-import io.flotilla.broker.group.GroupSettings;
 import io.flotilla.broker.group.GroupStore;
 import io.flotilla.broker.group.MemberKey;
 import io.flotilla.metadata.MetadataCommand;

@@ -1,4 +1,4 @@
-package io.flotilla.broker.group;
+package io.flotilla.broker.config.coordinator;
 
 import io.flotilla.metadata.group.ConsumerGroup;
 import java.time.Duration;
@@ -68,7 +68,7 @@ public record GroupSettings(
     }
 
     /** Returns whether a server-assigned group is due to become classic. */
-    boolean downgrades(ConsumerGroup group) {
+    public boolean downgrades(ConsumerGroup group) {
         return kafka.migrationPolicy().allowsDowngrade()
                 && group.members().size() <= kafka.classicMembersMax()
                 && group.classicGeneration().isPresent();

@@ -1,6 +1,6 @@
-package io.flotilla.broker.access;
+package io.flotilla.broker.config.listener;
 
-import io.flotilla.broker.access.SecuritySettings.Certificates;
+import io.flotilla.broker.config.listener.SecuritySettings.Certificates;
 import io.flotilla.raftlog.tls.PeerCertificate;
 import io.flotilla.raftlog.tls.TlsFiles.Part;
 import io.flotilla.raftlog.tls.TlsIdentity;

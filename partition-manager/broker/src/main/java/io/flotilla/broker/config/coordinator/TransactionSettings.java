@@ -1,4 +1,4 @@
-package io.flotilla.broker.transaction;
+package io.flotilla.broker.config.coordinator;
 
 import java.time.Duration;
 

@@ -1,4 +1,4 @@
-package io.flotilla.broker.kafka.net;
+package io.flotilla.broker.config.listener;
 
 import java.util.Locale;
 
@@ -38,7 +38,7 @@ public enum ListenerProtocol {
     }
 
     /** Returns whether a client may start SASL on a connection with or without TLS. */
-    boolean acceptsSasl(boolean encrypted) {
+    public boolean acceptsSasl(boolean encrypted) {
         return this == SASL_PLAINTEXT || (encrypted && this != SSL);
     }
 }

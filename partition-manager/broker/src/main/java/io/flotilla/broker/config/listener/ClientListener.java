@@ -1,4 +1,4 @@
-package io.flotilla.broker.kafka.net;
+package io.flotilla.broker.config.listener;
 
 import io.flotilla.protocol.address.HostPort;
 
@@ -9,6 +9,9 @@ import io.flotilla.protocol.address.HostPort;
  * @param address as bound or as advertised
  */
 public record ClientListener(String name, HostPort address, ListenerProtocol protocol) {
+    /** The name of the listener of a broker that has only one. */
+    public static final String DEFAULT_NAME = "KAFKA";
+
     public ClientListener at(HostPort other) {
         return new ClientListener(name, other, protocol);
     }

@@ -1,4 +1,4 @@
-package io.flotilla.broker.access;
+package io.flotilla.broker.config.listener;
 
 /** The values of the setting {@code security}. */
 public enum SecurityMode {

@@ -1,6 +1,7 @@
-package io.flotilla.broker.access;
+package io.flotilla.broker.config.listener;
 
 import io.flotilla.raftlog.tls.TlsFiles;
+import io.flotilla.thirdparty.kafka.common.security.ssl.SslPrincipalMapper;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +33,19 @@ public record SecuritySettings(SecurityMode mode, boolean explicit, Optional<Cer
     public SecuritySettings {
         if (tls.isEmpty() != (mode == SecurityMode.OFF)) {
             throw new IllegalArgumentException("security " + mode + " does not go with the certificates " + tls);
+        }
+    }
+
+    /** @throws IllegalArgumentException if these are not valid principal mapping rules */
+    public static String checkedRules(String rules) {
+        try {
+            SslPrincipalMapper unused = SslPrincipalMapper.fromRules(rules);
+            return rules;
+        } catch (IllegalArgumentException wrong) {
+            throw new IllegalArgumentException(
+                    "the mapping rules are invalid (" + wrong.getMessage()
+                            + "); write DEFAULT or RULE:pattern/replacement/",
+                    wrong);
         }
     }
 }

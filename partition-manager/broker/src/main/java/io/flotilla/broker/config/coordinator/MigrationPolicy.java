@@ -1,4 +1,4 @@
-package io.flotilla.broker.group;
+package io.flotilla.broker.config.coordinator;
 
 /** In which directions a group with members may change between the classic and the consumer protocol. */
 public enum MigrationPolicy {

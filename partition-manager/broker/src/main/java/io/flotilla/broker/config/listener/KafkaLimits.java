@@ -1,4 +1,4 @@
-package io.flotilla.broker.kafka.net;
+package io.flotilla.broker.config.listener;
 
 import java.time.Duration;
 
