@@ -88,7 +88,7 @@ final class KafkaClientChecks {
                         tool(ACLS, "--list"), "name=app-, patternType=PREFIXED", "User:bob.*operation=WRITE")));
         tool(ACLS, "--remove" + RULES);
         String left = requireMatches(securedCluster.runAsAdmin("acl list"), "carol");
-        SecuredCluster.require(!left.contains("bob"), "kafka-acls has not removed bob's rules:\n" + left);
+        SecuredCluster.require(!left.contains("bob"), "kafka-acls has not removed bob's ACLs:\n" + left);
         requireMatches(kcatWrite(1, "PLAIN"), "authorization failed");
         System.out.println("kafka-configs and kafka-acls add, show and remove what flotilla lists and brokers enforce");
         return "clients=" + tried.size();

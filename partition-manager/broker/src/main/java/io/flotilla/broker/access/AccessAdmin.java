@@ -78,7 +78,7 @@ public final class AccessAdmin {
         return cluster.submit(new ChangeAccess(change))
                 .whenComplete((outcome, failure) -> {
                     if (failure != null || outcome instanceof Outcome.Accepted) {
-                        String doubt = failure == null ? "" : " (perhaps: the metadata's leader did not answer)";
+                        String doubt = failure == null ? "" : " (outcome unknown: the metadata leader did not respond)";
                         change.match(new AuditLines()).forEach(line -> AuditLog.changed(by, line + doubt));
                     }
                 })

@@ -24,11 +24,12 @@ import java.util.function.Supplier;
  */
 public final class Authorizer {
     private static final String PLAIN_TEXT =
-            "this port wants TLS: set `tls.ca.file` in the profile, or `security.protocol=SASL_SSL` for a Kafka client";
+            "this port requires TLS: set `tls.ca.file` in the profile, or `security.protocol=SASL_SSL` for a"
+                    + " Kafka client";
 
     private static final String NO_LOGIN =
-            "this broker wants a login: give a user and a password, or a certificate that"
-                    + " an authority in its tls.clients.ca.file has signed";
+            "this broker requires a login: give a user and a password, or a certificate that a CA in its"
+                    + " tls.clients.ca.file has signed";
 
     private final SecurityMode mode;
     private final Supplier<AclAuthorizer> acls;
@@ -109,8 +110,8 @@ public final class Authorizer {
         if (mode == SecurityMode.OFF) {
             return Optional.of(new Refused(
                     ErrorCode.SECURITY_DISABLED,
-                    "there are no users, rules or quotas at a broker with security=off; start the brokers with"
-                            + " security=optional or required"));
+                    "a broker with security=off has no users, ACLs or quotas;"
+                            + " start the brokers with security=optional or required"));
         }
         return permits(who, operation, Resource.CLUSTER)
                 ? Optional.empty()
@@ -177,7 +178,7 @@ public final class Authorizer {
     private String remedy(Requester who, Operation operation, Resource resource) {
         Optional<Acl> denial = acls.get().findDecidingAcl(who.principal(), who.host(), operation, resource);
         if (denial.isPresent()) {
-            return "; a rule denies it, which `flotilla acl check` names";
+            return "; an ACL denies it, which `flotilla acl check` names";
         }
         // Clients describe a topic before they use it, so this is the first denial that most of them get.
         boolean ofUse = operation == Operation.DESCRIBE && resource.type() == Resource.Type.TOPIC;

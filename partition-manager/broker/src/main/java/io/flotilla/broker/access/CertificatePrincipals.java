@@ -60,7 +60,7 @@ public final class CertificatePrincipals {
             String name = mapper.getName(subject);
             return name.isEmpty() ? Principal.ANONYMOUS : Principal.user(name);
         } catch (IOException unmapped) { // the refusal that follows is audited
-            LOG.debug("ssl.principal.mapping.rules make no name of {}", AuditLog.sanitize(subject), unmapped);
+            LOG.debug("ssl.principal.mapping.rules yields no user name for {}", AuditLog.sanitize(subject), unmapped);
             return Principal.ANONYMOUS;
         }
     }

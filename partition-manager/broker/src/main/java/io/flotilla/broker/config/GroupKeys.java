@@ -130,7 +130,7 @@ final class GroupKeys {
         if (settings.isSet(SESSION_TIMEOUT) && (session < min || session > max)) {
             throw settings.invalid(
                     SESSION_TIMEOUT,
-                    "members could not ask for it; make it group.min.session.timeout.ms = " + min
+                    "members could not request it; make it group.min.session.timeout.ms = " + min
                             + " to group.max.session.timeout.ms = " + max);
         }
         return new GroupSettings(

@@ -32,8 +32,8 @@ public final class InsecureListenerException extends ConfigException {
     public static Optional<String> check(BrokerConfig config, boolean hasCluster) {
         if (config.security().mode() == SecurityMode.OPTIONAL) {
             return Optional.of(
-                    "security=optional: whoever reaches this broker may still read, write and delete"
-                            + " everything; set security=required once `flotilla client list --insecure --since TIME` succeeds");
+                    "security=optional: anyone who reaches this broker may still read, write and delete everything;"
+                            + " set security=required once `flotilla client list --insecure --since TIME` succeeds");
         }
         if (config.security().mode() == SecurityMode.REQUIRED) {
             return Optional.empty();
@@ -41,7 +41,7 @@ public final class InsecureListenerException extends ConfigException {
         List<HostPort> open = config.listeners().all().stream()
                 .filter(address -> !isLoopback(address))
                 .toList();
-        String why = "whoever reaches " + (open.isEmpty() ? "this broker" : open.toString())
+        String why = "anyone who reaches " + (open.isEmpty() ? "this broker" : open.toString())
                 + " may read, write and delete everything";
         if (config.security().explicit()) {
             return Optional.of("security=off: " + why);
@@ -62,8 +62,9 @@ public final class InsecureListenerException extends ConfigException {
             String named = "the listener " + listener.name() + " at " + listener.address();
             if (listener.protocol() == ListenerProtocol.SASL_PLAINTEXT) {
                 boolean plain = config.sasl().mechanisms().contains("PLAIN");
-                warnings.add(named + " uses SASL_PLAINTEXT: whoever is on the network path can read and change records"
-                        + " and requests, take over a connection after its login, "
+                warnings.add(named
+                        + " uses SASL_PLAINTEXT: anyone on the network path can read and change records and requests,"
+                        + " take over a connection after its login, "
                         + (plain ? "read the passwords of clients that use PLAIN, " : "")
                         + "and guess SCRAM passwords offline; use SASL_SSL unless you trust that network");
             } else if (listener.protocol() == ListenerProtocol.DETECTED

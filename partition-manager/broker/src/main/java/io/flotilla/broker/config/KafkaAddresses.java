@@ -86,10 +86,10 @@ final class KafkaAddresses {
         settings.put(
                 BrokerKeys.LISTENERS,
                 new Setting("listeners", converted.toString(), "from " + written.value() + ", " + written.origin()));
-        notes.add("listeners are " + converted + " in place of " + written.value() + " (" + written.origin()
-                + "): clients of Kafka connect to "
+        notes.add("listeners are " + converted + " instead of " + written.value() + " (" + written.origin()
+                + "): Kafka clients connect to "
                 + (originalNames.containsKey(Listeners.KAFKA) && opened.size() == 1 ? "KAFKA" : "their own listeners")
-                + ", those of Flotilla to GRPC");
+                + ", Flotilla clients to GRPC");
     }
 
     /** Kafka listens on port 9092 by default, which cannot serve several advertised listeners. */

@@ -57,7 +57,7 @@ public record Listeners(
     private static void take(Set<HostPort> taken, String name, Optional<HostPort> address) {
         if (address.isPresent() && !taken.add(address.get())) {
             throw new IllegalArgumentException(
-                    name + " is " + address.get() + " like another one; give each its own port");
+                    name + " is " + address.get() + ", which another listener also uses; give each its own port");
         }
     }
 
@@ -98,7 +98,7 @@ public record Listeners(
             String name = listener.substring(0, Math.max(0, separator)).toUpperCase(Locale.ROOT);
             String protocol = protocols.getOrDefault(name, "PLAINTEXT");
             if (separator <= 0 || !(OWN_NAMES.contains(name) || name.equals(KAFKA) || protocols.containsKey(name))) {
-                throw new IllegalArgumentException("'" + listener + "' is no listener; " + FORM
+                throw new IllegalArgumentException("'" + listener + "' is not a listener; " + FORM
                         + ", and name any further Kafka listener in listener.security.protocol.map");
             }
             if (!names.add(name)) {

@@ -28,7 +28,7 @@ public final class RaftTls {
         if (transport != RaftSettings.Transport.Kind.NETTY) {
             throw settings.invalid(
                     BrokerKeys.RAFT_TRANSPORT,
-                    "it has no TLS, which raft.tls.* asks for; choose netty, or remove raft.tls.*");
+                    "it has no TLS, which raft.tls.* requires; choose netty, or remove raft.tls.*");
         }
         return Optional.of(checked(
                 settings,

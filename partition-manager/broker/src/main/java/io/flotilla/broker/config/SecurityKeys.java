@@ -102,7 +102,7 @@ final class SecurityKeys {
             return new SecuritySettings(SecurityMode.OFF, configured.isPresent(), Optional.empty());
         }
         if (transport != RaftSettings.Transport.Kind.NETTY) {
-            throw settings.invalid(BrokerKeys.RAFT_TRANSPORT, "it has no TLS, which 'security' asks for; choose netty");
+            throw settings.invalid(BrokerKeys.RAFT_TRANSPORT, "it has no TLS, which 'security' requires; choose netty");
         }
         return new SecuritySettings(configured.get(), true, Optional.of(certificates(settings, advertised)));
     }

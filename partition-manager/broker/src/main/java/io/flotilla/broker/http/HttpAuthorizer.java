@@ -66,7 +66,8 @@ public final class HttpAuthorizer {
                                     401, String.valueOf(unauthenticated.get().getMessage()))
                             : PageResponse.text(
                                     403,
-                                    "with security=required this needs a login; add HTTPS://host:port to 'listeners', and ask there"));
+                                    "with security=required this needs a login; add HTTPS://host:port to 'listeners',"
+                                            + " and use that listener"));
         }
         return security.authorizer()
                 .authorize(who, Operation.DESCRIBE, Resource.CLUSTER)

@@ -210,7 +210,7 @@ public final class TransactionCoordinator implements AutoCloseable {
                     if (!written) {
                         throw new Refused(
                                 ErrorCode.LEADER_NOT_READY,
-                                "the leader of partition " + partition + " did not take the abort marker; try again");
+                                "the leader of partition " + partition + " did not accept the abort marker; try again");
                     }
                     LOG.warn(
                             "an operator aborted a hanging transaction partition={} producerId={} firstOffset={}",

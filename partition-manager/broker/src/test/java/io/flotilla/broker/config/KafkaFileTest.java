@@ -96,7 +96,7 @@ class KafkaFileTest {
         assertThat(config.seeds()).hasToString("1@localhost:9094");
         assertThat(config.dataDirectory()).isEqualTo(Path.of("/srv/kraft-combined-logs"));
         assertThat(loaded.warnings())
-                .anySatisfy(note -> assertThat(note).contains("PLAINTEXT://:9092", "clients of Kafka connect to KAFKA"))
+                .anySatisfy(note -> assertThat(note).contains("PLAINTEXT://:9092", "Kafka clients connect to KAFKA"))
                 .anySatisfy(note -> assertThat(note)
                         .contains("cluster.seeds is 1@localhost:9094", "controller.quorum.bootstrap.servers"))
                 .anySatisfy(note -> assertThat(note).contains("socket.send.buffer.bytes, socket.receive.buffer.bytes"));
@@ -255,9 +255,9 @@ class KafkaFileTest {
                 "delete.topic.enable=no | neither true nor false | write one of them",
                 "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer | access control is built in |"
                         + " remove",
-                "log.retention.hours=week | no length of time | write",
+                "log.retention.hours=week | not a duration | write",
                 "log.retention.hours=-2 | out of range | from -1",
-                "log.dirs=/a,/b | one data folder | without a comma",
+                "log.dirs=/a,/b | one data directory | without a comma",
             })
     void shouldRefuseWhatWouldCostDataOrProtection(String line, String why, String remedy) {
         String name = line.substring(0, line.indexOf('='));

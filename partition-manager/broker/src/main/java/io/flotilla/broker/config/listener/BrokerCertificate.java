@@ -50,7 +50,7 @@ public final class BrokerCertificate {
         try {
             names = certificate.getSubjectAlternativeNames();
         } catch (CertificateParsingException unreadable) {
-            throw new UnusableTlsFile(Part.CERTIFICATE, "its names cannot be read; have it signed anew", unreadable);
+            throw new UnusableTlsFile(Part.CERTIFICATE, "its names cannot be read; have it reissued", unreadable);
         }
         return names == null
                 ? List.of()

@@ -24,8 +24,9 @@ public enum ListenerProtocol {
             case "SASL_PLAINTEXT" -> SASL_PLAINTEXT;
             case "SASL_SSL" -> SASL_SSL;
             default ->
-                throw new IllegalArgumentException("'" + name + "' is no security protocol; write PLAINTEXT, SSL,"
-                        + " SASL_PLAINTEXT or SASL_SSL in listener.security.protocol.map");
+                throw new IllegalArgumentException(
+                        "'" + name + "' is not a security protocol; write PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL in"
+                                + " listener.security.protocol.map");
         };
     }
 

@@ -32,7 +32,7 @@ public record SecuritySettings(SecurityMode mode, boolean explicit, Optional<Cer
 
     public SecuritySettings {
         if (tls.isEmpty() != (mode == SecurityMode.OFF)) {
-            throw new IllegalArgumentException("security " + mode + " does not go with the certificates " + tls);
+            throw new IllegalArgumentException("security " + mode + " does not match the certificates " + tls);
         }
     }
 

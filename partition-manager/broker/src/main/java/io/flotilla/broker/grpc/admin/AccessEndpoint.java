@@ -147,7 +147,7 @@ public final class AccessEndpoint extends AccessServiceImplBase {
             Principal user = Principal.user(request.getUser());
             Operation operation = WireAccess.operationOf(request.getOperationValue());
             if (operation == Operation.ALL) {
-                throw new Refused(ErrorCode.INVALID_REQUEST, "no request needs ALL; ask for each operation by itself");
+                throw new Refused(ErrorCode.INVALID_REQUEST, "no request needs ALL; check each operation separately");
             }
             Resource resource =
                     new Resource(WireAccess.typeOf(request.getResourceTypeValue()), request.getResourceName());

@@ -71,7 +71,7 @@ public final class AuthenticationInterceptor implements ServerInterceptor {
         if (session == null) {
             return CompletableFuture.failedFuture(new Refused(
                     ErrorCode.NOT_AUTHENTICATED,
-                    "a password came in plain text, where others may have read it; use TLS, and have it changed"));
+                    "a password was sent in plain text, where others may have read it; use TLS, and have it changed"));
         }
         Principal certified = connection.ofCertificate(security.tls().orElseThrow(), session);
         if (header == null || certified.kind() == Principal.Kind.BROKER) {

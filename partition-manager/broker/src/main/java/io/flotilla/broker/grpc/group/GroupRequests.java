@@ -61,7 +61,7 @@ final class GroupRequests {
             case GROUP_ASSIGNOR_UNSPECIFIED -> Optional.empty();
             case GROUP_ASSIGNOR_UNIFORM -> Optional.of(AssignorKind.UNIFORM);
             case GROUP_ASSIGNOR_RANGE -> Optional.of(AssignorKind.RANGE);
-            case UNRECOGNIZED -> throw invalid("the assignor asked for is not known to this broker");
+            case UNRECOGNIZED -> throw invalid("this broker does not support the requested assignor");
         };
     }
 

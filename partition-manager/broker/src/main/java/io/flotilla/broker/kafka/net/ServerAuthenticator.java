@@ -208,7 +208,8 @@ final class ServerAuthenticator {
         if (exchange == null) {
             log.refused(
                     host,
-                    "it wants to log in by '" + mechanism + "'; set sasl.mechanism to one of " + response.mechanisms());
+                    "it requested the mechanism '" + mechanism + "'; set sasl.mechanism to one of "
+                            + response.mechanisms());
             return Reply.last(
                     ResponseEncoder.write(request, response.setErrorCode(Errors.UNSUPPORTED_SASL_MECHANISM.code())));
         }

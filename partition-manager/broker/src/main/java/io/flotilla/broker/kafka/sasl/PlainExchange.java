@@ -31,7 +31,7 @@ final class PlainExchange implements SaslExchange {
         String actsFor = fields[0];
         String user = fields[1];
         if (!actsFor.isEmpty() && !actsFor.equals(user)) {
-            return refused("nobody can act for another user; leave the authorization id empty");
+            return refused("impersonation is not supported; leave the authorization id empty");
         }
         return passwordAuthenticator
                 .byPassword(user, fields[2], host)
