@@ -10,7 +10,11 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.lang.ArchRule;
+import io.flotilla.broker.Broker;
+import io.flotilla.broker.access.Security;
+import io.flotilla.broker.grpc.GrpcListener;
 import io.flotilla.raftlog.io.DiskFile;
 import java.io.FileDescriptor;
 import java.nio.MappedByteBuffer;
@@ -19,6 +23,8 @@ import java.nio.channels.FileChannel;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +44,7 @@ final class ArchitectureTest {
     private static final String BROKER = "io.flotilla.broker..";
     private static final String BROKER_CONFIG = "io.flotilla.broker.config..";
     private static final String LISTENER_SETTINGS = "io.flotilla.broker.config.listener";
+    private static final String WIRING = "io.flotilla.broker.wiring";
     private static final String JUNIT = "io.flotilla.junit..";
     private static final String CLI = "io.flotilla.cli..";
     private static final String CONSOLE = "io.flotilla.console..";
@@ -104,6 +111,20 @@ final class ArchitectureTest {
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.flotilla.raftlog.partition.replica", "io.flotilla.raftlog.partition.state")
                 .check(main);
+    }
+
+    /** A field that is set later is a stage without a name. A broker has one current stage, and a future for its callers. */
+    @Test
+    void shouldWireTheBrokerWithFinalFields() {
+        var wiring = JavaClass.Predicates.resideInAnyPackage(
+                        WIRING, "io.flotilla.broker.peer", "io.flotilla.broker.observability")
+                .or(JavaClass.Predicates.belongToAnyOf(Broker.class, GrpcListener.class, Security.class));
+
+        assertThat(main.that(wiring).stream().flatMap(type -> type.getFields().stream()))
+                .filteredOn(field -> !field.getModifiers().contains(JavaModifier.FINAL)
+                        || Stream.of(AtomicReference.class, Future.class).anyMatch(field.getRawType()::isAssignableTo))
+                .map(field -> field.getOwner().getSimpleName() + "." + field.getName())
+                .containsExactlyInAnyOrder("Broker.stage", "Broker.ready", "UnaryObserver.future");
     }
 
     /** A third-party library and the only packages that may import it. */
@@ -175,7 +196,7 @@ final class ArchitectureTest {
                         "io.flotilla.client.transport.."),
                 Fence.around(
                         KAFKA_MESSAGES,
-                        "io.flotilla.broker",
+                        WIRING,
                         "io.flotilla.broker.kafka..",
                         "io.flotilla.broker.access..", // applies Kafka's principal mapping rules
                         LISTENER_SETTINGS, // validates them
@@ -189,6 +210,7 @@ final class ArchitectureTest {
                         "io.flotilla.client.transaction..",
                         "io.flotilla.broker.grpc..",
                         "io.flotilla.broker.peer..",
+                        WIRING,
                         "io.flotilla.broker.network..",
                         "io.flotilla.suite.benchmark.."));
     }

@@ -1,5 +1,5 @@
 /**
- * One broker process. {@link io.flotilla.broker.Broker} wires it by hand, in one place: the data directory
+ * One broker process. {@link io.flotilla.broker.Broker} starts the stages of {@code wiring}, which connect the data directory
  * ({@code identity}), cluster bootstrap ({@code formation}), this broker's view of the metadata ({@code metadata}) and its
  * role in the metadata group ({@code voter}), and the listeners ({@code grpc}, {@code kafka}, {@code http}). The listeners
  * share the write and read paths ({@code produce}, {@code fetch}), the group coordinator ({@code group}), and authentication
@@ -32,13 +32,13 @@
  *   <tr><td>retention loop</td><td>proposes deletions for the partitions led here, one at a time</td><td>1</td></tr>
  *   <tr><td>reconciler, replica deletions, leader reporter, leader work, controller, metadata listener</td>
  *       <td>the control plane task of that name</td><td>1 each</td></tr>
- *   <tr><td>metadata voters, metadata seat</td>
+ *   <tr><td>metadata voters, metadata role</td>
  *       <td>change the voters on the metadata leader; make each broker a voter or a follower</td><td>1 each</td></tr>
  *   <tr><td>topic purger</td><td>on the metadata leader, purges deleted topics after their grace period</td><td>1</td></tr>
  *   <tr><td>HTTP</td><td>serves metrics and health checks</td>
  *       <td>2 for each port, with 32 queued requests and 64 connections</td></tr>
  *   <tr><td>access</td><td>verifies passwords, checks certificate files, logs audit summaries</td><td>1</td></tr>
- *   <tr><td>disk guard</td><td>checks free space and failed replicas</td><td>1</td></tr>
+ *   <tr><td>disk monitor</td><td>checks free space and failed replicas</td><td>1</td></tr>
  *   <tr><td>repairs</td><td>remove damaged members from their groups and add them again</td><td>4</td></tr>
  * </table>
  *

@@ -6,11 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.flotilla.broker.config.BrokerConfig;
 import io.flotilla.broker.embedded.EmbeddedCluster;
 import io.flotilla.broker.embedded.EmbeddedSettings;
+import io.flotilla.broker.grpc.AnyCall;
 import io.flotilla.broker.identity.DataDirectory;
 import io.flotilla.broker.identity.Membership;
+import io.flotilla.broker.internal.v1.InternalServiceGrpc;
 import io.flotilla.broker.ports.FreePorts;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerId;
+import io.grpc.ManagedChannel;
+import io.grpc.ManagedChannelBuilder;
+import io.grpc.MethodDescriptor;
 import java.io.BufferedWriter;
 import java.io.File;
 import java.io.IOException;
@@ -18,7 +23,9 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +36,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -39,6 +47,9 @@ class BrokerStartTest {
     private final Path directory;
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
+
+    @AutoClose
+    private final Socket notListening = new Socket();
 
     BrokerStartTest(@TempDir Path directory) {
         this.directory = directory;
@@ -61,8 +72,45 @@ class BrokerStartTest {
     }
 
     @Test
+    void shouldRefuseCallsOfOtherBrokersAsUnavailableUntilItHasStarted() throws Exception {
+        try (Broker broker = Broker.start(config(2, directory.resolve("lonely"), absentSeed()))) {
+            assertThat(responsesToAnotherCluster(broker.grpc().toString()))
+                    .allSatisfy((method, response) -> assertThat(response)
+                            .as(method)
+                            .startsWith("END UNAVAILABLE")
+                            .contains("BROKER_NOT_AVAILABLE"));
+        }
+    }
+
+    /** A method that no service has added would still be unavailable. */
+    @Test
+    void shouldServeEveryCallOfOtherBrokersOnlyToItsOwnCluster() throws Exception {
+        try (EmbeddedCluster cluster = EmbeddedCluster.start(new EmbeddedSettings(1, directory, 0))) {
+            assertThat(responsesToAnotherCluster(cluster.bootstrap()))
+                    .allSatisfy((method, response) -> assertThat(response)
+                            .as(method)
+                            .contains("INVALID_REQUEST")
+                            .endsWith("not to another"));
+        }
+    }
+
+    private static Map<String, String> responsesToAnotherCluster(String address) {
+        ManagedChannel channel =
+                ManagedChannelBuilder.forTarget(address).usePlaintext().build();
+        try {
+            return InternalServiceGrpc.getServiceDescriptor().getMethods().stream()
+                    .filter(method -> !method.equals(InternalServiceGrpc.getIdentifyMethod()))
+                    .collect(Collectors.toMap(
+                            MethodDescriptor::getFullMethodName,
+                            method -> AnyCall.ask(channel, method, "cluster_id: 'another'")));
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    @Test
     void shouldBeAliveAndNotReadyWhileItWaitsForItsCluster() throws Exception {
-        try (Broker broker = Broker.start(config(2, directory.resolve("lonely"), "127.0.0.1:1"))) {
+        try (Broker broker = Broker.start(config(2, directory.resolve("lonely"), absentSeed()))) {
             Page readiness = Page.of(broker, "/readyz");
 
             assertThat(readiness.status()).isEqualTo(503);
@@ -74,7 +122,7 @@ class BrokerStartTest {
 
     @Test
     void shouldStopWhileItStillWaitsForItsCluster() throws IOException {
-        Broker broker = Broker.start(config(2, directory.resolve("lonely"), "127.0.0.1:1"));
+        Broker broker = Broker.start(config(2, directory.resolve("lonely"), absentSeed()));
 
         broker.close();
 
@@ -243,5 +291,11 @@ class BrokerStartTest {
                     "cluster.seeds",
                     "1@" + seed));
         }
+    }
+
+    /** Returns an address that refuses connections. */
+    private String absentSeed() throws IOException {
+        notListening.bind(new InetSocketAddress("127.0.0.1", 0));
+        return "127.0.0.1:" + notListening.getLocalPort();
     }
 }

@@ -6,11 +6,11 @@ import io.flotilla.broker.config.listener.SecuritySettings;
 import io.flotilla.broker.metrics.Metric;
 import io.flotilla.broker.metrics.Samples;
 import io.flotilla.manager.ClusterMetadata;
+import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.access.Access;
 import io.flotilla.metadata.access.Quotas;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
-import io.flotilla.raftlog.partition.Partition.Listening;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,9 +20,9 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 
-/** A broker's authentication, authorization and quota components. No user is known until {@link #follow} is called. */
+/** A broker's authentication, authorization and quota components. */
 public final class Security implements AutoCloseable {
     /** The delay that a wrong password imposes on its address and user. */
     private static final Duration WRONG_PASSWORD_PAUSE = Duration.ofSeconds(1);
@@ -46,10 +46,11 @@ public final class Security implements AutoCloseable {
     /** One thread does all slow work, so that logins cannot starve the CPUs. {@link PasswordAuthenticator} bounds its queue. */
     private final ScheduledThreadPoolExecutor thread;
 
-    private volatile @Nullable ClusterMetadata metadata;
-    private volatile @Nullable Listening following;
+    private final Supplier<Optional<ClusterMetadata>> metadata;
 
-    private Security(SecurityMode mode, Optional<BrokerTls> tls, int nodeId) {
+    private Security(
+            SecurityMode mode, Optional<BrokerTls> tls, int nodeId, Supplier<Optional<ClusterMetadata>> metadata) {
+        this.metadata = metadata;
         this.mode = mode;
         this.tls = tls;
         this.thread =
@@ -67,13 +68,15 @@ public final class Security implements AutoCloseable {
     /**
      * Loads the certificates, if any are configured. The caller owns the result.
      *
-     * @throws IOException if they cannot be used
+     * @param metadata provides users, ACLs and quotas; empty while this broker's copy may be outdated
+     * @throws IOException if the certificates cannot be used
      */
-    public static Security open(SecuritySettings settings, int nodeId) throws IOException {
+    public static Security open(SecuritySettings settings, int nodeId, Supplier<Optional<ClusterMetadata>> metadata)
+            throws IOException {
         Optional<BrokerTls> tls = settings.tls().isPresent()
                 ? Optional.of(BrokerTls.open(settings.tls().get()))
                 : Optional.empty();
-        Security security = new Security(settings.mode(), tls, nodeId);
+        Security security = new Security(settings.mode(), tls, nodeId, metadata);
         if (tls.isPresent()) {
             security.every(CHECK_INTERVAL, tls.get()::earliestExpiry);
             security.every(CHECK_INTERVAL, security.quotaManager::removeFullBuckets);
@@ -94,34 +97,27 @@ public final class Security implements AutoCloseable {
                 .sum());
     }
 
-    /** Starts taking users, ACLs and quotas from this metadata. */
-    public void follow(ClusterMetadata cluster) {
-        metadata = cluster;
+    /** Ends the sessions of deleted users and forgets their passwords. */
+    public void onImage(MetadataImage image) {
         if (mode != SecurityMode.OFF) {
-            following = cluster.listen(image -> {
-                userSessions.closeDeletedUsers();
-                passwords.retainUsers(image.access().users());
-            });
             userSessions.closeDeletedUsers();
+            passwords.retainUsers(image.access().users());
         }
     }
 
     /** Returns whether the users are loaded. Until then a login can be neither accepted nor rejected. */
     public boolean knowsUsers() {
-        return metadata != null;
+        return metadata.get().isPresent();
     }
 
     private ClusterMetadata metadata() {
-        ClusterMetadata known = metadata;
-        if (known == null) {
-            throw new Refused(ErrorCode.BROKER_NOT_AVAILABLE, "the broker is starting; retry, or ask another broker");
-        }
-        return known;
+        return metadata.get()
+                .orElseThrow(() -> new Refused(
+                        ErrorCode.BROKER_NOT_AVAILABLE, "the broker is starting; retry, or ask another broker"));
     }
 
     private Access access() {
-        ClusterMetadata known = metadata;
-        return known == null ? Access.NONE : known.image().access();
+        return metadata.get().map(known -> known.image().access()).orElse(Access.NONE);
     }
 
     private Quotas quotas() {
@@ -182,10 +178,6 @@ public final class Security implements AutoCloseable {
 
     @Override
     public void close() {
-        Listening listening = following;
-        if (listening != null) {
-            listening.close();
-        }
         thread.shutdownNow();
         auditLog.logSummary();
     }

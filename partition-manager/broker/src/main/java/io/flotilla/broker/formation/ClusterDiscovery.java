@@ -7,7 +7,9 @@ import io.flotilla.broker.config.SeedList.Seed;
 import io.flotilla.broker.identity.DataDirectory;
 import io.flotilla.broker.identity.Identity;
 import io.flotilla.broker.identity.Membership;
+import io.flotilla.broker.internal.v1.IdentifyRequest;
 import io.flotilla.broker.internal.v1.IdentifyResponse;
+import io.flotilla.broker.internal.v1.InternalServiceGrpc;
 import io.flotilla.broker.peer.PeerClient;
 import io.flotilla.protocol.address.HostPort;
 import io.flotilla.protocol.dial.OtherServer;
@@ -142,7 +144,7 @@ public final class ClusterDiscovery {
                     seed.nodeId(),
                     seed.nodeId() == config.nodeId()
                             ? CompletableFuture.completedFuture(own())
-                            : peerClient.identify(seed.grpc()).thenApply(ClusterDiscovery::result));
+                            : identify(seed.grpc()));
         }
         Map<Integer, SeedResponse> responses = new HashMap<>();
         asked.forEach((nodeId, asking) -> {
@@ -156,6 +158,16 @@ public final class ClusterDiscovery {
             }
         });
         return responses;
+    }
+
+    private CompletableFuture<SeedResponse> identify(HostPort address) {
+        return peerClient
+                .call(
+                        address,
+                        PeerClient.SHORT_DEADLINE,
+                        InternalServiceGrpc.getIdentifyMethod(),
+                        IdentifyRequest.getDefaultInstance())
+                .thenApply(ClusterDiscovery::result);
     }
 
     private SeedResponse own() {

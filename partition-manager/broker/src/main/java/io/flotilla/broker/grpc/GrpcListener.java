@@ -3,46 +3,17 @@ package io.flotilla.broker.grpc;
 import io.flotilla.broker.access.Security;
 import io.flotilla.broker.concurrent.OpenStreams;
 import io.flotilla.broker.config.BrokerConfig;
-import io.flotilla.broker.config.BrokerConfig.Limits;
-import io.flotilla.broker.group.CoordinatorLookup;
-import io.flotilla.broker.grpc.admin.AccessEndpoint;
-import io.flotilla.broker.grpc.admin.BrokerDescriber;
-import io.flotilla.broker.grpc.admin.ClusterEndpoint;
-import io.flotilla.broker.grpc.admin.ControlRequests;
-import io.flotilla.broker.grpc.admin.OperationEndpoint;
-import io.flotilla.broker.grpc.admin.PartitionEndpoint;
-import io.flotilla.broker.grpc.admin.PartitionRecovery;
-import io.flotilla.broker.grpc.admin.SettingsEndpoint;
-import io.flotilla.broker.grpc.admin.TopicChanges;
-import io.flotilla.broker.grpc.admin.TopicDescriptions;
-import io.flotilla.broker.grpc.admin.TopicEndpoint;
 import io.flotilla.broker.grpc.auth.AuthenticationInterceptor;
 import io.flotilla.broker.grpc.auth.GrpcClient;
 import io.flotilla.broker.grpc.auth.OptionalTlsNegotiator;
 import io.flotilla.broker.grpc.auth.PermissionTable;
 import io.flotilla.broker.grpc.auth.RequiredPermissions;
-import io.flotilla.broker.grpc.data.BatchAppender;
-import io.flotilla.broker.grpc.data.ConsumerEndpoint;
-import io.flotilla.broker.grpc.data.Payloads;
-import io.flotilla.broker.grpc.data.ProducerEndpoint;
-import io.flotilla.broker.grpc.group.GroupEndpoint;
-import io.flotilla.broker.grpc.group.TransactionEndpoint;
 import io.flotilla.broker.grpc.wire.ErrorResponses;
-import io.flotilla.broker.metadata.BrokerMetadata;
 import io.flotilla.broker.metrics.ClientMetrics;
-import io.flotilla.broker.metrics.Metric;
-import io.flotilla.broker.metrics.Samples;
 import io.flotilla.broker.network.BrokerNetwork;
-import io.flotilla.broker.peer.PeerClient;
-import io.flotilla.broker.peer.ReplicaSurvey;
-import io.flotilla.broker.produce.ByteBudget;
-import io.flotilla.broker.service.DataServices;
-import io.flotilla.broker.settings.SettingsAdmin;
-import io.flotilla.broker.transaction.HangingTransactions;
-import io.flotilla.broker.transaction.TransactionCoordinator;
+import io.flotilla.metadata.MetadataImage;
 import io.flotilla.protocol.address.HostPort;
-import io.flotilla.protocol.v1.BrokerStatistics;
-import io.flotilla.raftlog.partition.replica.PartitionHost;
+import io.flotilla.raftlog.clock.SteadyClock;
 import io.grpc.BindableService;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.Server;
@@ -54,12 +25,11 @@ import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -101,38 +71,11 @@ public final class GrpcListener implements AutoCloseable {
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
 
     private final Server server;
-    private final Security security;
     private final DeferredServiceRegistry registry;
     private final HealthStatusManager health;
     private final OpenStreams streams;
     private final ErrorResponses errors;
-    private final ClientMetrics metrics;
-    private final ByteBudget appendBudget;
-    private final ExecutorService executor;
     private final ScheduledExecutorService timer;
-
-    private GrpcListener(
-            Server server,
-            Security security,
-            DeferredServiceRegistry registry,
-            HealthStatusManager health,
-            OpenStreams streams,
-            ErrorResponses errors,
-            ClientMetrics metrics,
-            ByteBudget appendBudget,
-            ExecutorService executor,
-            ScheduledExecutorService timer) {
-        this.server = server;
-        this.security = security;
-        this.registry = registry;
-        this.health = health;
-        this.streams = streams;
-        this.errors = errors;
-        this.metrics = metrics;
-        this.appendBudget = appendBudget;
-        this.executor = executor;
-        this.timer = timer;
-    }
 
     /**
      * Opens the port. The caller owns the listener and the executors.
@@ -140,10 +83,9 @@ public final class GrpcListener implements AutoCloseable {
      * @param network carries the connections
      * @param internal the inter-broker service
      * @param streams tracks the long-lived streams of this port
-     * @param budget limits the bytes of batches that were received and have no response yet
      * @throws IOException naming address, setting and remedy if the port cannot be opened
      */
-    public static GrpcListener listen(
+    public GrpcListener(
             BrokerConfig config,
             BrokerNetwork network,
             Security security,
@@ -151,15 +93,17 @@ public final class GrpcListener implements AutoCloseable {
             OpenStreams streams,
             ErrorResponses errors,
             ClientMetrics metrics,
-            ByteBudget budget,
             ExecutorService executor,
             ScheduledExecutorService timer)
             throws IOException {
         HostPort address = config.listeners().grpc();
-        DeferredServiceRegistry registry = new DeferredServiceRegistry(errors);
-        HealthStatusManager health = new HealthStatusManager();
+        this.streams = streams;
+        this.errors = errors;
+        this.timer = timer;
+        this.registry = new DeferredServiceRegistry(errors);
+        this.health = new HealthStatusManager();
         health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, ServingStatus.NOT_SERVING);
-        Server server = network.serverAt(socketAddress(address), credentials(security))
+        this.server = network.serverAt(socketAddress(address), credentials(security))
                 .executor(executor)
                 .maxInboundMessageSize(REQUEST_BYTES_MAX)
                 .maxInboundMetadataSize(HEADER_BYTES_MAX)
@@ -192,7 +136,6 @@ public final class GrpcListener implements AutoCloseable {
                             + "; stop the process that uses the port, or choose another one",
                     notBound);
         }
-        return new GrpcListener(server, security, registry, health, streams, errors, metrics, budget, executor, timer);
     }
 
     private static ServerCredentials credentials(Security security) {
@@ -211,67 +154,14 @@ public final class GrpcListener implements AutoCloseable {
     /**
      * Starts serving clients.
      *
-     * @param peerClient to the other brokers
+     * @param clock the cluster time, which responses report as wall-clock time
      */
-    public void open(
-            BrokerConfig config,
-            BrokerMetadata metadata,
-            DataServices services,
-            PartitionHost partitions,
-            CoordinatorLookup groups,
-            TransactionCoordinator transactions,
-            PeerClient peerClient,
-            Supplier<BrokerStatistics> statistics) {
-        Limits limits = config.limits();
-        PermissionTable permissionTable = RequiredPermissions.forClients(metadata::image);
-        WallClockTimestamps timestamps = new WallClockTimestamps(partitions.clock());
-        Consumer<BindableService> serve = service ->
-                registry.add(permissionTable.enforce(ServerInterceptors.intercept(service, timestamps), errors));
-        TopicDescriptions topicDescriptions = new TopicDescriptions(config.nodeId(), partitions::find);
-        ReplicaSurvey survey = new ReplicaSurvey(config.nodeId(), partitions, peerClient);
-        BatchAppender intake =
-                new BatchAppender(services.produce(), appendBudget, new Payloads(Clock.systemUTC()), metrics);
-        serve.accept(new ProducerEndpoint(
-                intake,
-                services.producerIds(),
-                appendBudget,
-                errors,
-                streams,
-                executor,
-                limits.appendStreamInFlightBytesMax(),
-                limits.appendStreamPartitionsMax()));
-        serve.accept(new ConsumerEndpoint(
-                services.fetch(),
-                services.offsets(),
-                errors,
-                streams,
-                executor,
-                timer,
-                limits.readStreamPartitionsMax()));
-        TopicChanges changes =
-                new TopicChanges(config.nodeId(), metadata, config.topicDefaults(), Clock.systemUTC(), executor);
-        serve.accept(new TopicEndpoint(
-                metadata,
-                services.replicas(),
-                topicDescriptions,
-                survey,
-                changes,
-                partitions.clock(),
-                errors,
-                executor));
-        ControlRequests requests =
-                new ControlRequests(metadata, config.control().controller(), Clock.systemUTC(), executor);
-        serve.accept(new ClusterEndpoint(
-                metadata, new BrokerDescriber(config.nodeId(), partitions, statistics), requests, errors, executor));
-        serve.accept(
-                new PartitionEndpoint(requests, new PartitionRecovery(requests, peerClient, survey), errors, executor));
-        serve.accept(
-                new SettingsEndpoint(config.nodeId(), metadata, new SettingsAdmin(config, metadata), errors, executor));
-        serve.accept(new OperationEndpoint(requests, errors, executor));
-        serve.accept(new GroupEndpoint(groups, Clock.systemUTC(), errors, streams, executor));
-        serve.accept(new TransactionEndpoint(
-                transactions, new HangingTransactions(transactions, peerClient::readHighWatermarks), errors, executor));
-        serve.accept(new AccessEndpoint(security.admin(), errors, executor));
+    public void open(List<BindableService> services, Supplier<MetadataImage> image, SteadyClock clock) {
+        PermissionTable permissions = RequiredPermissions.forClients(image);
+        WallClockTimestamps timestamps = new WallClockTimestamps(clock);
+        for (BindableService service : services) {
+            registry.add(permissions.enforce(ServerInterceptors.intercept(service, timestamps), errors));
+        }
         registry.complete();
         // Runs until the timer stops. A failed check is a bug that no caller could handle.
         var unused = timer.scheduleWithFixedDelay(
@@ -280,14 +170,6 @@ public final class GrpcListener implements AutoCloseable {
                 STREAM_CHECK_INTERVAL.toMillis(),
                 TimeUnit.MILLISECONDS);
         health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, ServingStatus.SERVING);
-    }
-
-    /** Adds the listener's metrics. */
-    public void collect(Samples samples) {
-        samples.add(Metric.APPEND_IN_FLIGHT, appendBudget.bytesTaken());
-        samples.add(Metric.APPEND_IN_FLIGHT_MAX, appendBudget.bytesMax());
-        samples.add(Metric.APPEND_THROTTLES, appendBudget.waits());
-        samples.add(Metric.STREAMS, streams.count());
     }
 
     /** Makes the health service report NOT_SERVING, so that no new clients are routed here. */

@@ -24,8 +24,13 @@ public final class SwitchingMetadata implements BrokerMetadata {
         this.source = source;
     }
 
+    /** Returns metadata that has an empty image until the first switch. */
+    public static SwitchingMetadata empty(String clusterId) {
+        return from(new EmptyMetadata(MetadataImage.empty(clusterId)));
+    }
+
     /** The result owns the source. */
-    public static SwitchingMetadata from(BrokerMetadata source) {
+    static SwitchingMetadata from(BrokerMetadata source) {
         SwitchingMetadata metadata = new SwitchingMetadata(source);
         metadata.listening = source.listen(metadata::received);
         return metadata;

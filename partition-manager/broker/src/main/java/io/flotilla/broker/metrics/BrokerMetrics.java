@@ -62,10 +62,9 @@ public final class BrokerMetrics implements AutoCloseable {
         return raft;
     }
 
-    /** Registers a source that is called at each scrape. Running the result removes it. */
-    public Runnable add(Consumer<Samples> source) {
+    /** Registers a source that is called at each scrape. */
+    public void add(Consumer<Samples> source) {
         sources.add(source);
-        return () -> sources.remove(source);
     }
 
     private MetricSnapshots poll() {

@@ -6,14 +6,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 /** Blocks on a call to another broker. */
-final class BlockingCalls {
+public final class BlockingCalls {
     private BlockingCalls() {}
 
     /**
      * @param call has a deadline
      * @throws IOException if the call fails, with the other broker's error as its cause
      */
-    static <T> T await(CompletableFuture<T> call) throws IOException {
+    public static <T> T await(CompletableFuture<T> call) throws IOException {
         try {
             return call.get();
         } catch (ExecutionException failure) {

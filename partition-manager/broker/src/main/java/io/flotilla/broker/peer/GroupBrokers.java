@@ -8,14 +8,13 @@ import io.flotilla.metadata.replica.MetadataReplica;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerId;
-import io.flotilla.raftlog.raft.RaftHost;
 import io.flotilla.raftlog.raft.ReplicatedGroup;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the other brokers of a Raft group, from what this broker knows.
@@ -27,27 +26,25 @@ public final class GroupBrokers {
     private final Membership membership;
     private final VoterContacts contacts;
     private final GroupId metadataGroup;
-    private volatile Supplier<MetadataImage> image;
-    private volatile @Nullable RaftHost groups;
+    private final Supplier<MetadataImage> image;
+    private final Function<GroupId, Optional<ReplicatedGroup>> members;
 
-    /** @param self this broker's id */
-    public GroupBrokers(int self, Membership membership, VoterContacts contacts) {
+    /**
+     * @param self this broker's id
+     * @param members returns this broker's member of a group, if it is open
+     */
+    public GroupBrokers(
+            int self,
+            Membership membership,
+            VoterContacts contacts,
+            Supplier<MetadataImage> image,
+            Function<GroupId, Optional<ReplicatedGroup>> members) {
         this.contacts = contacts;
         this.self = self;
         this.membership = membership;
         this.metadataGroup = MetadataReplica.groupIdOf(membership.clusterId());
-        MetadataImage nothingYet = MetadataImage.empty(membership.clusterId());
-        this.image = () -> nothingYet;
-    }
-
-    /** Starts using the local Raft members for leaders and peers. */
-    public void attach(RaftHost host) {
-        groups = host;
-    }
-
-    /** Starts using the metadata for replicas and addresses. */
-    public void attach(Supplier<MetadataImage> newest) {
-        image = newest;
+        this.image = image;
+        this.members = members;
     }
 
     /** Returns the image, for brokers' addresses and the cluster id. */
@@ -56,15 +53,13 @@ public final class GroupBrokers {
     }
 
     /** Returns the group's other brokers, the leader first: from the local member if it is open, else from the metadata. */
-    Collection<Integer> of(GroupId group) {
+    public Collection<Integer> of(GroupId group) {
         Set<Integer> brokers = new LinkedHashSet<>();
-        RaftHost host = groups;
-        if (host != null && host.group(group).isPresent()) {
-            ReplicatedGroup member = host.group(group).get();
+        members.apply(group).ifPresent(member -> {
             member.leadership().leader().map(PeerId::nodeId).ifPresent(brokers::add);
             member.peers().stream().map(Peer::id).map(PeerId::nodeId).forEach(brokers::add);
             brokers.remove(self);
-        }
+        });
         // A member that was removed while its broker was down may know none of the current ones.
         if (brokers.isEmpty() || isMetadata(group)) {
             addAssigned(group, brokers);
@@ -74,11 +69,11 @@ public final class GroupBrokers {
     }
 
     /** Returns whether this broker is to have a replica of the partition that a group replicates. */
-    boolean isAssignedHere(GroupId group) {
+    public boolean isAssignedHere(GroupId group) {
         return assignmentOf(group).filter(assigned -> assigned.isOn(self)).isPresent();
     }
 
-    boolean isMetadata(GroupId group) {
+    public boolean isMetadata(GroupId group) {
         return group.equals(metadataGroup);
     }
 

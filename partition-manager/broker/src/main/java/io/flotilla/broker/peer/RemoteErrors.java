@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 
 /** Converts another broker's error status back to the exception that caused it. */
-final class RemoteErrors {
+public final class RemoteErrors {
     private static final String REASON_PREFIX = "ERROR_REASON_";
 
     private static final String GRPC_STATUS = "grpc_status";
@@ -24,13 +24,13 @@ final class RemoteErrors {
     private RemoteErrors() {}
 
     /** Whether a call failed because the other broker's release does not have the method. */
-    static boolean isUnknownMethod(Throwable failure) {
+    public static boolean isUnknownMethod(Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         return cause instanceof LogException refused
                 && Status.Code.UNIMPLEMENTED.name().equals(refused.details().get(GRPC_STATUS));
     }
 
-    static LogException of(Throwable failure, String broker) {
+    public static LogException of(Throwable failure, String broker) {
         com.google.rpc.Status status = OtherServer.isBehind(failure) ? null : StatusProto.fromThrowable(failure);
         if (status != null) {
             try {

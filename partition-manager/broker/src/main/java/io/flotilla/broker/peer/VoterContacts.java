@@ -70,6 +70,14 @@ public final class VoterContacts {
                 : Optional.of(places.get(failures.getOrDefault(brokerId, 0) % places.size()));
     }
 
+    /** Returns a broker's address from the image, or else from the contacts. */
+    public Optional<HostPort> addressOf(int brokerId, MetadataImage image) {
+        return image.broker(brokerId)
+                .map(BrokerRegistration::grpc)
+                .map(endpoint -> new HostPort(endpoint.host(), endpoint.port()))
+                .or(() -> addressOf(brokerId));
+    }
+
     /** Records that the broker did not respond at this address. */
     void failed(int brokerId, HostPort address) {
         if (addressOf(brokerId).filter(address::equals).isPresent()) {
@@ -91,7 +99,7 @@ public final class VoterContacts {
     }
 
     /** Adds the voters that another broker reported, which may be stale. */
-    synchronized void learned(Collection<VoterContact> contacts) {
+    public synchronized void learned(Collection<VoterContact> contacts) {
         for (VoterContact contact : contacts) {
             learned.remove(contact.brokerId());
             learned.put(contact.brokerId(), contact.grpc());

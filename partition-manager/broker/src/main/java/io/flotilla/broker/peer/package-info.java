@@ -1,20 +1,8 @@
 /**
- * Inter-broker calls over {@code flotilla.internal.v1}. {@link io.flotilla.broker.peer.PeerClient} makes them, and
- * {@link io.flotilla.broker.peer.InternalEndpoint} dispatches them to the handlers. The generated messages and stubs are in
- * {@code io.flotilla.broker.internal.v1}, which is named after the service on the wire.
- *
- * <h2>Following the metadata</h2>
- *
- * <p>A broker that is not a voter receives deltas ({@link io.flotilla.broker.peer.FollowedMetadata}). It sends a voter its
- * image's version and fingerprint; the fingerprint detects the same version from a diverged history. The voter looks for
- * that image in its {@code RecentImages} and sends a delta from it, or else a full image, but never an older one
- * ({@code MetadataUpdates}). A slow follower gets several versions as one delta. A delta that does not apply to the
- * follower's image ends the stream with an error in the log, and the next stream starts with a full image
- * ({@code MetadataReader}).
- *
- * <p>{@code ImageDelta.between} compares by reference first, since images share what did not change. With 1,000 topics of 10
- * partitions on three brokers, a new topic of 10 partitions costs 165 bytes for each follower and a new partition leader
- * 107, whereas a full image has 155,168 ({@code ImageDeltaTest}).
+ * Calls between brokers. This package is the transport, and each subpackage has the calls of one feature: a service, which adds
+ * its methods to the {@link io.flotilla.broker.peer.PeerServer} when its component has started, and a client, which calls them
+ * through the {@link io.flotilla.broker.peer.PeerClient}. On the wire all methods belong to one gRPC service, whose generated
+ * classes are in {@code io.flotilla.broker.internal.v1}.
  */
 @NullMarked
 package io.flotilla.broker.peer;

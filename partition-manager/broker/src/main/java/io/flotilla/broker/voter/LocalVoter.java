@@ -4,8 +4,8 @@ import io.flotilla.broker.identity.DataDirectory;
 import io.flotilla.broker.identity.Identity;
 import io.flotilla.broker.identity.Membership;
 import io.flotilla.broker.metadata.VoterMetadata;
-import io.flotilla.broker.peer.PeerClient;
-import io.flotilla.broker.peer.RemoteVoters;
+import io.flotilla.broker.peer.metadata.MetadataClient;
+import io.flotilla.broker.peer.metadata.RemoteVoters;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.replica.MetadataReplica;
 import io.flotilla.metadata.replica.SnapshotSource;
@@ -39,7 +39,7 @@ public final class LocalVoter implements AutoCloseable {
     private final SteadyClock clock;
     private final PeerChanges changes;
     private final RemoteVoters remote;
-    private final PeerClient peerClient;
+    private final MetadataClient client;
     private final ScheduledExecutorService timer;
     private final Executor requests;
     private final CountDownLatch stop;
@@ -58,7 +58,7 @@ public final class LocalVoter implements AutoCloseable {
             SteadyClock clock,
             RemoteVoters remote,
             PeerChanges changes,
-            PeerClient peerClient,
+            MetadataClient client,
             ScheduledExecutorService timer,
             Executor requests,
             CountDownLatch stop) {
@@ -70,7 +70,7 @@ public final class LocalVoter implements AutoCloseable {
         this.clock = clock;
         this.remote = remote;
         this.changes = changes;
-        this.peerClient = peerClient;
+        this.client = client;
         this.timer = timer;
         this.requests = requests;
         this.stop = stop;
@@ -185,7 +185,7 @@ public final class LocalVoter implements AutoCloseable {
                 self,
                 prepared,
                 member,
-                (brokerId, command) -> peerClient.proposeMetadata(brokerId, prepared.image(), command),
+                (brokerId, command) -> client.proposeMetadata(brokerId, prepared.image(), command),
                 timer,
                 requests);
     }

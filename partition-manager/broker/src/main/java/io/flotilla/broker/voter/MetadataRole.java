@@ -6,12 +6,10 @@ import io.flotilla.broker.metadata.BrokerMetadata;
 import io.flotilla.broker.metadata.ImageAwaiter;
 import io.flotilla.broker.metadata.SwitchingMetadata;
 import io.flotilla.broker.metadata.VoterMetadata;
-import io.flotilla.broker.peer.DescribeVotersHandler;
-import io.flotilla.broker.peer.FollowedMetadata;
-import io.flotilla.broker.peer.InternalEndpoint;
-import io.flotilla.broker.peer.PeerClient;
-import io.flotilla.broker.peer.RemoteVoters;
 import io.flotilla.broker.peer.VoterContacts;
+import io.flotilla.broker.peer.metadata.FollowedMetadata;
+import io.flotilla.broker.peer.metadata.MetadataClient;
+import io.flotilla.broker.peer.metadata.RemoteVoters;
 import io.flotilla.manager.controller.MetadataGroup;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.raftlog.raft.Leadership;
@@ -60,8 +58,7 @@ public final class MetadataRole implements MetadataGroup, AutoCloseable {
     private final Membership membership;
     private final LocalVoter localVoter;
     private final RaftHost host;
-    private final InternalEndpoint internal;
-    private final PeerClient peerClient;
+    private final MetadataClient client;
     private final VoterContacts contacts;
     private final ScheduledExecutorService timer;
     private final Executor requests;
@@ -81,8 +78,8 @@ public final class MetadataRole implements MetadataGroup, AutoCloseable {
             Membership membership,
             LocalVoter localVoter,
             RaftHost host,
-            InternalEndpoint internal,
-            PeerClient peerClient,
+            SwitchingMetadata metadata,
+            MetadataClient client,
             VoterContacts contacts,
             ScheduledExecutorService timer,
             Executor requests,
@@ -92,20 +89,15 @@ public final class MetadataRole implements MetadataGroup, AutoCloseable {
         this.membership = membership;
         this.localVoter = localVoter;
         this.host = host;
-        this.internal = internal;
-        this.peerClient = peerClient;
+        this.client = client;
         this.contacts = contacts;
         this.timer = timer;
         this.requests = requests;
-        this.remote = new RemoteVoters(self.nodeId(), contacts, peerClient);
+        this.remote = new RemoteVoters(self.nodeId(), contacts, client);
         this.voter = votes ? openVoter() : null;
         VoterMetadata opened = voter;
-        this.metadata =
-                SwitchingMetadata.from(opened != null ? opened : follow(MetadataImage.empty(membership.clusterId())));
-        if (opened != null) {
-            internal.serve(opened);
-        }
-        internal.serve(new DescribeVotersHandler(metadata, this::voter, contacts));
+        this.metadata = metadata;
+        metadata.switchTo(opened != null ? opened : follow(metadata.image())).close();
         this.thread = new Thread(this::run, "metadata-role");
         this.thread.setDaemon(true);
     }
@@ -115,21 +107,22 @@ public final class MetadataRole implements MetadataGroup, AutoCloseable {
      * caller closes the result before the host.
      *
      * @param localVoter of a host that has started
+     * @param metadata is switched to the source that the role requires, and closed with the result
      * @param votes the result of {@link LocalVoter#prepare}
      */
     public static MetadataRole start(
             Membership membership,
             LocalVoter localVoter,
             RaftHost host,
-            InternalEndpoint internal,
-            PeerClient peerClient,
+            SwitchingMetadata metadata,
+            MetadataClient client,
             VoterContacts contacts,
             ScheduledExecutorService timer,
             Executor requests,
             boolean votes)
             throws IOException {
         MetadataRole taken =
-                new MetadataRole(membership, localVoter, host, internal, peerClient, contacts, timer, requests, votes);
+                new MetadataRole(membership, localVoter, host, metadata, client, contacts, timer, requests, votes);
         taken.thread.start();
         return taken;
     }
@@ -150,14 +143,9 @@ public final class MetadataRole implements MetadataGroup, AutoCloseable {
                         .map(voting -> voting.id().nodeId())
                         .toList()
                 : contacts.brokerIds();
-        FollowedMetadata followed =
-                new FollowedMetadata(self.nodeId(), from, known, contacts, peerClient, timer, requests);
+        FollowedMetadata followed = new FollowedMetadata(self.nodeId(), from, known, contacts, client, timer, requests);
         var unused = followed.start(); // registration waits for the voters anyway
         return followed;
-    }
-
-    public BrokerMetadata metadata() {
-        return metadata;
     }
 
     /** Returns the local metadata replica, while this broker is a voter. */
@@ -181,8 +169,8 @@ public final class MetadataRole implements MetadataGroup, AutoCloseable {
             while (!stop.await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
                 try {
                     step();
-                } catch (IOException obstacle) {
-                    LOG.warn("could not join or leave the metadata voters, retrying", obstacle);
+                } catch (IOException failed) {
+                    LOG.warn("could not join or leave the metadata voters, retrying", failed);
                 } catch (RuntimeException | Error bug) {
                     LOG.error("could not update this broker's metadata role, retrying", bug);
                 }
@@ -254,7 +242,6 @@ public final class MetadataRole implements MetadataGroup, AutoCloseable {
         leaderSeenNanos = System.nanoTime();
         BrokerMetadata followed = metadata.switchTo(joined);
         voter = joined;
-        internal.serve(joined);
         followed.close();
         LOG.info(
                 "this broker is now a metadata voter version={}",
@@ -268,7 +255,6 @@ public final class MetadataRole implements MetadataGroup, AutoCloseable {
         metadata.switchTo(followed);
         voter = null;
         failing = false;
-        internal.withdrawVoter();
         present.retire();
     }
 

@@ -87,8 +87,8 @@ class HttpAuthorizerTest {
     void shouldShowOnlyWhetherItIsWellInPlainTextBeyondLoopback(@TempDir Path directory) throws IOException {
         TlsFiles files = new TestCa("ours").write(directory, TestCa.ofBroker(1));
         Certificates certificates = new Certificates(files, Optional.empty(), "DEFAULT", 1, List.of("127.0.0.1"));
-        try (Security security =
-                Security.open(new SecuritySettings(SecurityMode.REQUIRED, true, Optional.of(certificates)), 1)) {
+        try (Security security = Security.open(
+                new SecuritySettings(SecurityMode.REQUIRED, true, Optional.of(certificates)), 1, Optional::empty)) {
             HttpAuthorizer beyond = new HttpAuthorizer(security, false);
             HttpAuthorizer loopback = new HttpAuthorizer(security, true);
 

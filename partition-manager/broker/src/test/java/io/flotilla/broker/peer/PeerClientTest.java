@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import com.sun.net.httpserver.HttpServer;
 import io.flotilla.broker.config.SeedList;
 import io.flotilla.broker.identity.DataDirectory;
+import io.flotilla.broker.internal.v1.IdentifyRequest;
+import io.flotilla.broker.internal.v1.InternalServiceGrpc;
 import io.flotilla.broker.network.BrokerNetwork;
 import io.flotilla.protocol.address.HostPort;
 import io.flotilla.protocol.dial.OtherServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,20 +26,28 @@ final class PeerClientTest {
         HttpServer http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         http.start();
         HostPort other = new HostPort("127.0.0.1", http.getAddress().getPort());
-        try (DataDirectory data = DataDirectory.open(directory, 1);
+        try (Socket notListening = new Socket();
+                DataDirectory data = DataDirectory.open(directory, 1);
                 PeerClient links = new PeerClient(
                         new VoterContacts(data, SeedList.parse("1@" + other)),
                         Runnable::run,
                         BrokerNetwork.PLAIN,
                         (channel, address) -> channel.usePlaintext())) {
-            assertThat(OtherServer.isBehind(
-                            catchThrowable(() -> links.identify(other).join())))
-                    .isTrue();
-            assertThat(OtherServer.isBehind(catchThrowable(
-                            () -> links.identify(new HostPort("127.0.0.1", 1)).join())))
-                    .isFalse();
+            notListening.bind(new InetSocketAddress("127.0.0.1", 0));
+            HostPort absent = new HostPort("127.0.0.1", notListening.getLocalPort());
+
+            assertThat(OtherServer.isBehind(failureOfCall(links, other))).isTrue();
+            assertThat(OtherServer.isBehind(failureOfCall(links, absent))).isFalse();
         } finally {
             http.stop(0);
         }
+    }
+
+    private static Throwable failureOfCall(PeerClient client, HostPort address) {
+        return catchThrowable(client.call(
+                address,
+                PeerClient.SHORT_DEADLINE,
+                InternalServiceGrpc.getIdentifyMethod(),
+                IdentifyRequest.getDefaultInstance())::join);
     }
 }

@@ -4,8 +4,8 @@ import io.flotilla.broker.grpc.wire.WireIds;
 import io.flotilla.broker.grpc.wire.WireTimes;
 import io.flotilla.broker.health.PartitionStatus;
 import io.flotilla.broker.internal.v1.DescribeMemberResponse;
-import io.flotilla.broker.peer.PeerClient;
-import io.flotilla.broker.peer.ReplicaSurvey;
+import io.flotilla.broker.peer.replica.ReplicaClient;
+import io.flotilla.broker.peer.replica.ReplicaSurvey;
 import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.metadata.BrokerRegistration;
 import io.flotilla.metadata.BrokerStatus;
@@ -40,12 +40,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PartitionRecovery {
     private final ControlRequests requests;
-    private final PeerClient peerClient;
+    private final ReplicaClient client;
     private final ReplicaSurvey survey;
 
-    public PartitionRecovery(ControlRequests requests, PeerClient peerClient, ReplicaSurvey survey) {
+    public PartitionRecovery(ControlRequests requests, ReplicaClient client, ReplicaSurvey survey) {
         this.requests = requests;
-        this.peerClient = peerClient;
+        this.client = client;
         this.survey = survey;
     }
 
@@ -184,8 +184,7 @@ public final class PartitionRecovery {
         List<PeerId> voters = new ArrayList<>(job.empty() ? List.of() : List.of(job.survivor()));
         voters.addAll(job.givenUp());
         List<CompletableFuture<RecoverableReplica>> calls = voters.stream()
-                .map(voter -> peerClient
-                        .describeMember(voter.nodeId(), image, group)
+                .map(voter -> client.describeMember(voter.nodeId(), image, group)
                         .handle((known, failure) -> replica(image, voter, known, failure)))
                 .toList();
         return CompletableFuture.allOf(calls.toArray(CompletableFuture[]::new))

@@ -5,7 +5,7 @@ import io.flotilla.broker.grpc.auth.CallAuthorizer;
 import io.flotilla.broker.grpc.wire.ErrorResponses;
 import io.flotilla.broker.grpc.wire.UnaryResponder;
 import io.flotilla.broker.grpc.wire.WireTimes;
-import io.flotilla.broker.peer.ReplicaSurvey;
+import io.flotilla.broker.peer.replica.ReplicaSurvey;
 import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.broker.replica.ReplicaLookup;
 import io.flotilla.manager.ClusterMetadata;

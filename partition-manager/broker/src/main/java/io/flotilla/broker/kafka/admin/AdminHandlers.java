@@ -5,7 +5,9 @@ import io.flotilla.broker.kafka.Handlers;
 import io.flotilla.broker.kafka.codec.Api;
 import io.flotilla.broker.metadata.BrokerMetadata;
 import io.flotilla.broker.peer.PeerClient;
-import io.flotilla.broker.peer.ReplicaSurvey;
+import io.flotilla.broker.peer.metadata.MetadataClient;
+import io.flotilla.broker.peer.replica.ReplicaClient;
+import io.flotilla.broker.peer.replica.ReplicaSurvey;
 import io.flotilla.broker.settings.SettingsAdmin;
 import io.flotilla.broker.topic.TopicAdmin;
 import io.flotilla.manager.ClusterMetadata;
@@ -36,11 +38,12 @@ public final class AdminHandlers {
             TopicAdmin topics,
             PartitionHost partitions,
             PeerClient peerClient) {
-        ImagePropagation propagation = new ImagePropagation(config.nodeId(), metadata, peerClient);
+        ImagePropagation propagation = new ImagePropagation(config.nodeId(), metadata, new MetadataClient(peerClient));
+        ReplicaClient replicas = new ReplicaClient(peerClient);
         LeaderAwaiter leaders = new LeaderAwaiter(
                 metadata,
-                new ReplicaSurvey(config.nodeId(), partitions, peerClient)::query,
-                peerClient::transferLeadership,
+                new ReplicaSurvey(config.nodeId(), partitions, replicas)::query,
+                replicas::transferLeadership,
                 propagation::await);
         handlers.with(
                         Api.CREATE_TOPICS,
@@ -91,7 +94,7 @@ public final class AdminHandlers {
                 .with(
                         Api.ELECT_LEADERS,
                         ElectLeadersRequestData.class,
-                        new ElectLeadersHandler(metadata, peerClient, propagation))
+                        new ElectLeadersHandler(metadata, new ReplicaClient(peerClient), propagation))
                 .with(
                         Api.ALTER_PARTITION_REASSIGNMENTS,
                         AlterPartitionReassignmentsRequestData.class,
@@ -107,6 +110,7 @@ public final class AdminHandlers {
                 .with(
                         Api.DESCRIBE_QUORUM,
                         DescribeQuorumRequestData.class,
-                        new DescribeQuorumHandler(metadata, peerClient, propagation, Clock.systemUTC()));
+                        new DescribeQuorumHandler(
+                                metadata, new MetadataClient(peerClient), propagation, Clock.systemUTC()));
     }
 }

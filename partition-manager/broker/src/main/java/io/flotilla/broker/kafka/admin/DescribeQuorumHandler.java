@@ -4,7 +4,7 @@ import io.flotilla.broker.kafka.Handler;
 import io.flotilla.broker.kafka.RequestContext;
 import io.flotilla.broker.kafka.Response;
 import io.flotilla.broker.metadata.BrokerMetadata;
-import io.flotilla.broker.peer.PeerClient;
+import io.flotilla.broker.peer.metadata.MetadataClient;
 import io.flotilla.metadata.BrokerRegistration;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.raftlog.raft.GroupProgress;
@@ -29,13 +29,13 @@ public final class DescribeQuorumHandler implements Handler<DescribeQuorumReques
     private static final short WITH_NODES = 2;
 
     private final BrokerMetadata metadata;
-    private final PeerClient peerClient;
+    private final MetadataClient client;
     private final ImagePropagation propagation;
     private final Clock clock;
 
-    DescribeQuorumHandler(BrokerMetadata metadata, PeerClient peerClient, ImagePropagation propagation, Clock clock) {
+    DescribeQuorumHandler(BrokerMetadata metadata, MetadataClient client, ImagePropagation propagation, Clock clock) {
         this.metadata = metadata;
-        this.peerClient = peerClient;
+        this.client = client;
         this.propagation = propagation;
         this.clock = clock;
     }
@@ -50,8 +50,7 @@ public final class DescribeQuorumHandler implements Handler<DescribeQuorumReques
             return CompletableFuture.completedFuture(unknown("no leader of the metadata is known; try again"));
         }
         MetadataImage image = metadata.image();
-        return peerClient
-                .describeQuorum(leader.get(), image)
+        return client.describeQuorum(leader.get(), image)
                 .thenCompose(progress -> withObservers(described(leader.get(), progress), image))
                 .thenApply(quorum -> {
                     var response = new DescribeQuorumResponseData()

@@ -5,7 +5,7 @@ import io.flotilla.broker.kafka.Handler;
 import io.flotilla.broker.kafka.RequestContext;
 import io.flotilla.broker.kafka.Response;
 import io.flotilla.broker.metadata.ImageAwaiter;
-import io.flotilla.broker.peer.PeerClient;
+import io.flotilla.broker.peer.replica.ReplicaClient;
 import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.metadata.BrokerRegistration;
@@ -41,12 +41,12 @@ public final class ElectLeadersHandler implements Handler<ElectLeadersRequestDat
     private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(2);
 
     private final ClusterMetadata metadata;
-    private final PeerClient peerClient;
+    private final ReplicaClient client;
     private final ImagePropagation propagation;
 
-    ElectLeadersHandler(ClusterMetadata metadata, PeerClient peerClient, ImagePropagation propagation) {
+    ElectLeadersHandler(ClusterMetadata metadata, ReplicaClient client, ImagePropagation propagation) {
         this.metadata = metadata;
-        this.peerClient = peerClient;
+        this.client = client;
         this.propagation = propagation;
     }
 
@@ -155,8 +155,7 @@ public final class ElectLeadersHandler implements Handler<ElectLeadersRequestDat
     private CompletableFuture<PartitionResult> transferLeadership(
             MetadataImage image, PartitionName name, PartitionResult result) {
         PartitionAssignment partition = name.assignmentIn(name.topicIn(image));
-        return peerClient
-                .transferLeadership(
+        return client.transferLeadership(
                         partition.leader().orElseThrow(),
                         image,
                         name.idIn(image),

@@ -1,7 +1,7 @@
 package io.flotilla.broker.kafka.admin;
 
 import io.flotilla.broker.kafka.Response;
-import io.flotilla.broker.peer.PeerClient;
+import io.flotilla.broker.peer.metadata.MetadataClient;
 import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.thirdparty.kafka.common.protocol.ApiMessage;
@@ -19,12 +19,12 @@ import java.util.concurrent.ConcurrentHashMap;
 final class ImagePropagation {
     private final int self;
     private final ClusterMetadata metadata;
-    private final PeerClient peerClient;
+    private final MetadataClient client;
 
-    ImagePropagation(int self, ClusterMetadata metadata, PeerClient peerClient) {
+    ImagePropagation(int self, ClusterMetadata metadata, MetadataClient client) {
         this.self = self;
         this.metadata = metadata;
-        this.peerClient = peerClient;
+        this.client = client;
     }
 
     /**
@@ -39,7 +39,7 @@ final class ImagePropagation {
         return CompletableFuture.allOf(image.brokers().values().stream()
                         .filter(broker ->
                                 broker.id() != self && !broker.status().isFenced())
-                        .map(broker -> peerClient.awaitImage(broker.id(), image).thenAccept(hasIt -> {
+                        .map(broker -> client.awaitImage(broker.id(), image).thenAccept(hasIt -> {
                             if (hasIt) {
                                 current.add(broker.id());
                             }

@@ -9,6 +9,7 @@ import io.flotilla.metadata.access.Principal;
 import io.flotilla.protocol.error.Refused;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.IOException;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class GrpcConnectionTest {
@@ -17,7 +18,7 @@ class GrpcConnectionTest {
     @Test
     void shouldRefuseUsersPastTheLimitAndStillServeTheOthers() throws IOException {
         GrpcConnection connection = new GrpcConnection(new EmbeddedChannel(), new PreLoginReadLimit());
-        try (Security security = Security.open(SecuritySettings.DEFAULT, 1)) {
+        try (Security security = Security.open(SecuritySettings.DEFAULT, 1, Optional::empty)) {
             for (int number = 0; number < 10 * USERS_MAX; number++) {
                 Principal user = Principal.user("user-" + number);
                 if (number < USERS_MAX) {

@@ -6,6 +6,7 @@ import io.flotilla.broker.config.listener.SecuritySettings;
 import io.flotilla.metadata.access.Principal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 
 /** The authorizer of a call to a broker with {@code security=off}. It starts no thread. */
@@ -16,7 +17,7 @@ public final class OpenAuthorizer {
         try {
             return new CallAuthorizer(
                     new Requester(Principal.ANONYMOUS, "127.0.0.1", ""),
-                    Security.open(SecuritySettings.DEFAULT, 1),
+                    Security.open(SecuritySettings.DEFAULT, 1, Optional::empty),
                     Executors.newSingleThreadScheduledExecutor());
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);

@@ -22,6 +22,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -38,7 +39,7 @@ class AcceptorTest {
 
     AcceptorTest() throws IOException {
         ports = FreePorts.ofProcess().find(2, Set.of());
-        security = Security.open(SecuritySettings.DEFAULT, 1);
+        security = Security.open(SecuritySettings.DEFAULT, 1, Optional::empty);
     }
 
     @AfterEach

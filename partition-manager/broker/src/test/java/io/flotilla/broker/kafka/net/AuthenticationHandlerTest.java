@@ -35,7 +35,8 @@ class AuthenticationHandlerTest {
                 "DEFAULT",
                 1,
                 List.of("127.0.0.1"));
-        try (Security security = Security.open(new SecuritySettings(mode, true, Optional.of(certificates)), 1);
+        try (Security security =
+                        Security.open(new SecuritySettings(mode, true, Optional.of(certificates)), 1, Optional::empty);
                 BrokerMetrics metrics = BrokerMetrics.open()) {
             FrameDecoder gate = new FrameDecoder(
                     new ByteBudget(BYTES_MAX), new Overdraft(), BYTES_MAX, new ReadingClock(System::nanoTime));

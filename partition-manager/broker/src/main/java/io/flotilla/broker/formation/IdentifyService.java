@@ -1,0 +1,47 @@
+package io.flotilla.broker.formation;
+
+import io.flotilla.broker.config.BrokerConfig;
+import io.flotilla.broker.identity.DataDirectory;
+import io.flotilla.broker.identity.Identity;
+import io.flotilla.broker.internal.v1.ClusterMembership;
+import io.flotilla.broker.internal.v1.IdentifyResponse;
+import io.flotilla.broker.internal.v1.InternalServiceGrpc;
+import io.flotilla.broker.internal.v1.Voter;
+import io.flotilla.broker.peer.InternalEndpoint;
+
+/** Serves Identify, by which {@link ClusterDiscovery} on other brokers learns this broker's identity and cluster. */
+public final class IdentifyService {
+
+    private final BrokerConfig config;
+    private final DataDirectory directory;
+
+    public IdentifyService(BrokerConfig config, DataDirectory directory) {
+        this.config = config;
+        this.directory = directory;
+    }
+
+    public void addTo(InternalEndpoint endpoint) {
+        endpoint.serveAnyCluster(InternalServiceGrpc.getIdentifyMethod(), request -> identify());
+    }
+
+    private IdentifyResponse identify() {
+        Identity identity = directory.identity(); // always durable
+        IdentifyResponse.Builder response = IdentifyResponse.newBuilder()
+                .setNodeId(identity.nodeId())
+                .setDirectoryId(identity.directoryId())
+                .setRaftHost(config.advertised().internal().host())
+                .setRaftPort(config.advertised().internal().port())
+                .setSeedList(config.seeds().toString());
+        identity.membership().ifPresent(membership -> {
+            ClusterMembership.Builder wire = ClusterMembership.newBuilder().setClusterId(membership.clusterId());
+            membership
+                    .voters()
+                    .forEach(peer -> wire.addVoters(Voter.newBuilder()
+                            .setPeerId(peer.id().value())
+                            .setRaftHost(peer.host())
+                            .setRaftPort(peer.port())));
+            response.setMembership(wire);
+        });
+        return response.build();
+    }
+}

@@ -1,0 +1,33 @@
+package io.flotilla.broker.wiring;
+
+import io.flotilla.manager.ClusterMetadata;
+import io.flotilla.metadata.BrokerRegistration;
+import io.flotilla.raftlog.raft.Leadership;
+import java.time.Duration;
+import java.util.Optional;
+
+/** The operations that depend on how far a broker has started. The defaults are those of a broker without a cluster. */
+public interface Stage {
+    /** The stage of a broker that is only a {@link ListeningBroker}. */
+    Stage DISCOVERING = new Stage() {};
+
+    /** Returns a broker's registration, if this broker knows it. */
+    default Optional<BrokerRegistration> registrationOf(int brokerId) {
+        return Optional.empty();
+    }
+
+    /** Returns the metadata if it is known to be newer than this broker's start, as access control requires. */
+    default Optional<ClusterMetadata> currentMetadata() {
+        return Optional.empty();
+    }
+
+    default Leadership leadershipOf(String topic, int partition) {
+        return Leadership.UNKNOWN;
+    }
+
+    /** Transfers this broker's leaderships to other brokers and announces the shutdown to the cluster. */
+    default void prepareShutdown(Duration transferTimeout) {}
+
+    /** Makes closing leave the files as a killed process would, without final checkpoints and snapshots. */
+    default void abandon() {}
+}
