@@ -37,15 +37,14 @@ public final class Handlers {
     public Handlers(ClientMetrics metrics) {
         this.metrics = metrics;
         with(
-                Api.API_VERSIONS,
                 ApiVersionsRequestData.class,
                 (request, context) -> CompletableFuture.completedFuture(
                         Response.of(withFeature(versions(List.copyOf(handlers.keySet()))))));
     }
 
-    /** @param request the class of {@code api}'s requests */
-    public <Q extends ApiMessage> Handlers with(Api api, Class<Q> request, Handler<Q> handler) {
-        handlers.put(api, (message, context) -> handler.handle(request.cast(message), context));
+    /** Adds the handler for a class of requests, which must belong to an {@link Api}. */
+    public <Q extends ApiMessage> Handlers with(Class<Q> request, Handler<Q> handler) {
+        handlers.put(Api.ofRequest(request), (message, context) -> handler.handle(request.cast(message), context));
         return this;
     }
 

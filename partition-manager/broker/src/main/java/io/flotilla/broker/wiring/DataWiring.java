@@ -9,7 +9,6 @@ import io.flotilla.broker.grpc.data.Payloads;
 import io.flotilla.broker.grpc.data.ProducerEndpoint;
 import io.flotilla.broker.kafka.Handlers;
 import io.flotilla.broker.kafka.admin.AutoTopicCreator;
-import io.flotilla.broker.kafka.codec.Api;
 import io.flotilla.broker.kafka.data.DeleteRecordsHandler;
 import io.flotilla.broker.kafka.data.DescribeProducersHandler;
 import io.flotilla.broker.kafka.data.DescribeTopicPartitionsHandler;
@@ -99,16 +98,11 @@ final class DataWiring {
         FirstElectionAwaiter elections =
                 new FirstElectionAwaiter(metadata, broker.threads.requests(), System::nanoTime);
         handlers.with(
-                        Api.METADATA,
                         MetadataRequestData.class,
                         new MetadataHandler(config.nodeId(), metadata, creator, reports, elections))
-                .with(Api.PRODUCE, ProduceRequestData.class, new ProduceHandler(metadata, services.produce(), metrics))
+                .with(ProduceRequestData.class, new ProduceHandler(metadata, services.produce(), metrics))
+                .with(DescribeProducersRequestData.class, new DescribeProducersHandler(services.produce()))
                 .with(
-                        Api.DESCRIBE_PRODUCERS,
-                        DescribeProducersRequestData.class,
-                        new DescribeProducersHandler(services.produce()))
-                .with(
-                        Api.FETCH,
                         FetchRequestData.class,
                         new FetchHandler(
                                 metadata,
@@ -119,18 +113,11 @@ final class DataWiring {
                                 config.kafkaLimits().fetchBytesMax(),
                                 broker.threads.timer(),
                                 broker.threads.requests()))
-                .with(Api.DELETE_RECORDS, DeleteRecordsRequestData.class, new DeleteRecordsHandler(services.fetch()))
+                .with(DeleteRecordsRequestData.class, new DeleteRecordsHandler(services.fetch()))
+                .with(ListOffsetsRequestData.class, new ListOffsetsHandler(services.fetch(), services.offsets()))
                 .with(
-                        Api.LIST_OFFSETS,
-                        ListOffsetsRequestData.class,
-                        new ListOffsetsHandler(services.fetch(), services.offsets()))
-                .with(
-                        Api.DESCRIBE_TOPIC_PARTITIONS,
                         DescribeTopicPartitionsRequestData.class,
                         new DescribeTopicPartitionsHandler(metadata, reports, elections))
-                .with(
-                        Api.OFFSET_FOR_LEADER_EPOCH,
-                        OffsetForLeaderEpochRequestData.class,
-                        new OffsetForLeaderEpochHandler(services.fetch()));
+                .with(OffsetForLeaderEpochRequestData.class, new OffsetForLeaderEpochHandler(services.fetch()));
     }
 }

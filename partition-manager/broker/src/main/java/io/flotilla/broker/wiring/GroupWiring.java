@@ -6,7 +6,6 @@ import io.flotilla.broker.group.GroupCoordinator;
 import io.flotilla.broker.group.GroupLag;
 import io.flotilla.broker.grpc.group.GroupEndpoint;
 import io.flotilla.broker.kafka.Handlers;
-import io.flotilla.broker.kafka.codec.Api;
 import io.flotilla.broker.kafka.group.FindCoordinatorHandler;
 import io.flotilla.broker.kafka.group.admin.ConsumerGroupDescribeHandler;
 import io.flotilla.broker.kafka.group.admin.DeleteGroupsHandler;
@@ -73,32 +72,23 @@ final class GroupWiring {
         ClassicGroups classic = listener.own(ClassicGroups.start(groups, broker.threads.timer()));
         ConsumerGroupMembers members = new ConsumerGroupMembers(groups);
         OffsetCommitHandler commits = new OffsetCommitHandler(groups, classic);
-        handlers.with(
-                        Api.FIND_COORDINATOR,
-                        FindCoordinatorRequestData.class,
-                        new FindCoordinatorHandler(joined.metadata))
-                .with(Api.OFFSET_COMMIT, OffsetCommitRequestData.class, commits)
-                .with(Api.OFFSET_FETCH, OffsetFetchRequestData.class, new OffsetFetchHandler(groups))
-                .with(Api.JOIN_GROUP, JoinGroupRequestData.class, new JoinGroupHandler(classic, settings))
-                .with(Api.SYNC_GROUP, SyncGroupRequestData.class, new SyncGroupHandler(classic))
-                .with(Api.HEARTBEAT, HeartbeatRequestData.class, new HeartbeatHandler(classic))
-                .with(Api.LEAVE_GROUP, LeaveGroupRequestData.class, new LeaveGroupHandler(classic))
-                .with(
-                        Api.CONSUMER_GROUP_HEARTBEAT,
-                        ConsumerGroupHeartbeatRequestData.class,
-                        new ConsumerGroupHeartbeatHandler(members, settings));
+        handlers.with(FindCoordinatorRequestData.class, new FindCoordinatorHandler(joined.metadata))
+                .with(OffsetCommitRequestData.class, commits)
+                .with(OffsetFetchRequestData.class, new OffsetFetchHandler(groups))
+                .with(JoinGroupRequestData.class, new JoinGroupHandler(classic, settings))
+                .with(SyncGroupRequestData.class, new SyncGroupHandler(classic))
+                .with(HeartbeatRequestData.class, new HeartbeatHandler(classic))
+                .with(LeaveGroupRequestData.class, new LeaveGroupHandler(classic))
+                .with(ConsumerGroupHeartbeatRequestData.class, new ConsumerGroupHeartbeatHandler(members, settings));
         addGroupAdmin(handlers, new GroupReader(groups), members);
         return commits;
     }
 
     private static void addGroupAdmin(Handlers handlers, GroupReader groups, ConsumerGroupMembers members) {
-        handlers.with(Api.LIST_GROUPS, ListGroupsRequestData.class, new ListGroupsHandler(groups))
-                .with(Api.DESCRIBE_GROUPS, DescribeGroupsRequestData.class, new DescribeGroupsHandler(groups))
-                .with(
-                        Api.CONSUMER_GROUP_DESCRIBE,
-                        ConsumerGroupDescribeRequestData.class,
-                        new ConsumerGroupDescribeHandler(groups, members))
-                .with(Api.DELETE_GROUPS, DeleteGroupsRequestData.class, new DeleteGroupsHandler(groups))
-                .with(Api.OFFSET_DELETE, OffsetDeleteRequestData.class, new OffsetDeleteHandler(groups));
+        handlers.with(ListGroupsRequestData.class, new ListGroupsHandler(groups))
+                .with(DescribeGroupsRequestData.class, new DescribeGroupsHandler(groups))
+                .with(ConsumerGroupDescribeRequestData.class, new ConsumerGroupDescribeHandler(groups, members))
+                .with(DeleteGroupsRequestData.class, new DeleteGroupsHandler(groups))
+                .with(OffsetDeleteRequestData.class, new OffsetDeleteHandler(groups));
     }
 }

@@ -2,7 +2,6 @@ package io.flotilla.broker.kafka.admin;
 
 import io.flotilla.broker.config.BrokerConfig;
 import io.flotilla.broker.kafka.Handlers;
-import io.flotilla.broker.kafka.codec.Api;
 import io.flotilla.broker.metadata.BrokerMetadata;
 import io.flotilla.broker.peer.PeerClient;
 import io.flotilla.broker.peer.metadata.MetadataClient;
@@ -46,21 +45,14 @@ public final class AdminHandlers {
                 replicas::transferLeadership,
                 propagation::await);
         handlers.with(
-                        Api.CREATE_TOPICS,
                         CreateTopicsRequestData.class,
                         new CreateTopicsHandler(
                                 metadata,
                                 topics,
                                 leaders,
                                 config.topicDefaults().replicationFactor()))
-                .with(
-                        Api.DELETE_TOPICS,
-                        DeleteTopicsRequestData.class,
-                        new DeleteTopicsHandler(metadata, topics, propagation))
-                .with(
-                        Api.CREATE_PARTITIONS,
-                        CreatePartitionsRequestData.class,
-                        new CreatePartitionsHandler(metadata, topics, leaders));
+                .with(DeleteTopicsRequestData.class, new DeleteTopicsHandler(metadata, topics, propagation))
+                .with(CreatePartitionsRequestData.class, new CreatePartitionsHandler(metadata, topics, leaders));
         addConfigs(handlers, config, metadata, topics, propagation);
         addCluster(handlers, config, metadata, partitions, peerClient, propagation);
     }
@@ -74,10 +66,10 @@ public final class AdminHandlers {
         SettingsAdmin settings = new SettingsAdmin(config, metadata);
         DescribeConfigsHandler descriptions = new DescribeConfigsHandler(config, metadata, settings);
         AlterConfigsHandler changes = new AlterConfigsHandler(config.nodeId(), metadata, topics, settings, propagation);
-        handlers.with(Api.DESCRIBE_CONFIGS, DescribeConfigsRequestData.class, descriptions)
-                .with(Api.LIST_CONFIG_RESOURCES, ListConfigResourcesRequestData.class, descriptions::list)
-                .with(Api.INCREMENTAL_ALTER_CONFIGS, IncrementalAlterConfigsRequestData.class, changes)
-                .with(Api.ALTER_CONFIGS, AlterConfigsRequestData.class, changes::replace);
+        handlers.with(DescribeConfigsRequestData.class, descriptions)
+                .with(ListConfigResourcesRequestData.class, descriptions::list)
+                .with(IncrementalAlterConfigsRequestData.class, changes)
+                .with(AlterConfigsRequestData.class, changes::replace);
     }
 
     private static void addCluster(
@@ -87,28 +79,18 @@ public final class AdminHandlers {
             PartitionHost partitions,
             PeerClient peerClient,
             ImagePropagation propagation) {
-        handlers.with(
-                        Api.DESCRIBE_CLUSTER,
-                        DescribeClusterRequestData.class,
-                        new DescribeClusterHandler(config.nodeId(), metadata))
+        handlers.with(DescribeClusterRequestData.class, new DescribeClusterHandler(config.nodeId(), metadata))
                 .with(
-                        Api.ELECT_LEADERS,
                         ElectLeadersRequestData.class,
                         new ElectLeadersHandler(metadata, new ReplicaClient(peerClient), propagation))
                 .with(
-                        Api.ALTER_PARTITION_REASSIGNMENTS,
                         AlterPartitionReassignmentsRequestData.class,
                         new AlterPartitionReassignmentsHandler(metadata, propagation))
+                .with(ListPartitionReassignmentsRequestData.class, new ListPartitionReassignmentsHandler(metadata))
                 .with(
-                        Api.LIST_PARTITION_REASSIGNMENTS,
-                        ListPartitionReassignmentsRequestData.class,
-                        new ListPartitionReassignmentsHandler(metadata))
-                .with(
-                        Api.DESCRIBE_LOG_DIRS,
                         DescribeLogDirsRequestData.class,
                         new DescribeLogDirsHandler(config.dataDirectory(), metadata, partitions::statistics))
                 .with(
-                        Api.DESCRIBE_QUORUM,
                         DescribeQuorumRequestData.class,
                         new DescribeQuorumHandler(
                                 metadata, new MetadataClient(peerClient), propagation, Clock.systemUTC()));

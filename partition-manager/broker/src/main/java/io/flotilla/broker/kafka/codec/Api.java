@@ -89,6 +89,14 @@ public enum Api {
         return Optional.ofNullable(BY_KEY.get(key));
     }
 
+    /** @throws IllegalArgumentException if no API has requests of this class */
+    public static Api ofRequest(Class<?> request) {
+        return Arrays.stream(values())
+                .filter(api -> request.isInstance(api.type.newRequest()))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(request + " has no API; add it to Api"));
+    }
+
     /** Returns the API key. */
     public short key() {
         return type.apiKey();

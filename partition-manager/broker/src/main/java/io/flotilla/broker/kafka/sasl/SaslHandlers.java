@@ -4,7 +4,6 @@ import io.flotilla.broker.config.listener.SecurityMode;
 import io.flotilla.broker.kafka.Handlers;
 import io.flotilla.broker.kafka.RefusalLog;
 import io.flotilla.broker.kafka.Response;
-import io.flotilla.broker.kafka.codec.Api;
 import io.flotilla.thirdparty.kafka.common.message.SaslAuthenticateRequestData;
 import io.flotilla.thirdparty.kafka.common.message.SaslAuthenticateResponseData;
 import io.flotilla.thirdparty.kafka.common.message.SaslHandshakeRequestData;
@@ -24,13 +23,12 @@ public final class SaslHandlers {
                 : "this listener does not accept SASL on this connection, or not after other requests; set the"
                         + " security.protocol that the listener has, which is SASL_SSL unless it names another";
         RefusalLog log = new RefusalLog();
-        handlers.with(Api.SASL_HANDSHAKE, SaslHandshakeRequestData.class, (request, context) -> {
+        handlers.with(SaslHandshakeRequestData.class, (request, context) -> {
             log.refused(context.host(), why); // the response has no message field
             return CompletableFuture.completedFuture(
                     Response.of(new SaslHandshakeResponseData().setErrorCode(OUT_OF_PLACE)));
         });
         handlers.with(
-                Api.SASL_AUTHENTICATE,
                 SaslAuthenticateRequestData.class,
                 (request, context) -> CompletableFuture.completedFuture(Response.of(new SaslAuthenticateResponseData()
                         .setErrorCode(OUT_OF_PLACE)

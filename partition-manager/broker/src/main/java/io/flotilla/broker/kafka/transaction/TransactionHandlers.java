@@ -2,7 +2,6 @@ package io.flotilla.broker.kafka.transaction;
 
 import io.flotilla.broker.config.coordinator.TransactionSettings;
 import io.flotilla.broker.kafka.Handlers;
-import io.flotilla.broker.kafka.codec.Api;
 import io.flotilla.broker.kafka.group.offsets.OffsetCommitHandler;
 import io.flotilla.broker.metadata.BrokerMetadata;
 import io.flotilla.broker.service.DataServices;
@@ -32,35 +31,14 @@ public final class TransactionHandlers {
             OffsetCommitHandler commits) {
         TransactionCoordinator coordinator = router.local();
         EndTxnOrder order = new EndTxnOrder(coordinator::term, System::nanoTime);
-        handlers.with(
-                        Api.INIT_PRODUCER_ID,
-                        InitProducerIdRequestData.class,
-                        new InitProducerIdHandler(services.producerIds(), coordinator))
-                .with(
-                        Api.ADD_PARTITIONS_TO_TXN,
-                        AddPartitionsToTxnRequestData.class,
-                        new AddPartitionsToTxnHandler(coordinator, order))
-                .with(
-                        Api.ADD_OFFSETS_TO_TXN,
-                        AddOffsetsToTxnRequestData.class,
-                        new AddOffsetsToTxnHandler(coordinator, order))
-                .with(
-                        Api.TXN_OFFSET_COMMIT,
-                        TxnOffsetCommitRequestData.class,
-                        new TxnOffsetCommitHandler(coordinator, commits))
-                .with(Api.END_TXN, EndTxnRequestData.class, new EndTxnHandler(coordinator, order))
-                .with(
-                        Api.DESCRIBE_TRANSACTIONS,
-                        DescribeTransactionsRequestData.class,
-                        new DescribeTransactionsHandler(coordinator))
-                .with(
-                        Api.LIST_TRANSACTIONS,
-                        ListTransactionsRequestData.class,
-                        new ListTransactionsHandler(coordinator, metadata))
-                .with(
-                        Api.WRITE_TXN_MARKERS,
-                        WriteTxnMarkersRequestData.class,
-                        new WriteTxnMarkersHandler(services.replicas(), router))
+        handlers.with(InitProducerIdRequestData.class, new InitProducerIdHandler(services.producerIds(), coordinator))
+                .with(AddPartitionsToTxnRequestData.class, new AddPartitionsToTxnHandler(coordinator, order))
+                .with(AddOffsetsToTxnRequestData.class, new AddOffsetsToTxnHandler(coordinator, order))
+                .with(TxnOffsetCommitRequestData.class, new TxnOffsetCommitHandler(coordinator, commits))
+                .with(EndTxnRequestData.class, new EndTxnHandler(coordinator, order))
+                .with(DescribeTransactionsRequestData.class, new DescribeTransactionsHandler(coordinator))
+                .with(ListTransactionsRequestData.class, new ListTransactionsHandler(coordinator, metadata))
+                .with(WriteTxnMarkersRequestData.class, new WriteTxnMarkersHandler(services.replicas(), router))
                 .advertise(() -> Optional.of(metadata.image())
                         .filter(image -> image.supports(Feature.TRANSACTIONS))
                         .map(image -> new Handlers.Feature(

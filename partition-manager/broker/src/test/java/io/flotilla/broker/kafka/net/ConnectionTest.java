@@ -63,14 +63,14 @@ class ConnectionTest {
             answer.brokers().add(new MetadataResponseBroker().setNodeId(i).setHost("x".repeat(HOST_BYTES)));
         }
         Handlers handlers = new Handlers(metrics.clients())
-                .with(Api.METADATA, MetadataRequestData.class, (request, requestContext) -> {
+                .with(MetadataRequestData.class, (request, requestContext) -> {
                     fetched.take(ANSWER_BYTES);
                     return CompletableFuture.completedFuture(Response.of(answer, () -> {
                         fetched.release(ANSWER_BYTES);
                         left.incrementAndGet();
                     }));
                 });
-        handlers.with(Api.PRODUCE, ProduceRequestData.class, (request, requestContext) -> {
+        handlers.with(ProduceRequestData.class, (request, requestContext) -> {
             appends.incrementAndGet();
             return CompletableFuture.completedFuture(Response.NONE);
         });

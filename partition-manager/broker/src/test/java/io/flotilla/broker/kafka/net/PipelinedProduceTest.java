@@ -7,7 +7,6 @@ import io.flotilla.broker.config.listener.KafkaLimits;
 import io.flotilla.broker.grpc.data.FakeReplicas;
 import io.flotilla.broker.kafka.Handlers;
 import io.flotilla.broker.kafka.WireKafka;
-import io.flotilla.broker.kafka.codec.Api;
 import io.flotilla.broker.kafka.data.ProduceHandler;
 import io.flotilla.broker.metrics.BrokerMetrics;
 import io.flotilla.broker.produce.ByteBudget;
@@ -231,7 +230,7 @@ class PipelinedProduceTest {
                 Clock.systemUTC(),
                 command -> new CompletableFuture<>());
         Handlers handlers = new Handlers(metrics.clients())
-                .with(Api.PRODUCE, ProduceRequestData.class, new ProduceHandler(replicas, service, metrics.clients()));
+                .with(ProduceRequestData.class, new ProduceHandler(replicas, service, metrics.clients()));
         EmbeddedChannel channel = new EmbeddedChannel();
         channel.freezeTime();
         pipelineInitializer.serve(channel, handlers);
