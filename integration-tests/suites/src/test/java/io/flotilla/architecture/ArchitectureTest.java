@@ -23,7 +23,7 @@ import java.nio.channels.FileChannel;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.Future;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -122,7 +122,8 @@ final class ArchitectureTest {
 
         assertThat(main.that(wiring).stream().flatMap(type -> type.getFields().stream()))
                 .filteredOn(field -> !field.getModifiers().contains(JavaModifier.FINAL)
-                        || Stream.of(AtomicReference.class, Future.class).anyMatch(field.getRawType()::isAssignableTo))
+                        || Stream.of(AtomicReference.class, CompletableFuture.class)
+                                .anyMatch(field.getRawType()::isAssignableTo))
                 .map(field -> field.getOwner().getSimpleName() + "." + field.getName())
                 .containsExactlyInAnyOrder("Broker.stage", "Broker.ready", "UnaryObserver.future");
     }

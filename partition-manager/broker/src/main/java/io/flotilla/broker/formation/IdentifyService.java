@@ -11,7 +11,6 @@ import io.flotilla.broker.peer.InternalEndpoint;
 
 /** Serves Identify, by which {@link ClusterDiscovery} on other brokers learns this broker's identity and cluster. */
 public final class IdentifyService {
-
     private final BrokerConfig config;
     private final DataDirectory directory;
 

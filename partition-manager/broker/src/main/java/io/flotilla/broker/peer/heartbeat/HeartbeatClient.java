@@ -11,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
 
 /** Calls the {@link HeartbeatService} of other brokers. Threading: thread-safe. */
 public final class HeartbeatClient {
-
     private final PeerClient peerClient;
 
     public HeartbeatClient(PeerClient peerClient) {

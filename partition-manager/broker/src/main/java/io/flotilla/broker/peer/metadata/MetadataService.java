@@ -39,7 +39,6 @@ import java.util.function.Supplier;
 
 /** Serves the calls of {@link MetadataClient}, most of them only while this broker is a voter. Threading: thread-safe. */
 public final class MetadataService {
-
     /** How long AwaitImage waits. It is below the caller's deadline. */
     private static final Duration IMAGE_WAIT_MAX = Duration.ofMillis(1_500);
 

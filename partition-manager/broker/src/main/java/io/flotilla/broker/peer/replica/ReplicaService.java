@@ -23,7 +23,6 @@ import java.util.concurrent.CompletableFuture;
 
 /** Serves the calls about one of this broker's replicas. Threading: thread-safe. */
 public final class ReplicaService {
-
     private final PartitionHost partitions;
 
     public ReplicaService(PartitionHost partitions) {
