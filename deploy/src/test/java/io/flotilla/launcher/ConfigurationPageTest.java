@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.flotilla.broker.config.BrokerKeys;
 import io.flotilla.broker.config.ConfigKey;
 import io.flotilla.broker.config.ConfigSources;
+import io.flotilla.metadata.TopicConfig;
+import io.flotilla.metadata.setting.TopicSetting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,24 +15,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Holds the operators' page of settings to the broker's own table. */
+/** Holds the operators' page of settings to the declarations in the code. */
 class ConfigurationPageTest {
     private static final Path PAGE = Path.of("docs", "configuration.md");
-    private static final String BEGIN = "| Setting |";
 
     @Test
     void shouldListEverySettingAsTheBrokerKnowsIt() throws IOException {
-        String table = Files.readString(PAGE)
-                .lines()
-                .dropWhile(line -> !line.startsWith(BEGIN))
-                .takeWhile(line -> line.startsWith("|"))
-                .collect(Collectors.joining("\n"));
+        assertTable("## Settings", BrokerKeys.ALL.stream().map(ConfigurationPageTest::row));
+    }
 
-        assertThat(table)
-                .as("copy the expected table into deploy/docs/configuration.md")
-                .isEqualTo(expectedTable());
+    @Test
+    void shouldListEveryTopicSettingThatHasAnEffect() throws IOException {
+        assertTable(
+                "## Settings of a topic",
+                TopicConfig.all().filter(TopicSetting::hasEffect).map(ConfigurationPageTest::row));
     }
 
     @Test
@@ -54,9 +55,24 @@ class ConfigurationPageTest {
                 .isEmpty();
     }
 
-    private static String expectedTable() {
-        String rows = BrokerKeys.ALL.stream().map(ConfigurationPageTest::row).collect(Collectors.joining("\n"));
-        return BEGIN + " Values | Default | Meaning |\n|---|---|---|---|\n" + rows;
+    private static void assertTable(String heading, Stream<String> rows) throws IOException {
+        String table = Files.readString(PAGE)
+                .lines()
+                .dropWhile(line -> !line.equals(heading))
+                .dropWhile(line -> !line.startsWith("| `"))
+                .takeWhile(line -> line.startsWith("|"))
+                .collect(Collectors.joining("\n"));
+
+        assertThat(table)
+                .as("copy the expected rows into deploy/docs/configuration.md")
+                .isEqualTo(rows.collect(Collectors.joining("\n")));
+    }
+
+    private static String row(TopicSetting setting) {
+        String byDefault =
+                setting.inBrokerFile() ? "`" + setting.brokerName().orElseThrow() + "`" : setting.defaultValue();
+        return "| `" + setting.key() + "` | " + setting.values().description() + " | " + byDefault + " | "
+                + setting.description() + " |";
     }
 
     private static String row(ConfigKey key) {

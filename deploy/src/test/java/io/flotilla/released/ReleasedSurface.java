@@ -11,7 +11,6 @@ import io.flotilla.console.api.BrokerFaults;
 import io.flotilla.console.http.Route;
 import io.flotilla.console.login.Logins;
 import io.flotilla.console.monitor.Monitor;
-import io.flotilla.metadata.TextSetting;
 import io.flotilla.metadata.TopicConfig;
 import java.io.IOException;
 import java.io.InputStream;
@@ -102,8 +101,7 @@ final class ReleasedSurface {
             names.add("setting " + key.name());
             key.aliases().forEach(alias -> names.add("setting " + alias));
         });
-        TopicConfig.keys().forEach(key -> names.add("topic setting " + key));
-        TextSetting.ALL.forEach(setting -> names.add("topic setting " + setting.key()));
+        TopicConfig.all().forEach(setting -> names.add("topic setting " + setting.key()));
         BrokerMetrics.catalog().forEach(metric -> {
             names.add("metric " + metric.name());
             metric.labels().forEach(label -> names.add("metric " + metric.name() + " label " + label));

@@ -85,9 +85,13 @@ public final class LayeredConfig {
 
     /** Returns the settings with other stored values. The initial segment size stays what it was. */
     public LayeredConfig withStored(Map<String, String> changed, Set<String> changedBrokerKeys) {
-        int before = TopicConfig.segmentBytesOf(stored);
-        boolean resized = initialSegmentBytes == 0 && before != TopicConfig.segmentBytesOf(changed);
+        int before = segmentBytesOf(stored);
+        boolean resized = initialSegmentBytes == 0 && before != segmentBytesOf(changed);
         return new LayeredConfig(changed, changedBrokerKeys, resized ? before : initialSegmentBytes, clusterDefaults);
+    }
+
+    static int segmentBytesOf(Map<String, String> config) {
+        return Math.toIntExact(Math.min(TopicConfig.SEGMENT_BYTES.numberIn(config), Limits.SEGMENT_BYTES_MAX));
     }
 
     LayeredConfig inheriting(Map<String, String> defaults) {

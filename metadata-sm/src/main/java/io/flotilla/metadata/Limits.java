@@ -76,5 +76,11 @@ public final class Limits {
     /** Bytes of a salt. */
     public static final int SCRAM_SALT_BYTES_MAX = 128;
 
+    /** The largest segment. A topic may ask for more, as it can in Kafka. */
+    public static final int SEGMENT_BYTES_MAX = 1 << 30;
+
+    /** The lowest batch limit that a partition has. */
+    public static final int BATCH_BYTES_MIN = 1 << 10;
+
     private Limits() {}
 }

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 
 /**
  * The settings that are changed while the cluster runs, which Kafka calls dynamic configs. There are none without {@link
- * Feature#RUNTIME_SETTINGS}. {@link SettingNames} has the names of those that have an effect.
+ * Feature#RUNTIME_SETTINGS}. {@link SettingNames} and {@link TopicConfig} name those that have an effect.
  *
  * @param byScope the values by name; a scope without any is absent
  */
@@ -42,7 +42,11 @@ public record RuntimeSettings(Map<SettingScope, Map<String, String>> byScope) {
     /** Returns the defaults for topics that are set in a scope, by the names of the topic settings. */
     public Map<String, String> topicDefaults(SettingScope scope) {
         Map<String, String> defaults = new HashMap<>();
-        of(scope).forEach((name, value) -> SettingNames.topicKeyOf(name).ifPresent(key -> defaults.put(key, value)));
+        // A value that was stored below its setting's feature level has not been validated.
+        TopicConfig.all().forEach(setting -> setting.brokerName()
+                .map(of(scope)::get)
+                .filter(value -> setting.validate(value).isEmpty())
+                .ifPresent(value -> defaults.put(setting.key(), value)));
         return Map.copyOf(defaults);
     }
 

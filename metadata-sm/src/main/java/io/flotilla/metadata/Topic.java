@@ -1,6 +1,7 @@
 package io.flotilla.metadata;
 
 import com.google.errorprone.annotations.CheckReturnValue;
+import io.flotilla.metadata.setting.TopicSetting;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.PartitionSettings;
 import io.flotilla.raftlog.partition.rules.CleanupSettings;
@@ -85,33 +86,67 @@ public record Topic(
         return clusterDefaults.equals(layers.clusterDefaults()) ? this : withLayers(layers.inheriting(clusterDefaults));
     }
 
+    /** Returns the value that applies if no layer sets one. */
+    public String builtInDefault(TopicSetting setting) {
+        if (setting.equals(TopicConfig.MIN_INSYNC_REPLICAS)) {
+            return Integer.toString(majorityOf(replicationFactor));
+        }
+        return setting.equals(TopicConfig.MAX_MESSAGE_BYTES)
+                        && !effectiveConfig().containsKey(setting.key())
+                ? Integer.toString(settings().batchBytesMax())
+                : setting.defaultValue();
+    }
+
+    public static int majorityOf(int replicationFactor) {
+        return replicationFactor / 2 + 1;
+    }
+
     public RetentionSettings retention() {
-        return TopicConfig.retentionOf(effectiveConfig());
+        long bytes = Math.max(RetentionSettings.UNLIMITED, number(TopicConfig.RETENTION_BYTES));
+        return hasDeletePolicy()
+                ? new RetentionSettings(number(TopicConfig.RETENTION_MS), bytes)
+                : new RetentionSettings(RetentionSettings.UNLIMITED, RetentionSettings.UNLIMITED);
     }
 
     public CleanupSettings cleanup() {
-        return TopicConfig.cleanupOf(effectiveConfig());
+        return new CleanupSettings(
+                number(TopicConfig.SEGMENT_MS),
+                isCompacted(),
+                Double.parseDouble(TopicConfig.DIRTY_RATIO.in(effectiveConfig())),
+                number(TopicConfig.MIN_COMPACTION_LAG_MS),
+                number(TopicConfig.MAX_COMPACTION_LAG_MS),
+                number(TopicConfig.DELETE_RETENTION_MS));
     }
 
     public boolean isCompacted() {
-        return TextSetting.hasPolicy(effectiveConfig(), TextSetting.COMPACT);
+        return TopicConfig.CLEANUP_POLICY.in(effectiveConfig()).contains("compact");
     }
 
-    /** Returns the size limits that its partitions should have now. */
+    public boolean hasDeletePolicy() {
+        return TopicConfig.CLEANUP_POLICY.in(effectiveConfig()).contains("delete");
+    }
+
+    /** Returns the size limits that its partitions should have now: its settings, or the nearest possible values. */
     public PartitionSettings settings() {
-        return TopicConfig.settingsOf(effectiveConfig());
+        int segmentBytes = LayeredConfig.segmentBytesOf(effectiveConfig());
+        return new PartitionSettings(segmentBytes, Math.max(Limits.BATCH_BYTES_MIN, batchBytesMax()));
     }
 
     /** Returns the largest batch that it accepts, in bytes. Unlike the limit in {@link #settings}, it can be below 1 KiB. */
     public int batchBytesMax() {
-        return Math.toIntExact(Math.min(
-                TopicConfig.MAX_MESSAGE_BYTES.in(effectiveConfig()), settings().batchBytesMax()));
+        int limit = Math.min(LayeredConfig.segmentBytesOf(effectiveConfig()), PartitionSettings.BATCH_BYTES_LIMIT);
+        return Math.toIntExact(Math.min(number(TopicConfig.MAX_MESSAGE_BYTES), limit));
+    }
+
+    private long number(TopicSetting setting) {
+        return setting.numberIn(effectiveConfig());
     }
 
     /** Returns the size limits with which a replica is created; see {@link LayeredConfig#initialSegmentBytes}. */
     public PartitionSettings initialSettings() {
-        int segmentBytes =
-                layers.initialSegmentBytes() == 0 ? TopicConfig.segmentBytesOf(config()) : layers.initialSegmentBytes();
+        int segmentBytes = layers.initialSegmentBytes() == 0
+                ? LayeredConfig.segmentBytesOf(config())
+                : layers.initialSegmentBytes();
         return new PartitionSettings(
                 segmentBytes, Math.min(segmentBytes, settings().batchBytesMax()));
     }

@@ -1,210 +1,209 @@
 package io.flotilla.metadata;
 
-import io.flotilla.protocol.text.DurationText;
-import io.flotilla.protocol.text.SizeText;
-import io.flotilla.protocol.text.UnclearText;
-import io.flotilla.raftlog.feature.Feature;
+import static io.flotilla.metadata.setting.Quantity.bytes;
+import static io.flotilla.metadata.setting.Quantity.millisFrom;
+import static io.flotilla.metadata.setting.TextValues.Type.BOOLEAN;
+import static io.flotilla.metadata.setting.TextValues.Type.FRACTION;
+import static io.flotilla.metadata.setting.TextValues.Type.INT;
+import static io.flotilla.metadata.setting.TextValues.Type.LONG;
+import static io.flotilla.metadata.setting.TextValues.Type.TEXT;
+import static io.flotilla.metadata.setting.TopicSetting.setting;
+import static io.flotilla.raftlog.feature.Feature.COMPACTION;
+import static io.flotilla.raftlog.feature.Feature.KAFKA_BATCH_RULES;
+import static io.flotilla.raftlog.feature.Feature.KAFKA_SETTING_VALUES;
+import static io.flotilla.raftlog.feature.Feature.KAFKA_TOPIC_SETTINGS;
+import static io.flotilla.raftlog.feature.Feature.RUNTIME_SETTINGS;
+import static io.flotilla.raftlog.feature.Feature.TOPICS;
+
+import io.flotilla.metadata.setting.TextValues;
+import io.flotilla.metadata.setting.TopicSetting;
+import io.flotilla.metadata.setting.TopicSetting.Listing;
 import io.flotilla.raftlog.partition.PartitionSettings;
-import io.flotilla.raftlog.partition.rules.CleanupSettings;
 import io.flotilla.raftlog.partition.rules.RetentionSettings;
-import java.time.temporal.ChronoUnit;
-import java.util.Arrays;
-import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The integer settings of a topic; {@link TextSetting} has the others. They have Kafka's names where they have Kafka's
- * meaning.
+ * Declares every topic setting. Validation, the brokers' defaults, what clients see and the manual's table all derive from
+ * these declarations. A setting has Kafka's name where it has Kafka's meaning.
+ *
+ * <p>Voters of different releases must accept the same commands. A new setting therefore needs a feature of an unreleased
+ * level, and the values that a released level accepts must not change.
  */
-public enum TopicConfig {
-    /** A segment file rolls before it would grow past this, in bytes. */
-    SEGMENT_BYTES(
-            "segment.bytes", Unit.BYTES, 64 << 10, Integer.MAX_VALUE, PartitionSettings.DEFAULT.segmentBytesMax()),
-    /** Largest record batch accepted, in bytes, header included; its default is lower where segments are smaller. */
-    MAX_MESSAGE_BYTES("max.message.bytes", Unit.BYTES, 0, Integer.MAX_VALUE, PartitionSettings.DEFAULT.batchBytesMax()),
-    /** A segment may be deleted when its latest record is older, in milliseconds; -1 for no limit. */
-    RETENTION_MS("retention.ms", Unit.MILLIS, -1, Long.MAX_VALUE, RetentionSettings.DEFAULT.retentionMillis()),
-    /**
-     * The oldest segments of a partition may be deleted while the remainder is at least this large, in bytes; negative for no limit.
-     */
-    RETENTION_BYTES(
-            "retention.bytes", Unit.BYTES, Long.MIN_VALUE, Long.MAX_VALUE, RetentionSettings.DEFAULT.retentionBytes()),
-    /** A segment rolls when its first record is this old, in milliseconds. */
-    SEGMENT_MS("segment.ms", Unit.MILLIS, 1, Long.MAX_VALUE, 604_800_000),
-    /** A tombstone is retained at least this long after its first compaction, in milliseconds. */
-    DELETE_RETENTION_MS("delete.retention.ms", Unit.MILLIS, 0, Long.MAX_VALUE, 86_400_000),
-    /** Compaction leaves younger records alone, in milliseconds. */
-    MIN_COMPACTION_LAG_MS("min.compaction.lag.ms", Unit.MILLIS, 0, Long.MAX_VALUE, 0),
-    /** An older record makes compaction due, in milliseconds. */
-    MAX_COMPACTION_LAG_MS("max.compaction.lag.ms", Unit.MILLIS, 1, Long.MAX_VALUE, Long.MAX_VALUE);
+public final class TopicConfig {
+    /** Written only while this class is initialized. */
+    private static final Map<String, TopicSetting> BY_KEY = new LinkedHashMap<>();
 
-    /** The largest segment. A topic may ask for more, as it can in Kafka. */
-    public static final int SEGMENT_BYTES_LIMIT = 1 << 30;
+    private static final PartitionSettings SIZES = PartitionSettings.DEFAULT;
+    private static final RetentionSettings RETENTION = RetentionSettings.DEFAULT;
+    private static final TextValues CODECS = TEXT.oneOf("producer", "uncompressed", "gzip", "snappy", "lz4", "zstd");
+    private static final long NEVER = Long.MAX_VALUE;
 
-    /** The lowest batch limit that a partition has. */
-    public static final int BATCH_BYTES_MIN = 1 << 10;
+    public static final TopicSetting SEGMENT_BYTES = declare(setting(
+                    "segment.bytes", bytes(64 << 10, Integer.MAX_VALUE), SIZES.segmentBytesMax(), TOPICS)
+            .withBrokerDefault("log.segment.bytes")
+            .withDescription("The size in bytes at which a partition starts a new segment. Values above 1 GiB act"
+                    + " as 1 GiB."));
+    public static final TopicSetting MAX_MESSAGE_BYTES = declare(setting(
+                    "max.message.bytes", bytes(0, Integer.MAX_VALUE), SIZES.batchBytesMax(), TOPICS)
+            .withBrokerDefault("message.max.bytes")
+            .withDescription("The largest record batch in bytes. Whatever the value, a batch above 16 MiB or above"
+                    + " `segment.bytes` is rejected."));
+    public static final TopicSetting RETENTION_MS =
+            declare(setting("retention.ms", millisFrom(-1), RETENTION.retentionMillis(), TOPICS)
+                    .withBrokerDefault("log.retention.ms")
+                    .withDescription("A segment is deleted when its last append is older than this, in milliseconds. -1"
+                            + " means no limit."));
+    public static final TopicSetting RETENTION_BYTES = declare(
+            setting("retention.bytes", bytes(Long.MIN_VALUE, Long.MAX_VALUE), RETENTION.retentionBytes(), TOPICS)
+                    .withBrokerDefault("log.retention.bytes")
+                    .withDescription("A partition's oldest segments are deleted as long as at least this many bytes"
+                            + " remain. A negative value means no limit."));
 
-    /** The unit of a setting. */
-    private enum Unit {
-        BYTES,
-        MILLIS
+    public static final TopicSetting SEGMENT_MS = declare(setting("segment.ms", millisFrom(1), 604_800_000, COMPACTION)
+            .withBrokerDefault("log.roll.ms")
+            .withDescription("A partition starts a new segment when the first record of the active one is this"
+                    + " old, in milliseconds. So a record outlives `retention.ms` by little more than this."));
+    public static final TopicSetting CLEANUP_POLICY =
+            declare(setting("cleanup.policy", TextValues.CLEANUP_POLICIES, "delete", COMPACTION)
+                    .withBrokerDefault("log.cleanup.policy")
+                    .withDescription("Retention applies only with `delete`. `compact` keeps [the newest record of each"
+                            + " key](compaction.md). An empty value keeps all records."));
+    public static final TopicSetting DIRTY_RATIO =
+            declare(setting("min.cleanable.dirty.ratio", FRACTION.any(), 0.5, COMPACTION)
+                    .withBrokerDefault("log.cleaner.min.cleanable.ratio")
+                    .withListing(Listing.IF_COMPACTED)
+                    .withDescription("The fraction of uncompacted bytes at which a partition is compacted."));
+    public static final TopicSetting DELETE_RETENTION_MS =
+            declare(setting("delete.retention.ms", millisFrom(0), 86_400_000, COMPACTION)
+                    .withBrokerDefault("log.cleaner.delete.retention.ms")
+                    .withListing(Listing.IF_COMPACTED)
+                    .withDescription("A tombstone is kept at least this long after its first compaction."));
+    public static final TopicSetting MIN_COMPACTION_LAG_MS =
+            declare(setting("min.compaction.lag.ms", millisFrom(0), 0, COMPACTION)
+                    .withBrokerDefault("log.cleaner.min.compaction.lag.ms")
+                    .withListing(Listing.IF_COMPACTED)
+                    .withDescription("Records younger than this are not compacted."));
+    public static final TopicSetting MAX_COMPACTION_LAG_MS =
+            declare(setting("max.compaction.lag.ms", millisFrom(1), NEVER, COMPACTION)
+                    .withBrokerDefault("log.cleaner.max.compaction.lag.ms")
+                    .withListing(Listing.IF_COMPACTED)
+                    .withDescription("An older uncompacted record triggers compaction, regardless of the ratio."));
+
+    public static final TopicSetting COMPRESSION_TYPE = declare(legacy("compression.type", CODECS, "producer")
+            .withBrokerDefault("compression.type")
+            .withFeature(KAFKA_BATCH_RULES)
+            .withDescription("The codec in which batches are stored."));
+    public static final TopicSetting GZIP_LEVEL =
+            declare(legacy("compression.gzip.level", INT.matching("-1|[1-9]", "-1, or 1 to 9"), -1)
+                    .withRuntimeDefault("compression.gzip.level")
+                    .withFeature(KAFKA_BATCH_RULES)
+                    .withDescription("The level at which a leader compresses with gzip."));
+    public static final TopicSetting LZ4_LEVEL = declare(legacy("compression.lz4.level", INT.between(1, 17), 9)
+            .withRuntimeDefault("compression.lz4.level")
+            .withFeature(KAFKA_BATCH_RULES)
+            .withDescription("The level at which a leader compresses with lz4."));
+    public static final TopicSetting ZSTD_LEVEL = declare(legacy("compression.zstd.level", INT.between(-131_072, 22), 3)
+            .withRuntimeDefault("compression.zstd.level")
+            .withFeature(KAFKA_BATCH_RULES)
+            .withDescription("The level at which a leader compresses with zstd."));
+    public static final TopicSetting TIMESTAMP_TYPE =
+            declare(legacy("message.timestamp.type", TEXT.oneOf("CreateTime", "LogAppendTime"), "CreateTime")
+                    .withBrokerDefault("log.message.timestamp.type")
+                    .withFeature(KAFKA_BATCH_RULES)
+                    .withDescription("Whether a record has the producer's timestamp or the leader's."));
+    public static final TopicSetting TIMESTAMP_BEFORE_MAX_MS =
+            declare(legacy("message.timestamp.before.max.ms", LONG.from(0), NEVER)
+                    .withBrokerDefault("log.message.timestamp.before.max.ms")
+                    .withFeature(KAFKA_BATCH_RULES)
+                    .withDescription("A record whose timestamp is further in the past is rejected."));
+    public static final TopicSetting TIMESTAMP_AFTER_MAX_MS =
+            declare(legacy("message.timestamp.after.max.ms", LONG.from(0), NEVER)
+                    .withBrokerDefault("log.message.timestamp.after.max.ms")
+                    .withFeature(KAFKA_BATCH_RULES)
+                    .withDescription("A record whose timestamp is further in the future is rejected."));
+
+    public static final TopicSetting LEADER_THROTTLED_REPLICAS =
+            declare(legacy("leader.replication.throttled.replicas", TextValues.REPLICAS, "")
+                    .withFeature(RUNTIME_SETTINGS)
+                    .withDescription("The replicas that send files at a throttled rate."));
+    public static final TopicSetting FOLLOWER_THROTTLED_REPLICAS =
+            declare(legacy("follower.replication.throttled.replicas", TextValues.REPLICAS, "")
+                    .withFeature(RUNTIME_SETTINGS)
+                    .withDescription("The replicas that fetch files at a throttled rate."));
+
+    // The remaining settings have no effect. Kafka applications set them routinely.
+    public static final TopicSetting MIN_INSYNC_REPLICAS =
+            declare(legacy("min.insync.replicas", INT.from(1), 1).withRuntimeDefault("min.insync.replicas"));
+    public static final TopicSetting UNCLEAN_ELECTION =
+            declare(legacy("unclean.leader.election.enable", BOOLEAN.any(), false)
+                    .withRuntimeDefault("unclean.leader.election.enable"));
+    public static final TopicSetting REMOTE_STORAGE = declare(legacy(
+            "remote.storage.enable", BOOLEAN.matching("false", "false, since there is no tiered storage"), false));
+
+    static {
+        declare(legacy("flush.messages", LONG.from(1), NEVER).withRuntimeDefault("log.flush.interval.messages"));
+        declare(legacy("flush.ms", LONG.from(0), NEVER).withRuntimeDefault("log.flush.interval.ms"));
+        declare(legacy("index.interval.bytes", INT.from(0), 4096).withRuntimeDefault("log.index.interval.bytes"));
+        declare(legacy("segment.index.bytes", INT.from(4), 10 << 20).withRuntimeDefault("log.index.size.max.bytes"));
+        declare(legacy("segment.jitter.ms", LONG.from(0), 0).withRuntimeDefault("log.roll.jitter.ms"));
+        declare(legacy("preallocate", BOOLEAN.any(), false).withRuntimeDefault("log.preallocate"));
+        declare(legacy("file.delete.delay.ms", LONG.from(0), 60_000).withRuntimeDefault("log.segment.delete.delay.ms"));
+        declare(legacy("local.retention.ms", LONG.from(-2), -2).withRuntimeDefault("log.local.retention.ms"));
+        declare(legacy("local.retention.bytes", LONG.from(-2), -2).withRuntimeDefault("log.local.retention.bytes"));
+        declare(legacy("remote.log.copy.disable", BOOLEAN.any(), false));
+        declare(legacy("remote.log.delete.on.disable", BOOLEAN.any(), false));
+        // Kafka 4 no longer has the first of these, and has the second only for its tests.
+        declare(legacy("message.timestamp.difference.max.ms", LONG.from(0), NEVER)
+                .withListing(Listing.NONE));
+        declare(setting("internal.segment.bytes", INT.any(), "", KAFKA_SETTING_VALUES)
+                .withListing(Listing.NONE));
     }
 
-    private final String key;
-    private final Unit unit;
-    private final long min;
-    private final long max;
-    private final long defaultValue;
+    private TopicConfig() {}
 
-    TopicConfig(String key, Unit unit, long min, long max, long defaultValue) {
-        this.key = key;
-        this.unit = unit;
-        this.min = min;
-        this.max = max;
-        this.defaultValue = defaultValue;
+    /** One of the Kafka settings that release 0.2.0 stores and ignores. Not for new settings. */
+    private static TopicSetting legacy(String key, TextValues values, Object defaultValue) {
+        return setting(key, values, defaultValue, KAFKA_TOPIC_SETTINGS).withListing(Listing.KAFKA_CLIENTS);
     }
 
-    /** The setting's name in requests and output. */
-    public String key() {
-        return key;
+    private static TopicSetting declare(TopicSetting setting) {
+        if (BY_KEY.put(setting.key(), setting) != null) {
+            throw new IllegalStateException("topic setting " + setting.key() + " is declared twice");
+        }
+        return setting;
     }
 
-    public long min() {
-        return min;
-    }
-
-    public long max() {
-        return max;
-    }
-
-    public long defaultValue() {
-        return defaultValue;
-    }
-
-    public static Optional<TopicConfig> ofKey(String key) {
-        return Arrays.stream(values())
-                .filter(setting -> setting.key.equals(key))
-                .findFirst();
+    /** Returns the settings in the order of their declarations. */
+    public static Stream<TopicSetting> all() {
+        return BY_KEY.values().stream();
     }
 
     /** Returns the names of all settings that have an effect. */
     public static List<String> keys() {
-        return Stream.concat(
-                        Arrays.stream(values()).map(TopicConfig::key),
-                        Stream.of(TextSetting.CLEANUP_POLICY.key(), TextSetting.DIRTY_RATIO.key()))
-                .toList();
+        return all().filter(TopicSetting::hasEffect).map(TopicSetting::key).toList();
     }
 
-    /** Tells whether topics can have a setting in a cluster at this feature level. */
-    public static boolean exists(String key, int featureLevel) {
-        if (key.equals(TextSetting.INTERNAL_SEGMENT_BYTES.key())) {
-            return Feature.KAFKA_SETTING_VALUES.isEnabledAt(featureLevel);
-        }
-        return Feature.KAFKA_TOPIC_SETTINGS.isEnabledAt(featureLevel)
-                ? ofKey(key).isPresent() || TextSetting.ofKey(key).isPresent()
-                : ofKey(key)
-                        .filter(EnumSet.range(SEGMENT_BYTES, RETENTION_BYTES)::contains)
-                        .isPresent();
+    /** Returns the names of the broker settings that are defaults for topics. */
+    public static List<String> brokerNames() {
+        return all().flatMap(setting -> setting.brokerName().stream()).toList();
     }
 
-    /**
-     * Parses user input such as {@code 7d} or {@code 128MiB}. Only the number is stored in a topic, so that replicas of
-     * every release can read it.
-     *
-     * @throws UnclearText if it is not an integer with an optional matching unit
-     */
-    public long parse(String written) {
-        return unit == Unit.BYTES ? SizeText.parse(written) : DurationText.count(written, ChronoUnit.MILLIS);
+    public static Optional<TopicSetting> ofKey(String key) {
+        return Optional.ofNullable(BY_KEY.get(key));
     }
 
-    /**
-     * Returns the effective value.
-     *
-     * @throws IllegalArgumentException if the map holds something that is not a whole number from min to max; the
-     *     rules let no such value into an image
-     */
-    public long in(Map<String, String> config) {
-        String text = config.get(key);
-        if (text == null) {
-            return defaultValue;
-        }
-        long value;
-        try {
-            value = Long.parseLong(text);
-        } catch (NumberFormatException malformed) {
-            throw new IllegalArgumentException(refusal(text), malformed);
-        }
-        if (value < min || value > max) {
-            throw new IllegalArgumentException(refusal(text));
-        }
-        return value;
+    /** Returns the setting if topics can have it at this feature level. */
+    public static Optional<TopicSetting> ofKey(String key, int featureLevel) {
+        return ofKey(key).filter(setting -> setting.storedWith().isEnabledAt(featureLevel));
     }
 
-    private String refusal(String text) {
-        return key + " '" + text + "' is not a whole number from " + min + " to " + max;
-    }
-
-    /**
-     * Returns a partition's size limits: the values of the settings, or the nearest that a partition can have. A batch
-     * is never larger than a segment.
-     *
-     * @throws IllegalArgumentException if a value is out of range
-     */
-    public static PartitionSettings settingsOf(Map<String, String> config) {
-        int segmentBytes = segmentBytesOf(config);
-        long batchBytes =
-                Math.min(MAX_MESSAGE_BYTES.in(config), Math.min(segmentBytes, PartitionSettings.BATCH_BYTES_LIMIT));
-        return new PartitionSettings(segmentBytes, Math.toIntExact(Math.max(BATCH_BYTES_MIN, batchBytes)));
-    }
-
-    static int segmentBytesOf(Map<String, String> config) {
-        return Math.toIntExact(Math.min(SEGMENT_BYTES.in(config), SEGMENT_BYTES_LIMIT));
-    }
-
-    /**
-     * Returns the default values of the settings that a topic does not set, by key. Compaction settings are included
-     * only for a compacted topic.
-     */
-    public static Map<String, String> defaultsFor(Map<String, String> config) {
-        Map<String, String> defaults = new TreeMap<>();
-        boolean compacted = TextSetting.hasPolicy(config, TextSetting.COMPACT);
-        defaults.put(TextSetting.CLEANUP_POLICY.key(), TextSetting.CLEANUP_POLICY.defaultValue());
-        if (compacted) {
-            defaults.put(TextSetting.DIRTY_RATIO.key(), TextSetting.DIRTY_RATIO.defaultValue());
-        }
-        defaults.keySet().removeAll(config.keySet());
-        for (TopicConfig setting : EnumSet.range(SEGMENT_BYTES, compacted ? MAX_COMPACTION_LAG_MS : SEGMENT_MS)) {
-            if (!config.containsKey(setting.key)) {
-                long value = setting == MAX_MESSAGE_BYTES ? settingsOf(config).batchBytesMax() : setting.defaultValue;
-                defaults.put(setting.key, Long.toString(value));
-            }
-        }
-        return defaults;
-    }
-
-    /**
-     * Returns a topic's retention.
-     *
-     * @throws IllegalArgumentException if a value is out of range
-     */
-    public static RetentionSettings retentionOf(Map<String, String> config) {
-        return TextSetting.hasPolicy(config, TextSetting.DELETE)
-                ? new RetentionSettings(
-                        RETENTION_MS.in(config), Math.max(RetentionSettings.UNLIMITED, RETENTION_BYTES.in(config)))
-                : new RetentionSettings(RetentionSettings.UNLIMITED, RetentionSettings.UNLIMITED);
-    }
-
-    static CleanupSettings cleanupOf(Map<String, String> config) {
-        return new CleanupSettings(
-                SEGMENT_MS.in(config),
-                TextSetting.hasPolicy(config, TextSetting.COMPACT),
-                Double.parseDouble(TextSetting.DIRTY_RATIO.in(config)),
-                MIN_COMPACTION_LAG_MS.in(config),
-                MAX_COMPACTION_LAG_MS.in(config),
-                DELETE_RETENTION_MS.in(config));
+    /** Returns the topic setting whose default a broker setting is. */
+    public static Optional<TopicSetting> ofBrokerName(String name) {
+        return all().filter(setting -> setting.brokerName().equals(Optional.of(name)))
+                .findFirst();
     }
 }

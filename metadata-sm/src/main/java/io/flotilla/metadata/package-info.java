@@ -9,8 +9,8 @@
  * ({@code access}) are part of the image. Consumer groups ({@code group}) are stored beside the image and are not sent
  * to brokers that only follow it.
  *
- * <p>This package depends on {@code access} and {@code group}, and on none of {@code core}, {@code store} and
- * {@code replica}.
+ * <p>This package depends on {@code access}, {@code group} and {@code setting}, and on none of {@code core},
+ * {@code store} and {@code replica}.
  *
  * <p>Threading: every value here is immutable.
  *

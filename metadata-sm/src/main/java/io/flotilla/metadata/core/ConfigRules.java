@@ -4,14 +4,12 @@ import io.flotilla.metadata.MetadataCommand.AlterTopicConfig;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome.Rejected;
 import io.flotilla.metadata.Result;
-import io.flotilla.metadata.TextSetting;
 import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.TopicConfig;
+import io.flotilla.metadata.setting.TopicSetting;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.text.NearestName;
 import io.flotilla.raftlog.feature.Feature;
-import io.flotilla.raftlog.partition.PartitionSettings;
-import io.flotilla.raftlog.partition.rules.RetentionSettings;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,12 +33,13 @@ final class ConfigRules {
             Map<String, String> config, Map<String, String> changed, int replicationFactor, int featureLevel) {
         for (Map.Entry<String, String> entry : new TreeMap<>(changed).entrySet()) {
             String key = entry.getKey();
-            if (!TopicConfig.exists(key, featureLevel)) {
+            Optional<TopicSetting> setting = TopicConfig.ofKey(key, featureLevel);
+            if (setting.isEmpty()) {
                 return Optional.of(unknown(key, featureLevel));
             }
             // Feature level 5 adds Kafka's values. Those of earlier levels remain valid, even if they mean nothing.
-            Optional<String> byKafka = faultOf(key, entry.getValue());
-            Optional<String> earlier = faultBelowFifthLevel(key, entry.getValue(), replicationFactor);
+            Optional<String> byKafka = setting.get().validate(entry.getValue());
+            Optional<String> earlier = LegacySettingRules.validate(setting.get(), entry.getValue(), replicationFactor);
             Optional<String> fault = Feature.KAFKA_SETTING_VALUES.isEnabledAt(featureLevel)
                     ? byKafka.filter(why -> earlier.isPresent())
                     : earlier.map(why -> byKafka.isEmpty() ? why + UPGRADE : why);
@@ -49,11 +48,12 @@ final class ConfigRules {
                         ErrorCode.INVALID_CONFIG, fault.get(), Map.of("config", key, "value", entry.getValue())));
             }
         }
-        TopicConfig size = TopicConfig.MAX_MESSAGE_BYTES;
-        if (!Feature.LARGE_BATCHES.isEnabledAt(featureLevel) && size.in(config) > size.defaultValue()) {
-            return Optional.of(featureLevelTooLow(
+        TopicSetting size = TopicConfig.MAX_MESSAGE_BYTES;
+        if (!Feature.LARGE_BATCHES.isEnabledAt(featureLevel) && size.numberIn(config) > size.defaultNumber()) {
+            return Optional.of(needs(
+                    Feature.LARGE_BATCHES,
                     size.key(),
-                    size.key() + " " + size.in(config) + ", as any above " + size.defaultValue() + ",",
+                    size.key() + " " + size.numberIn(config) + ", as any above " + size.defaultValue() + ",",
                     featureLevel));
         }
         return Feature.KAFKA_SETTING_VALUES.isEnabledAt(featureLevel)
@@ -61,40 +61,10 @@ final class ConfigRules {
                 : messageBytes(config).or(() -> lags(config));
     }
 
-    /** Returns why a value is invalid for a setting that exists, if it is. */
-    static Optional<String> faultOf(String key, String value) {
-        try {
-            var unused = TopicConfig.ofKey(key).map(setting -> setting.in(Map.of(key, value)));
-            return TextSetting.ofKey(key).flatMap(setting -> setting.validate(value));
-        } catch (IllegalArgumentException outOfRange) {
-            return Optional.of(String.valueOf(outOfRange.getMessage()));
-        }
-    }
-
-    /** The limits of release 0.2.0, whose voters must come to the same result. */
-    private static Optional<String> faultBelowFifthLevel(String key, String value, int replicationFactor) {
-        return TopicConfig.ofKey(key)
-                .map(setting -> faultOf(key, value).or(() -> switch (setting) {
-                    case SEGMENT_BYTES -> outside(key, value, setting.min(), TopicConfig.SEGMENT_BYTES_LIMIT);
-                    case MAX_MESSAGE_BYTES ->
-                        outside(key, value, TopicConfig.BATCH_BYTES_MIN, PartitionSettings.BATCH_BYTES_LIMIT);
-                    case RETENTION_BYTES -> outside(key, value, RetentionSettings.UNLIMITED, setting.max());
-                    default -> Optional.<String>empty();
-                }))
-                .orElseGet(() -> TextSetting.ofKey(key).flatMap(setting -> setting.validate(value, replicationFactor)));
-    }
-
-    private static Optional<String> outside(String key, String value, long min, long max) {
-        long number = Long.parseLong(value);
-        return number >= min && number <= max
-                ? Optional.empty()
-                : Optional.of(
-                        key + " '" + value + "' is not a whole number from " + min + " to " + max + "; change it");
-    }
-
     private static Rejected unknown(String key, int featureLevel) {
-        if (TopicConfig.exists(key, Feature.KAFKA_TOPIC_SETTINGS.level())) {
-            return featureLevelTooLow(key, key, featureLevel);
+        Optional<TopicSetting> newer = TopicConfig.ofKey(key);
+        if (newer.isPresent()) {
+            return needs(newer.get().storedWith(), key, key, featureLevel);
         }
         String remedy = NearestName.of(key, TopicConfig.keys())
                 .map(nearest -> "did you mean '" + nearest + "'?")
@@ -103,30 +73,29 @@ final class ConfigRules {
                 ErrorCode.INVALID_CONFIG, "topics have no setting '" + key + "'; " + remedy, Map.of("config", key));
     }
 
-    private static Rejected featureLevelTooLow(String key, String what, int featureLevel) {
+    private static Rejected needs(Feature feature, String key, String what, int featureLevel) {
         return new Rejected(
                 ErrorCode.INVALID_CONFIG,
-                what + " needs feature level " + Feature.KAFKA_TOPIC_SETTINGS.level() + ", and the cluster is at "
-                        + featureLevel + "; run 'flotilla cluster upgrade' once every broker has this release",
+                what + " needs " + feature.requirementAt(featureLevel),
                 Map.of("config", key));
     }
 
     static Optional<Rejected> lags(Map<String, String> config) {
-        TopicConfig least = TopicConfig.MIN_COMPACTION_LAG_MS;
-        TopicConfig most = TopicConfig.MAX_COMPACTION_LAG_MS;
-        return least.in(config) <= most.in(config)
+        TopicSetting least = TopicConfig.MIN_COMPACTION_LAG_MS;
+        TopicSetting most = TopicConfig.MAX_COMPACTION_LAG_MS;
+        return least.numberIn(config) <= most.numberIn(config)
                 ? Optional.empty()
                 : Optional.of(new Rejected(
                         ErrorCode.INVALID_CONFIG,
-                        least.key() + " " + least.in(config) + " is above " + most.key() + " " + most.in(config)
-                                + "; lower one or raise the other",
+                        least.key() + " " + least.numberIn(config) + " is above " + most.key() + " "
+                                + most.numberIn(config) + "; lower one or raise the other",
                         Map.of("config", least.key())));
     }
 
     private static Optional<Rejected> messageBytes(Map<String, String> config) {
         String key = TopicConfig.MAX_MESSAGE_BYTES.key();
-        long segmentBytes = TopicConfig.SEGMENT_BYTES.in(config);
-        long messageBytes = TopicConfig.MAX_MESSAGE_BYTES.in(config);
+        long segmentBytes = TopicConfig.SEGMENT_BYTES.numberIn(config);
+        long messageBytes = TopicConfig.MAX_MESSAGE_BYTES.numberIn(config);
         if (!config.containsKey(key) || messageBytes <= segmentBytes) {
             return Optional.empty();
         }
@@ -167,9 +136,9 @@ final class ConfigRules {
      * partition's log has no entry that changes it.
      */
     private static Optional<Rejected> segmentBytes(Topic topic, Map<String, String> changed) {
-        TopicConfig setting = TopicConfig.SEGMENT_BYTES;
-        long present = setting.in(topic.config());
-        long wanted = setting.in(changed);
+        TopicSetting setting = TopicConfig.SEGMENT_BYTES;
+        long present = setting.numberIn(topic.config());
+        long wanted = setting.numberIn(changed);
         if (wanted == present) {
             return Optional.empty();
         }
@@ -189,7 +158,7 @@ final class ConfigRules {
                     Map.of("topic", command.topicName())));
         }
         for (String key : command.remove()) {
-            if (!TopicConfig.exists(key, featureLevel)) {
+            if (TopicConfig.ofKey(key, featureLevel).isEmpty()) {
                 return Optional.of(unknown(key, featureLevel));
             }
             if (command.set().containsKey(key)) {

@@ -8,6 +8,7 @@ import io.flotilla.metadata.Result;
 import io.flotilla.metadata.RuntimeSettings;
 import io.flotilla.metadata.SettingNames;
 import io.flotilla.metadata.SettingScope;
+import io.flotilla.metadata.TopicConfig;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.raftlog.feature.Feature;
 import java.util.Map;
@@ -39,7 +40,8 @@ final class SettingRules {
         }
         return validateScope(before, command.scope())
                 .or(() -> command.set().entrySet().stream()
-                        .flatMap(setting -> validate(command.scope(), setting.getKey(), setting.getValue()).stream())
+                        .flatMap(setting ->
+                                validate(before, command.scope(), setting.getKey(), setting.getValue()).stream())
                         .findFirst())
                 .or(() -> ConfigRules.lags(after.topicDefaults(command.scope())))
                 .or(() -> validateHeartbeat(command.scope(), values))
@@ -69,12 +71,12 @@ final class SettingRules {
                         Map.of("scope", scope.toString()));
     }
 
-    private static Optional<Rejected> validate(SettingScope scope, String name, String value) {
-        return faultOf(scope, name, value)
+    private static Optional<Rejected> validate(MetadataImage image, SettingScope scope, String name, String value) {
+        return faultOf(image, scope, name, value)
                 .map(fault -> new Rejected(ErrorCode.INVALID_CONFIG, fault, Map.of("config", name)));
     }
 
-    private static Optional<String> faultOf(SettingScope scope, String name, String value) {
+    private static Optional<String> faultOf(MetadataImage image, SettingScope scope, String name, String value) {
         if (Math.max(name.length(), value.length()) > Limits.RUNTIME_SETTING_LENGTH_MAX) {
             return Optional.of("a setting's name has " + name.length() + " characters and its value " + value.length()
                     + "; give each " + Limits.RUNTIME_SETTING_LENGTH_MAX + " at most");
@@ -91,8 +93,9 @@ final class SettingRules {
         }
         return SettingNames.RATES.contains(name)
                 ? faultOfNumber(name, value, 0, Long.MAX_VALUE)
-                : SettingNames.topicKeyOf(name)
-                        .flatMap(key -> ConfigRules.faultOf(key, value))
+                : TopicConfig.ofBrokerName(name)
+                        .filter(setting -> image.supports(setting.storedWith()))
+                        .flatMap(setting -> setting.validate(value))
                         .map(fault -> name + " is a default for topics, and " + fault);
     }
 

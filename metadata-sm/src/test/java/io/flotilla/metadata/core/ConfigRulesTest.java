@@ -61,6 +61,7 @@ class ConfigRulesTest {
     @ParameterizedTest
     @CsvSource({
         "retention.mss, 1, did you mean 'retention.ms'?",
+        "compresion.type, lz4, did you mean 'compression.type'?",
         "cleanup.policy, compact, flotilla cluster upgrade",
         "max.message.bytes, 2000000, needs feature level 3",
         "retention.ms, soon, soon' is not a whole number",

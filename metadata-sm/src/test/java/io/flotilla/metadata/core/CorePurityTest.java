@@ -30,6 +30,7 @@ class CorePurityTest {
                         "io.flotilla.metadata.access",
                         "io.flotilla.metadata.core",
                         "io.flotilla.metadata.group",
+                        "io.flotilla.metadata.setting",
                         "io.flotilla.metadata.transaction",
                         "io.flotilla.protocol.error",
                         "io.flotilla.protocol.text",

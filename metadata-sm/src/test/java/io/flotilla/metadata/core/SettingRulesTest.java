@@ -20,8 +20,8 @@ import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.SettingNames;
 import io.flotilla.metadata.SettingScope;
 import io.flotilla.metadata.TargetReplicas;
-import io.flotilla.metadata.TextSetting;
 import io.flotilla.metadata.Topic;
+import io.flotilla.metadata.TopicConfig;
 import io.flotilla.metadata.store.CommandFormat;
 import io.flotilla.metadata.store.DeltaFormat;
 import io.flotilla.metadata.store.ImageFormat;
@@ -157,7 +157,7 @@ class SettingRulesTest {
         "leader.replication.throttled.replicas, x"
     })
     void shouldStillAcceptWhatEarlierLevelsAcceptAndKafkaRejects(String key, String value) {
-        assertThat(TextSetting.ofKey(key).orElseThrow().validate(value)).isPresent();
+        assertThat(TopicConfig.ofKey(key).orElseThrow().validate(value)).isPresent();
         for (MetadataImage image : List.of(fourth, fifth)) {
             assertThat(imageAfter(image, forTopic(key, value))
                             .topic("t")

@@ -114,7 +114,7 @@ record TopicPlan(String name, Map<String, String> config, Traffic traffic, Conte
                 settings.put(
                         key,
                         TopicConfig.ofKey(key)
-                                .map(number -> Long.toString(number.parse(text)))
+                                .map(known -> known.normalize(text))
                                 .orElse(text));
             }
         }

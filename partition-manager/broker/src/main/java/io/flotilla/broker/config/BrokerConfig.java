@@ -221,7 +221,7 @@ public record BrokerConfig(
                 catchUp(settings),
                 wal(settings),
                 Duration.ofMillis(settings.number(BrokerKeys.RETENTION_CHECK_INTERVAL)),
-                CleanupKeys.interval(settings),
+                TopicKeys.cleanerInterval(settings),
                 new ScrubSettings(
                         Duration.ofMillis(settings.number(BrokerKeys.SCRUB_INTERVAL)),
                         settings.number(BrokerKeys.SCRUB_RATE)),
@@ -324,7 +324,7 @@ public record BrokerConfig(
                 new RetentionSettings(
                         settings.number(BrokerKeys.RETENTION_MS), settings.number(BrokerKeys.RETENTION_BYTES)),
                 Duration.ofMillis(settings.number(BrokerKeys.DELETE_GRACE)),
-                CleanupKeys.topicDefaults(settings),
+                TopicKeys.topicDefaults(settings),
                 settings.flag(BrokerKeys.DELETE_TOPICS));
     }
 

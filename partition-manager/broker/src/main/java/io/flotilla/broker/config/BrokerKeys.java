@@ -6,9 +6,9 @@ import static io.flotilla.broker.config.ConfigKey.integer;
 import static io.flotilla.broker.config.ConfigKey.text;
 
 import io.flotilla.metadata.Limits;
+import io.flotilla.metadata.TopicConfig;
 import io.flotilla.raftlog.partition.PartitionSettings;
 import io.flotilla.raftlog.partition.repair.ScrubSettings;
-import io.flotilla.raftlog.partition.rules.RetentionSettings;
 import io.flotilla.raftlog.raft.LogSharing;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,32 +67,28 @@ public final class BrokerKeys {
             "false",
             "If true, a topic is created with these defaults when a Kafka client first uses it. If false, topics"
                     + " must be created explicitly.");
-    static final ConfigKey MESSAGE_MAX_BYTES = integer(
-            "message.max.bytes",
-            1 << 10,
+    static final ConfigKey MESSAGE_MAX_BYTES = ConfigKey.defaultOf(
+            TopicConfig.MAX_MESSAGE_BYTES,
+            Limits.BATCH_BYTES_MIN,
             PartitionSettings.BATCH_BYTES_LIMIT,
-            "1048588",
             "The largest record batch in bytes, for topics that do not set max.message.bytes.");
-    static final ConfigKey SEGMENT_BYTES = integer(
-            "log.segment.bytes",
+    static final ConfigKey SEGMENT_BYTES = ConfigKey.defaultOf(
+            TopicConfig.SEGMENT_BYTES,
             64 << 10,
-            1 << 30,
-            Integer.toString(128 << 20),
+            Limits.SEGMENT_BYTES_MAX,
             "The size in bytes at which a partition starts a new segment, for topics that do not set"
                     + " segment.bytes. A value below message.max.bytes counts as that.");
 
-    static final ConfigKey RETENTION_MS = integer(
-            "log.retention.ms",
+    static final ConfigKey RETENTION_MS = ConfigKey.defaultOf(
+            TopicConfig.RETENTION_MS,
             -1,
             Long.MAX_VALUE,
-            Long.toString(RetentionSettings.DEFAULT.retentionMillis()),
             "The age in milliseconds after which records may be deleted, for topics that do not set retention.ms."
                     + " -1 means no limit.");
-    static final ConfigKey RETENTION_BYTES = integer(
-            "log.retention.bytes",
+    static final ConfigKey RETENTION_BYTES = ConfigKey.defaultOf(
+            TopicConfig.RETENTION_BYTES,
             -1,
             Long.MAX_VALUE,
-            Long.toString(RetentionSettings.DEFAULT.retentionBytes()),
             "The partition size in bytes above which the oldest records may be deleted, for topics that do not"
                     + " set retention.bytes. -1 means no limit.");
     static final ConfigKey RETENTION_CHECK_INTERVAL = integer(
@@ -425,7 +421,7 @@ public final class BrokerKeys {
                             LEADER_RETURN_DELAY,
                             METRICS_PARTITIONS,
                             METRICS_GROUPS),
-                    Stream.of(GroupKeys.ALL, TransactionKeys.ALL, CleanupKeys.ALL, SecurityKeys.ALL)
+                    Stream.of(GroupKeys.ALL, TransactionKeys.ALL, TopicKeys.ALL, SecurityKeys.ALL)
                             .flatMap(List::stream))
             .toList();
 

@@ -1,5 +1,6 @@
 package io.flotilla.broker.config;
 
+import io.flotilla.metadata.setting.TopicSetting;
 import io.flotilla.protocol.text.DurationText;
 import io.flotilla.protocol.text.SizeText;
 import java.time.temporal.ChronoUnit;
@@ -40,6 +41,11 @@ public record ConfigKey(
 
     static ConfigKey integer(String name, long min, long max, @Nullable String defaultValue, String doc) {
         return new ConfigKey(name, List.of(), Type.INTEGER, min, max, defaultValue, doc);
+    }
+
+    /** Defines the default of a topic's size or time. */
+    static ConfigKey defaultOf(TopicSetting setting, long min, long max, String doc) {
+        return integer(setting.brokerName().orElseThrow(), min, max, setting.defaultValue(), doc);
     }
 
     static ConfigKey text(String name, @Nullable String defaultValue, String doc) {

@@ -1,5 +1,6 @@
 package io.flotilla.broker.config;
 
+import io.flotilla.metadata.TopicConfig;
 import io.flotilla.protocol.text.DurationText;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
@@ -43,7 +44,7 @@ final class KafkaSettings {
     static final List<LargerUnit> LARGER_UNITS = List.of(
             new LargerUnit("log.retention.minutes", BrokerKeys.RETENTION_MS, ChronoUnit.MINUTES),
             new LargerUnit("log.retention.hours", BrokerKeys.RETENTION_MS, ChronoUnit.HOURS),
-            new LargerUnit("log.roll.hours", CleanupKeys.ROLL, ChronoUnit.HOURS));
+            new LargerUnit("log.roll.hours", TopicKeys.keyOf(TopicConfig.SEGMENT_MS), ChronoUnit.HOURS));
 
     /** Settings for which Kafka's users choose larger values than Flotilla supports, and which do no harm at their maximum. */
     static final List<ConfigKey> CAPPED = List.of(

@@ -2,7 +2,6 @@ package io.flotilla.broker.settings;
 
 import io.flotilla.broker.config.BrokerConfig;
 import io.flotilla.broker.metadata.ImageAwaiter;
-import io.flotilla.broker.topic.TopicAdmin;
 import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.metadata.MetadataCommand.AlterSettings;
 import io.flotilla.metadata.MetadataImage;
@@ -10,9 +9,10 @@ import io.flotilla.metadata.Outcome;
 import io.flotilla.metadata.Result;
 import io.flotilla.metadata.SettingNames;
 import io.flotilla.metadata.SettingScope;
-import io.flotilla.metadata.TextSetting;
+import io.flotilla.metadata.TopicConfig;
 import io.flotilla.metadata.core.Applied;
 import io.flotilla.metadata.core.Transition;
+import io.flotilla.metadata.setting.TopicSetting;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.text.SizeText;
@@ -56,16 +56,16 @@ public final class SettingsAdmin {
     public static boolean hasEffect(String name) {
         return name.equals(SettingNames.LEADER_THROTTLED_RATE)
                 || name.equals(SettingNames.FOLLOWER_THROTTLED_RATE)
-                || SettingNames.topicKeyOf(name)
-                        .filter(key -> TextSetting.ofKey(key)
-                                .filter(text -> text.effect() == TextSetting.Effect.NONE)
-                                .isEmpty())
+                || TopicConfig.ofBrokerName(name)
+                        .filter(TopicSetting::hasEffect)
                         .isPresent();
     }
 
     /** Returns whether a broker setting can be given only at startup. As in Kafka, that includes times in hours. */
     public boolean isReadOnly(String name) {
-        return (fileSettings.contains(name) && SettingNames.topicKeyOf(name).isEmpty() && !name.equals(CLEANER_BACKOFF))
+        return (fileSettings.contains(name)
+                        && TopicConfig.ofBrokerName(name).isEmpty()
+                        && !name.equals(CLEANER_BACKOFF))
                 || name.endsWith(".hours")
                 || name.endsWith(".minutes");
     }
@@ -104,8 +104,8 @@ public final class SettingsAdmin {
         try {
             return SettingNames.RATES.contains(name)
                     ? Long.toString(SizeText.parse(value))
-                    : SettingNames.topicKeyOf(name)
-                            .map(key -> TopicAdmin.normalize(key, value))
+                    : TopicConfig.ofBrokerName(name)
+                            .map(setting -> setting.normalize(value))
                             .orElse(value);
         } catch (UnclearText unclear) {
             throw new Refused(

@@ -3,8 +3,9 @@ package io.flotilla.broker.throttle;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.SettingNames;
-import io.flotilla.metadata.TextSetting;
 import io.flotilla.metadata.Topic;
+import io.flotilla.metadata.TopicConfig;
+import io.flotilla.metadata.setting.TextValues;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.raftlog.catchup.plan.Throttler;
@@ -40,7 +41,7 @@ public final class ReplicationThrottle {
         }
 
         private String replicasOf(Topic topic) {
-            return (this == LEADER ? TextSetting.LEADER_THROTTLED_REPLICAS : TextSetting.FOLLOWER_THROTTLED_REPLICAS)
+            return (this == LEADER ? TopicConfig.LEADER_THROTTLED_REPLICAS : TopicConfig.FOLLOWER_THROTTLED_REPLICAS)
                     .in(topic.config());
         }
     }
@@ -121,6 +122,6 @@ public final class ReplicationThrottle {
                         .filter(partition -> partition.isOn(broker)
                                 && topic.groupId(partition).equals(group))
                         .anyMatch(partition -> listed.equals("*")
-                                || TextSetting.itemsOf(listed).contains(partition.partition() + ":" + broker));
+                                || TextValues.itemsOf(listed).contains(partition.partition() + ":" + broker));
     }
 }

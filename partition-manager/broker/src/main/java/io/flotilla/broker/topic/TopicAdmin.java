@@ -11,13 +11,13 @@ import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome;
 import io.flotilla.metadata.Result;
 import io.flotilla.metadata.SettingScope;
-import io.flotilla.metadata.TextSetting;
 import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.TopicConfig;
+import io.flotilla.metadata.core.LegacySettingRules;
 import io.flotilla.metadata.core.Transition;
+import io.flotilla.metadata.setting.TopicSetting;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
-import io.flotilla.protocol.text.UnclearText;
 import io.flotilla.raftlog.feature.Feature;
 import java.time.Clock;
 import java.time.Duration;
@@ -93,63 +93,40 @@ public final class TopicAdmin {
 
     /** Returns the names of the values that this broker has added. Below feature level 5 they count as the topic's own. */
     private Set<String> brokerKeysIn(Map<String, String> completed, Map<String, String> written) {
-        return !metadata.image().supports(Feature.RUNTIME_SETTINGS)
-                ? Set.of()
-                : completed.keySet().stream()
+        return metadata.image().supports(Feature.RUNTIME_SETTINGS)
+                ? completed.keySet().stream()
                         .filter(key -> !written.containsKey(key))
-                        .collect(Collectors.toSet());
+                        .collect(Collectors.toSet())
+                : Set.of();
     }
 
     /** Converts values such as {@code 7d} and {@code 128MiB} to numbers. Unknown settings are left for the metadata to reject. */
     private static Map<String, String> inNumbers(Map<String, String> written) {
         Map<String, String> numbers = new HashMap<>(written);
-        numbers.replaceAll(TopicAdmin::normalize);
+        numbers.replaceAll((key, value) ->
+                TopicConfig.ofKey(key).map(setting -> setting.normalize(value)).orElse(value));
         return numbers;
-    }
-
-    /**
-     * Returns the stored form of a topic setting's value.
-     *
-     * @throws Refused INVALID_CONFIG if it cannot be parsed
-     */
-    public static String normalize(String key, String value) {
-        return TopicConfig.ofKey(key)
-                .map(setting -> Long.toString(numberIn(setting, value)))
-                .or(() -> TextSetting.ofKey(key).map(setting -> setting.normalize(value)))
-                .orElse(value);
-    }
-
-    private static long numberIn(TopicConfig setting, String value) {
-        try {
-            return setting.parse(value);
-        } catch (UnclearText unclear) {
-            throw new Refused(
-                    ErrorCode.INVALID_CONFIG,
-                    setting.key() + ": " + unclear.getMessage(),
-                    Map.of("config", setting.key(), "value", value),
-                    unclear);
-        }
     }
 
     /** Returns the defaults that differ from the cluster's. */
     private Map<String, String> defaultsOfThisBroker() {
-        Map<TopicConfig, Long> values = new LinkedHashMap<>();
+        Map<TopicSetting, Long> values = new LinkedHashMap<>();
         values.put(TopicConfig.SEGMENT_BYTES, (long) defaults.partition().segmentBytesMax());
         values.put(TopicConfig.MAX_MESSAGE_BYTES, (long) defaults.partition().batchBytesMax());
         values.put(TopicConfig.RETENTION_MS, defaults.retention().retentionMillis());
         values.put(TopicConfig.RETENTION_BYTES, defaults.retention().retentionBytes());
         Map<String, String> different = new HashMap<>(defaults.cleanup());
-        if (!metadata.image().supports(Feature.COMPACTION)) { // earlier releases ignored the others
-            different.keySet().retainAll(Set.of(TextSetting.CLEANUP_POLICY.key()));
-        } else if (!metadata.image().supports(Feature.KAFKA_BATCH_RULES)) { // and 0.2.0 ignored these
-            different.keySet().removeIf(key -> key.startsWith("message.timestamp.") || key.startsWith("compression."));
-        }
         values.forEach((setting, value) -> {
-            if (value != setting.defaultValue()) {
+            if (value != setting.defaultNumber()) {
                 different.put(setting.key(), Long.toString(value));
             }
         });
-        different.putAll(metadata.image().settings().topicDefaults(SettingScope.broker(self)));
+        MetadataImage image = metadata.image();
+        different.putAll(image.settings().topicDefaults(SettingScope.broker(self)));
+        // A default waits for its feature. The cleanup policy is rejected instead, or retention would delete records.
+        TopicConfig.all()
+                .filter(setting -> !image.supports(setting.feature()) && !setting.equals(TopicConfig.CLEANUP_POLICY))
+                .forEach(setting -> different.remove(setting.key()));
         return different;
     }
 
@@ -174,10 +151,8 @@ public final class TopicAdmin {
     public Map<String, String> storable(Map<String, String> wanted, int replicationFactor) {
         Map<String, String> left = new HashMap<>(wanted);
         if (!metadata.image().supports(Feature.KAFKA_TOPIC_SETTINGS)) {
-            wanted.forEach((key, value) -> TextSetting.ofKey(key)
-                    .filter(setting -> TopicConfig.keys().contains(key)
-                            ? value.equals(setting.defaultValue())
-                            : setting.validate(value, replicationFactor).isEmpty())
+            wanted.forEach((key, value) -> TopicConfig.ofKey(key)
+                    .filter(setting -> LegacySettingRules.isDispensable(setting, value, replicationFactor))
                     .ifPresent(setting -> left.remove(key)));
         }
         return left;

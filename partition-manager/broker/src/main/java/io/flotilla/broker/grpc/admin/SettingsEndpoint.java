@@ -8,6 +8,8 @@ import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.SettingNames;
 import io.flotilla.metadata.SettingScope;
+import io.flotilla.metadata.TopicConfig;
+import io.flotilla.metadata.setting.TopicSetting;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.text.NearestName;
@@ -77,11 +79,12 @@ public final class SettingsEndpoint extends SettingsServiceImplBase {
     }
 
     private static Refused withoutEffect(String name) {
-        List<String> names = Stream.concat(SettingNames.RATES.stream(), SettingNames.TOPIC_DEFAULTS.keySet().stream())
+        List<String> names = Stream.concat(SettingNames.RATES.stream(), TopicConfig.brokerNames().stream())
                 .filter(SettingsAdmin::hasEffect)
                 .sorted()
                 .toList();
-        String remedy = SettingNames.brokerNameOf(name)
+        String remedy = TopicConfig.ofKey(name)
+                .flatMap(TopicSetting::brokerName)
                 .filter(names::contains)
                 .or(() -> NearestName.of(name, names))
                 .map(nearest -> "did you mean '" + nearest + "'?")

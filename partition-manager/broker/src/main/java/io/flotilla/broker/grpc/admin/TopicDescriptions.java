@@ -8,6 +8,7 @@ import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.PartitionAssignment;
 import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.TopicConfig;
+import io.flotilla.metadata.setting.TopicSetting.Listing;
 import io.flotilla.protocol.v1.BrokerEndpoint;
 import io.flotilla.protocol.v1.InSyncReplicas;
 import io.flotilla.protocol.v1.PartitionDescription;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Builds topic descriptions from the metadata, corrected by what the replicas report. */
@@ -65,7 +67,7 @@ public final class TopicDescriptions {
                 .setName(topic.name())
                 .setTopicId(topic.idText())
                 .setReplicationFactor(topic.replicationFactor())
-                .putAllDefaults(TopicConfig.defaultsFor(topic.effectiveConfig()));
+                .putAllDefaults(defaultsOf(topic));
         topic.effectiveConfig().forEach((key, value) -> {
             if (topic.layers().isInherited(key)) {
                 description.putDefaults(key, value);
@@ -77,6 +79,16 @@ public final class TopicDescriptions {
                 .forEach(assignment -> description.addPartitions(
                         describe(assignment, PartitionStatus.of(image, topic, assignment, reports))));
         return description.build();
+    }
+
+    private static Map<String, String> defaultsOf(Topic topic) {
+        Map<String, String> defaults = new TreeMap<>();
+        TopicConfig.all()
+                .filter(setting -> setting.listing() == Listing.ALL_CLIENTS
+                        || (setting.listing() == Listing.IF_COMPACTED && topic.isCompacted()))
+                .filter(setting -> !topic.effectiveConfig().containsKey(setting.key()))
+                .forEach(setting -> defaults.put(setting.key(), topic.builtInDefault(setting)));
+        return defaults;
     }
 
     private static PartitionDescription describe(PartitionAssignment assignment, PartitionStatus status) {

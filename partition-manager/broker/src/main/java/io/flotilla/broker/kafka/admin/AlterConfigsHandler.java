@@ -12,7 +12,6 @@ import io.flotilla.metadata.MetadataCommand.AlterTopicConfig;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome;
 import io.flotilla.metadata.Result;
-import io.flotilla.metadata.SettingNames;
 import io.flotilla.metadata.SettingScope;
 import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.TopicConfig;
@@ -162,8 +161,8 @@ final class AlterConfigsHandler implements Handler<IncrementalAlterConfigsReques
                 .filter(topic.layers()::isOwn)
                 .filter(key -> image.supports(Feature.SEGMENT_RESIZING) || !key.equals(TopicConfig.SEGMENT_BYTES.key()))
                 .toList());
-        unset.removeIf(key -> !TopicConfig.exists(key, image.featureLevel()));
-        Map<String, String> set = change.set(topic.config(), Optional::of);
+        unset.removeIf(key -> TopicConfig.ofKey(key, image.featureLevel()).isEmpty());
+        Map<String, String> set = change.set(topic.config(), TopicConfig::ofKey);
         ConfigResources.requireKafkaValues(image, set, topic.config());
         AlterTopicConfig command =
                 topics.alteration(topic.name(), topics.storable(set, topic.replicationFactor()), unset);
@@ -185,7 +184,7 @@ final class AlterConfigsHandler implements Handler<IncrementalAlterConfigsReques
         }
         SettingScope scope = change.name().isEmpty() ? SettingScope.CLUSTER : SettingScope.broker(self);
         Map<String, String> present = metadata.image().settings().of(scope);
-        Map<String, String> set = change.set(present, SettingNames::topicKeyOf);
+        Map<String, String> set = change.set(present, TopicConfig::ofBrokerName);
         try {
             return settings.alter(scope, set, change.removed(present.keySet()), validateOnly);
         } catch (LogException refused) { // Kafka has this error for every invalid setting of a broker

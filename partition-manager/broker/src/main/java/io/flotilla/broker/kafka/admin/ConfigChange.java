@@ -1,6 +1,7 @@
 package io.flotilla.broker.kafka.admin;
 
-import io.flotilla.metadata.TextSetting;
+import io.flotilla.metadata.setting.TextValues;
+import io.flotilla.metadata.setting.TopicSetting;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
 import java.util.Collection;
@@ -53,10 +54,10 @@ record ConfigChange(byte type, String name, List<Edit> edits, boolean replaces) 
      * Returns the new values.
      *
      * @param present the values that lists are changed from
-     * @param topicKeyOf finds the topic setting that defines a setting's type and default
+     * @param settingOf finds the topic setting that defines a setting's type and default
      * @throws Refused INVALID_CONFIG for an APPEND or SUBTRACT on a setting that is not a list
      */
-    Map<String, String> set(Map<String, String> present, Function<String, Optional<String>> topicKeyOf) {
+    Map<String, String> set(Map<String, String> present, Function<String, Optional<TopicSetting>> settingOf) {
         Map<String, String> values = new HashMap<>();
         for (Edit edit : edits) {
             String value = edit.value();
@@ -65,19 +66,19 @@ record ConfigChange(byte type, String name, List<Edit> edits, boolean replaces) 
             }
             values.put(
                     edit.key(),
-                    edit.operation() == SET ? value : changedList(edit, value, present, topicKeyOf.apply(edit.key())));
+                    edit.operation() == SET ? value : changedList(edit, value, present, settingOf.apply(edit.key())));
         }
         return values;
     }
 
-    private static String changedList(Edit edit, String value, Map<String, String> present, Optional<String> topicKey) {
-        TextSetting list = topicKey.flatMap(TextSetting::ofKey)
-                .filter(setting -> setting.type() == TextSetting.Type.LIST)
+    private static String changedList(
+            Edit edit, String value, Map<String, String> present, Optional<TopicSetting> setting) {
+        TopicSetting list = setting.filter(known -> known.values().type() == TextValues.Type.LIST)
                 .orElseThrow(
                         () -> new Refused(ErrorCode.INVALID_CONFIG, edit.key() + " is not a list; set or delete it"));
         Set<String> items =
-                new LinkedHashSet<>(TextSetting.itemsOf(present.getOrDefault(edit.key(), list.defaultValue())));
-        TextSetting.itemsOf(list.normalize(value)).forEach(edit.operation() == APPEND ? items::add : items::remove);
+                new LinkedHashSet<>(TextValues.itemsOf(present.getOrDefault(edit.key(), list.defaultValue())));
+        TextValues.itemsOf(list.normalize(value)).forEach(edit.operation() == APPEND ? items::add : items::remove);
         return String.join(",", items);
     }
 

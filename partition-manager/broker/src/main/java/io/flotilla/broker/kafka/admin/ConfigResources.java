@@ -3,10 +3,11 @@ package io.flotilla.broker.kafka.admin;
 import io.flotilla.broker.kafka.RequestAuthorizer;
 import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.metadata.MetadataImage;
-import io.flotilla.metadata.TextSetting;
 import io.flotilla.metadata.Topic;
+import io.flotilla.metadata.TopicConfig;
 import io.flotilla.metadata.access.Operation;
 import io.flotilla.metadata.access.Resource;
+import io.flotilla.metadata.setting.TextValues;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.raftlog.feature.Feature;
@@ -32,8 +33,8 @@ final class ConfigResources {
         if (!image.supports(Feature.KAFKA_SETTING_VALUES)) {
             return;
         }
-        wanted.forEach((key, value) -> TextSetting.ofKey(key)
-                .filter(setting -> !value.equals(present.get(key)))
+        wanted.forEach((key, value) -> TopicConfig.ofKey(key)
+                .filter(setting -> setting.values() instanceof TextValues && !value.equals(present.get(key)))
                 .flatMap(setting -> setting.validate(setting.normalize(value)))
                 .ifPresent(fault -> {
                     throw new Refused(ErrorCode.INVALID_CONFIG, fault, Map.of("config", key, "value", value));

@@ -9,11 +9,13 @@ import io.flotilla.metadata.LayeredConfig;
 import io.flotilla.metadata.RuntimeSettings;
 import io.flotilla.metadata.SettingNames;
 import io.flotilla.metadata.SettingScope;
-import io.flotilla.metadata.TextSetting;
 import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.TopicConfig;
+import io.flotilla.metadata.setting.TopicSetting;
+import io.flotilla.metadata.setting.TopicSetting.Listing;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,36 +74,24 @@ record DescribedConfig(String name, String value, boolean readOnly, byte type, L
 
     /** Returns all settings that a topic can have, sorted by name. */
     static List<DescribedConfig> ofTopic(Topic topic) {
-        return Stream.concat(
-                        Stream.of(TopicConfig.values()).map(TopicConfig::key),
-                        TextSetting.ALL.stream()
-                                .filter(setting -> isListed(setting, topic))
-                                .map(TextSetting::key))
-                .sorted()
-                .map(key -> ofTopic(topic, key))
+        return TopicConfig.all()
+                .filter(setting ->
+                        setting.listing() != Listing.NONE || topic.config().containsKey(setting.key()))
+                .sorted(Comparator.comparing(TopicSetting::key))
+                .map(setting -> ofTopic(topic, setting))
                 .toList();
     }
 
-    private static boolean isListed(TextSetting setting, Topic topic) {
-        return topic.config().containsKey(setting.key())
-                || !(setting.equals(TextSetting.INTERNAL_SEGMENT_BYTES)
-                        || setting.equals(TextSetting.TIMESTAMP_DIFFERENCE_MAX));
-    }
-
-    private static DescribedConfig ofTopic(Topic topic, String key) {
+    private static DescribedConfig ofTopic(Topic topic, TopicSetting setting) {
         LayeredConfig layers = topic.layers();
-        String builtIn = key.equals(TextSetting.MIN_INSYNC_REPLICAS.key())
-                ? Integer.toString(TextSetting.majorityOf(topic.replicationFactor()))
-                : key.equals(TopicConfig.MAX_MESSAGE_BYTES.key())
-                                && !layers.effective().containsKey(key)
-                        ? Integer.toString(topic.settings().batchBytesMax())
-                        : builtInDefaultOf(key);
-        byte type = typeOfTopicSetting(key);
+        String key = setting.key();
+        String builtIn = topic.builtInDefault(setting);
+        byte type = typeOf(setting);
         List<Synonym> synonyms = new ArrayList<>();
         String written = layers.effective().getOrDefault(key, builtIn);
         String value = type == FRACTION ? Double.toString(Double.parseDouble(written)) : written;
         add(synonyms, key, layers.isOwn(key) ? value : null, Source.TOPIC);
-        SettingNames.brokerNameOf(key).ifPresent(name -> {
+        setting.brokerName().ifPresent(name -> {
             add(synonyms, name, layers.clusterDefaults().get(key), Source.CLUSTER);
             add(
                     synonyms,
@@ -110,10 +100,7 @@ record DescribedConfig(String name, String value, boolean readOnly, byte type, L
                     Source.FILE);
             add(synonyms, name, WITHOUT_DEFAULT_SYNONYM.contains(name) ? null : builtIn, Source.DEFAULT);
         });
-        boolean ignored = TextSetting.ofKey(key)
-                .filter(text -> text.effect() == TextSetting.Effect.NONE)
-                .isPresent();
-        return new DescribedConfig(key, value, false, type, synonyms, ignored ? NO_EFFECT : IN_FORCE);
+        return new DescribedConfig(key, value, false, type, synonyms, setting.hasEffect() ? IN_FORCE : NO_EFFECT);
     }
 
     /** Returns the settings that are set for all brokers, sorted by name. */
@@ -135,7 +122,7 @@ record DescribedConfig(String name, String value, boolean readOnly, byte type, L
                 config.describe().stream().collect(Collectors.toMap(DescribedSetting::name, Function.identity()));
         Map<String, String> own = settings.of(SettingScope.broker(config.nodeId()));
         Map<String, String> shared = settings.of(SettingScope.CLUSTER);
-        return Stream.of(file.keySet(), SettingNames.TOPIC_DEFAULTS.keySet(), own.keySet(), shared.keySet())
+        return Stream.of(file.keySet(), TopicConfig.brokerNames(), own.keySet(), shared.keySet())
                 .flatMap(Collection::stream)
                 .distinct()
                 .sorted()
@@ -149,7 +136,7 @@ record DescribedConfig(String name, String value, boolean readOnly, byte type, L
                                     synonyms, name, setting.value(), setting.explicit() ? Source.FILE : Source.DEFAULT),
                             () -> add(synonyms, name, defaultOfBrokerSetting(name), Source.DEFAULT));
                     byte type = started.filter(
-                                    setting -> SettingNames.topicKeyOf(name).isEmpty())
+                                    setting -> TopicConfig.ofBrokerName(name).isEmpty())
                             .map(DescribedConfig::typeOf)
                             .orElseGet(() -> typeOfBrokerSetting(name));
                     return new DescribedConfig(
@@ -187,16 +174,8 @@ record DescribedConfig(String name, String value, boolean readOnly, byte type, L
         }
     }
 
-    private static String builtInDefaultOf(String topicKey) {
-        return TopicConfig.ofKey(topicKey)
-                .map(setting -> Long.toString(setting.defaultValue()))
-                .orElseGet(() -> TextSetting.ofKey(topicKey).orElseThrow().defaultValue());
-    }
-
     private static @Nullable String defaultOfBrokerSetting(String name) {
-        return SettingNames.topicKeyOf(name)
-                .map(DescribedConfig::builtInDefaultOf)
-                .orElse(null);
+        return TopicConfig.ofBrokerName(name).map(TopicSetting::defaultValue).orElse(null);
     }
 
     private static String docOfBrokerSetting(String name) {
@@ -204,19 +183,13 @@ record DescribedConfig(String name, String value, boolean readOnly, byte type, L
     }
 
     private static byte typeOfBrokerSetting(String name) {
-        return SettingNames.topicKeyOf(name)
-                .map(DescribedConfig::typeOfTopicSetting)
+        return TopicConfig.ofBrokerName(name)
+                .map(DescribedConfig::typeOf)
                 .orElse(SettingNames.RATES.contains(name) ? LONG : STRING);
     }
 
-    private static byte typeOfTopicSetting(String key) {
-        return TopicConfig.ofKey(key)
-                .map(setting -> setting.max() <= Integer.MAX_VALUE ? INT : LONG)
-                .orElseGet(() -> typeOf(TextSetting.ofKey(key).orElseThrow()));
-    }
-
-    private static byte typeOf(TextSetting setting) {
-        return switch (setting.type()) {
+    private static byte typeOf(TopicSetting setting) {
+        return switch (setting.values().type()) {
             case BOOLEAN -> BOOLEAN;
             case INT -> INT;
             case LONG -> LONG;

@@ -7,7 +7,6 @@ import io.flotilla.broker.kafka.RequestAuthorizer;
 import io.flotilla.broker.kafka.RequestContext;
 import io.flotilla.broker.kafka.Response;
 import io.flotilla.broker.replica.PartitionName;
-import io.flotilla.metadata.TextSetting;
 import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.access.Operation;
 import io.flotilla.metadata.access.Resource;
@@ -82,7 +81,6 @@ public final class DeleteRecordsHandler implements Handler<DeleteRecordsRequestD
     }
 
     private static boolean isCompactedOnly(Topic topic) {
-        return topic.isCompacted()
-                && !TextSetting.CLEANUP_POLICY.in(topic.effectiveConfig()).contains(TextSetting.DELETE);
+        return topic.isCompacted() && !topic.hasDeletePolicy();
     }
 }
