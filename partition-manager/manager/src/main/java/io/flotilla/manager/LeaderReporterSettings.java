@@ -1,7 +1,7 @@
 package io.flotilla.manager;
 
 import io.flotilla.metadata.Limits;
-import io.flotilla.raftlog.background.Backoff;
+import io.flotilla.protocol.time.Backoff;
 import java.time.Duration;
 
 /**

@@ -1,6 +1,6 @@
 package io.flotilla.manager;
 
-import io.flotilla.raftlog.background.Backoff;
+import io.flotilla.protocol.time.Backoff;
 import java.time.Duration;
 
 /**

@@ -10,7 +10,7 @@ import io.flotilla.metadata.PartitionAssignment;
 import io.flotilla.metadata.Topic;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
-import io.flotilla.raftlog.background.Backoff;
+import io.flotilla.protocol.time.Backoff;
 import io.flotilla.raftlog.partition.PartitionId;
 import java.time.Duration;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.flotilla.metadata.MetadataCommand.AlterTopicConfig;
 import io.flotilla.metadata.MetadataCommand.DeleteTopic;
 import io.flotilla.metadata.MetadataCommand.UndeleteTopic;
 import io.flotilla.metadata.Topic;
-import io.flotilla.raftlog.background.Backoff;
+import io.flotilla.protocol.time.Backoff;
 import io.flotilla.raftlog.raft.PeerId;
 import java.time.Duration;
 import java.util.Map;

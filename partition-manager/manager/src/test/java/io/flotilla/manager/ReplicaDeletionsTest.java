@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Topic;
-import io.flotilla.raftlog.background.Backoff;
+import io.flotilla.protocol.time.Backoff;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerId;
 import java.time.Duration;

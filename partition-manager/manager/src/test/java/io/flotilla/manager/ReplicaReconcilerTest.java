@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Topic;
-import io.flotilla.raftlog.background.Backoff;
+import io.flotilla.protocol.time.Backoff;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.raft.PeerId;
 import java.time.Duration;

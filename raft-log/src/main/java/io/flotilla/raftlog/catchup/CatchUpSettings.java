@@ -1,5 +1,6 @@
 package io.flotilla.raftlog.catchup;
 
+import io.flotilla.protocol.time.Backoff;
 import java.time.Duration;
 import lombok.With;
 
@@ -11,26 +12,22 @@ import lombok.With;
  * @param chunkBytes bytes per request; 4 KiB to 16 MiB
  * @param attemptsMax consecutive attempts without progress after which a fetch fails until the leader requests it
  *     again; 1 or more
- * @param pauseMin the backoff after the first such attempt, doubled after each; 1 ms or more
- * @param pauseMax the maximum backoff; pauseMin or more
+ * @param backoff the delays between those attempts
  */
 public record CatchUpSettings(
         @With int fetchesMax,
         @With long bytesPerSecond,
         @With int chunkBytes,
         int attemptsMax,
-        Duration pauseMin,
-        Duration pauseMax) {
+        Backoff backoff) {
     public static final CatchUpSettings DEFAULT =
-            new CatchUpSettings(2, 64L << 20, 1 << 20, 10, Duration.ofMillis(100), Duration.ofSeconds(5));
+            new CatchUpSettings(2, 64L << 20, 1 << 20, 10, new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5)));
 
     public CatchUpSettings {
         requireWithin("fetchesMax", fetchesMax, 1, 64);
         requireWithin("bytesPerSecond", bytesPerSecond, 64 << 10, Long.MAX_VALUE);
         requireWithin("chunkBytes", chunkBytes, 4 << 10, 16 << 20);
         requireWithin("attemptsMax", attemptsMax, 1, Integer.MAX_VALUE);
-        requireWithin("pauseMin in ms", pauseMin.toMillis(), 1, Long.MAX_VALUE);
-        requireWithin("pauseMax in ms", pauseMax.toMillis(), pauseMin.toMillis(), Long.MAX_VALUE);
     }
 
     private static void requireWithin(String name, long value, long min, long max) {

@@ -146,8 +146,7 @@ public final class ReplicaFetcher implements AutoCloseable {
                 result.completeExceptionally(failure);
                 return;
             }
-            long pause = settings.pauseMin().toMillis() << Math.min(attempts - 1, 30);
-            long delay = Math.min(pause, settings.pauseMax().toMillis());
+            long delay = settings.backoff().pauseMillis(attempts);
             log.warn(
                     "fetching a replica broke off, next attempt in {} ms group={}: {}",
                     delay,

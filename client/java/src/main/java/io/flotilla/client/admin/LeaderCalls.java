@@ -7,9 +7,9 @@ import io.flotilla.client.metadata.MetadataCache;
 import io.flotilla.client.metadata.TopicMetadata;
 import io.flotilla.client.transport.BrokerCalls;
 import io.flotilla.client.transport.EventLoop;
-import io.flotilla.client.transport.ExponentialBackoff;
 import io.flotilla.client.transport.Failure;
 import io.flotilla.client.transport.LoopFuture;
+import io.flotilla.client.transport.RetrySchedule;
 import io.flotilla.client.transport.WirePartition;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -67,8 +66,7 @@ public final class LeaderCalls {
         private final long timeoutNanos;
         private final CompletableFuture<R> result;
         private final long startNanos = System.nanoTime();
-        private final ExponentialBackoff backoff =
-                new ExponentialBackoff(settings.retryBackoffMin(), settings.retryBackoffMax(), new SplittableRandom());
+        private final RetrySchedule backoff = RetrySchedule.of(settings);
         private @Nullable String topicId;
         private @Nullable LogException last;
 

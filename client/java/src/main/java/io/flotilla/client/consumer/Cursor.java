@@ -3,7 +3,7 @@ package io.flotilla.client.consumer;
 import io.flotilla.client.Position;
 import io.flotilla.client.TopicPartition;
 import io.flotilla.client.metadata.ResolvedOffset;
-import io.flotilla.client.transport.ExponentialBackoff;
+import io.flotilla.client.transport.RetrySchedule;
 import io.flotilla.protocol.error.LogException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -53,7 +53,7 @@ final class Cursor {
     /** What {@code poll} throws once the buffered records are returned. */
     private @Nullable LogException error;
 
-    Cursor(TopicPartition partition, StartPosition startPosition, ExponentialBackoff retries, long nowNanos) {
+    Cursor(TopicPartition partition, StartPosition startPosition, RetrySchedule retries, long nowNanos) {
         this.partition = partition;
         this.assignedTopicId = startPosition.topicId();
         this.retryState = new RetryState(retries, nowNanos);

@@ -1,7 +1,7 @@
 package io.flotilla.client.consumer;
 
 import io.flotilla.client.TopicPartition;
-import io.flotilla.client.transport.ExponentialBackoff;
+import io.flotilla.client.transport.RetrySchedule;
 import io.flotilla.protocol.error.LogException;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,11 +17,11 @@ import java.util.function.Supplier;
  * <p>Pure; confined to the {@link Fetcher}'s lock. Times are {@link System#nanoTime} values.
  */
 final class Cursors {
-    private final Supplier<ExponentialBackoff> backoffs;
+    private final Supplier<RetrySchedule> backoffs;
     private final Map<TopicPartition, Cursor> byPartition = new HashMap<>();
 
     /** @param backoffs creates the backoff of each cursor */
-    Cursors(Supplier<ExponentialBackoff> backoffs) {
+    Cursors(Supplier<RetrySchedule> backoffs) {
         this.backoffs = backoffs;
     }
 

@@ -14,8 +14,8 @@ import io.flotilla.client.metrics.ConsumerMetrics;
 import io.flotilla.client.metrics.ConsumerState;
 import io.flotilla.client.transport.Channels;
 import io.flotilla.client.transport.EventLoop;
-import io.flotilla.client.transport.ExponentialBackoff;
 import io.flotilla.client.transport.Failure;
+import io.flotilla.client.transport.RetrySchedule;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import java.util.Collection;
@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,8 +82,8 @@ final class Fetcher implements ConsumerState {
         this.loop.reconcileEvery(settings.heartbeatInterval().toNanos());
     }
 
-    private ExponentialBackoff newBackoff() {
-        return new ExponentialBackoff(client.retryBackoffMin(), client.retryBackoffMax(), new SplittableRandom());
+    private RetrySchedule newBackoff() {
+        return RetrySchedule.of(client);
     }
 
     ConsumerMetrics metrics() {

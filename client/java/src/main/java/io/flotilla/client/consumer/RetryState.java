@@ -1,6 +1,6 @@
 package io.flotilla.client.consumer;
 
-import io.flotilla.client.transport.ExponentialBackoff;
+import io.flotilla.client.transport.RetrySchedule;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Pure; confined to the {@link Fetcher}'s lock. Times are {@link System#nanoTime} values.
  */
 final class RetryState {
-    private final ExponentialBackoff backoff;
+    private final RetrySchedule backoff;
     private long nextNanos;
     private @Nullable Long notFoundSinceNanos;
 
-    RetryState(ExponentialBackoff backoff, long nowNanos) {
+    RetryState(RetrySchedule backoff, long nowNanos) {
         this.backoff = backoff;
         this.nextNanos = nowNanos;
     }
@@ -26,7 +26,7 @@ final class RetryState {
         nextNanos = nowNanos;
     }
 
-    /** Delays the next attempt by {@link ExponentialBackoff#nextDelayNanos}, and returns the delay. */
+    /** Delays the next attempt by {@link RetrySchedule#nextDelayNanos}, and returns the delay. */
     long backOff(boolean hasLeaderHint, long nowNanos) {
         long delay = backoff.nextDelayNanos(hasLeaderHint);
         nextNanos = nowNanos + delay;

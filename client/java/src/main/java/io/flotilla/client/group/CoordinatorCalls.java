@@ -4,9 +4,9 @@ import io.flotilla.client.BrokerAddress;
 import io.flotilla.client.ClientSettings;
 import io.flotilla.client.transport.BrokerCalls;
 import io.flotilla.client.transport.EventLoop;
-import io.flotilla.client.transport.ExponentialBackoff;
 import io.flotilla.client.transport.Failure;
 import io.flotilla.client.transport.LoopFuture;
+import io.flotilla.client.transport.RetrySchedule;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.Refused;
@@ -14,7 +14,6 @@ import io.grpc.MethodDescriptor;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -62,8 +61,7 @@ public final class CoordinatorCalls {
         private final long timeoutNanos;
         private final CompletableFuture<R> result;
         private final long startNanos = System.nanoTime();
-        private final ExponentialBackoff backoff =
-                new ExponentialBackoff(settings.retryBackoffMin(), settings.retryBackoffMax(), new SplittableRandom());
+        private final RetrySchedule backoff = RetrySchedule.of(settings);
         private @Nullable LogException last;
 
         Call(MethodDescriptor<Q, R> method, Q request, long timeoutNanos, CompletableFuture<R> result) {

@@ -6,11 +6,11 @@ import io.flotilla.client.ClientSettings;
 import io.flotilla.client.GroupSettings;
 import io.flotilla.client.transport.Channels;
 import io.flotilla.client.transport.EventLoop;
-import io.flotilla.client.transport.ExponentialBackoff;
 import io.flotilla.client.transport.Failure;
 import io.flotilla.client.transport.GroupRequests;
 import io.flotilla.client.transport.GroupStream;
 import io.flotilla.client.transport.LeaderHint;
+import io.flotilla.client.transport.RetrySchedule;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.time.LeaseClock;
@@ -24,7 +24,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +56,7 @@ final class Membership {
     private final CoordinatorLocator coordinatorLocator;
     private final EventLoop loop;
     private final Runnable onChange;
-    private final ExponentialBackoff backoff;
+    private final RetrySchedule backoff;
 
     /** Measures the session timeout. The poll interval is measured with {@link System#nanoTime}. */
     private final LeaseClock clock;
@@ -126,8 +125,7 @@ final class Membership {
         this.session = newSession(0, clock);
         this.subscription = WireMember.subscription(settings.topics(), settings.topicPattern());
         this.sessionTimeoutNanos = settings.sessionTimeout().toNanos();
-        this.backoff =
-                new ExponentialBackoff(client.retryBackoffMin(), client.retryBackoffMax(), new SplittableRandom());
+        this.backoff = RetrySchedule.of(client);
     }
 
     void start() {

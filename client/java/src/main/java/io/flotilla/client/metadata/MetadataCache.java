@@ -6,17 +6,16 @@ import io.flotilla.client.TopicPartition;
 import io.flotilla.client.metadata.TopicMetadata.PartitionLeader;
 import io.flotilla.client.transport.BrokerCalls;
 import io.flotilla.client.transport.EventLoop;
-import io.flotilla.client.transport.ExponentialBackoff;
 import io.flotilla.client.transport.Failure;
 import io.flotilla.client.transport.LeaderHint;
 import io.flotilla.client.transport.LoopFuture;
+import io.flotilla.client.transport.RetrySchedule;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.Refused;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -220,8 +219,7 @@ public final class MetadataCache {
         private final long startNanos;
         private final long timeoutNanos;
         private final CompletableFuture<TopicMetadata> found;
-        private final ExponentialBackoff backoff =
-                new ExponentialBackoff(settings.retryBackoffMin(), settings.retryBackoffMax(), new SplittableRandom());
+        private final RetrySchedule backoff = RetrySchedule.of(settings);
 
         Lookup(String name, long startNanos, long timeoutNanos, CompletableFuture<TopicMetadata> found) {
             this.name = name;

@@ -7,9 +7,9 @@ import io.flotilla.client.Position;
 import io.flotilla.client.TopicPartition;
 import io.flotilla.client.transport.BrokerCalls;
 import io.flotilla.client.transport.EventLoop;
-import io.flotilla.client.transport.ExponentialBackoff;
 import io.flotilla.client.transport.Failure;
 import io.flotilla.client.transport.LoopFuture;
+import io.flotilla.client.transport.RetrySchedule;
 import io.flotilla.client.transport.WirePartition;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
@@ -25,7 +25,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -96,8 +95,7 @@ public final class OffsetFetcher {
         private final Map<TopicPartition, ResolvedOffset> found = new HashMap<>();
         private final long timeoutNanos;
         private final long startNanos = System.nanoTime();
-        private final ExponentialBackoff backoff =
-                new ExponentialBackoff(settings.retryBackoffMin(), settings.retryBackoffMax(), new SplittableRandom());
+        private final RetrySchedule backoff = RetrySchedule.of(settings);
         private final CompletableFuture<Map<TopicPartition, ResolvedOffset>> result = new LoopFuture<>(loop);
         private @Nullable LogException lastFailure;
         private boolean hasLeaderHint;

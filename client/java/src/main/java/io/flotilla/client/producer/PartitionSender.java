@@ -8,8 +8,8 @@ import io.flotilla.client.metadata.MetadataCache;
 import io.flotilla.client.metadata.TopicMetadata;
 import io.flotilla.client.transport.AppendStreams;
 import io.flotilla.client.transport.EventLoop;
-import io.flotilla.client.transport.ExponentialBackoff;
 import io.flotilla.client.transport.Failure;
+import io.flotilla.client.transport.RetrySchedule;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.Refused;
@@ -18,7 +18,6 @@ import io.flotilla.protocol.v1.AppendOpened;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +37,7 @@ final class PartitionSender {
     private final SendQueue queue;
     private final InFlightWindow<ProducerBatch> window;
     private final TopicIdTracker topic;
-    private final ExponentialBackoff backoff;
+    private final RetrySchedule backoff;
     private final SenderTimer timer;
     private final LeaderLane lane;
     private final AtomicBoolean wakePending = new AtomicBoolean();
@@ -82,8 +81,7 @@ final class PartitionSender {
         this.context = context;
         this.queue = new SendQueue(partition, recordAccumulator, context.settings(), context.events());
         this.window = queue.window();
-        this.backoff = new ExponentialBackoff(
-                context.client().retryBackoffMin(), context.client().retryBackoffMax(), new SplittableRandom());
+        this.backoff = RetrySchedule.of(context.client());
         this.topic = new TopicIdTracker(topic, context.client().topicGrace().toNanos());
         this.lane = new LeaderLane(partition, context, new LaneEvents());
         this.timer = new SenderTimer(context.loop(), this::pump);

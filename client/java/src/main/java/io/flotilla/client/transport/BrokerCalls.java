@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -101,8 +100,7 @@ public final class BrokerCalls {
         private final Q request;
         private final long deadlineNanos;
         private final CompletableFuture<R> reply;
-        private final ExponentialBackoff backoff =
-                new ExponentialBackoff(settings.retryBackoffMin(), settings.retryBackoffMax(), new SplittableRandom());
+        private final RetrySchedule backoff = RetrySchedule.of(settings);
         private @Nullable Failure last;
         private int attempts;
 

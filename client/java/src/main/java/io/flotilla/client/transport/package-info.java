@@ -4,7 +4,7 @@
  *
  * <p>{@link io.flotilla.client.transport.Channels} holds the connections to each broker: one for unary calls, and as
  * many as needed for streams. {@link io.flotilla.client.transport.BrokerCalls} makes unary calls to one broker or to
- * any, with {@link io.flotilla.client.transport.ExponentialBackoff} between attempts. The streams are
+ * any, with {@link io.flotilla.client.transport.RetrySchedule} between attempts. The streams are
  * {@link io.flotilla.client.transport.ReadStream}, {@link io.flotilla.client.transport.GroupStream} and those of
  * {@link io.flotilla.client.transport.AppendStreams}, which has one for each producer and broker, with an
  * {@link io.flotilla.client.transport.AppendLane} for each partition.

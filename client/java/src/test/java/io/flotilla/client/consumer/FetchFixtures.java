@@ -4,8 +4,9 @@ import com.google.protobuf.ByteString;
 import io.flotilla.client.BrokerAddress;
 import io.flotilla.client.Position;
 import io.flotilla.client.TopicPartition;
-import io.flotilla.client.transport.ExponentialBackoff;
+import io.flotilla.client.transport.RetrySchedule;
 import io.flotilla.client.transport.WirePartition;
+import io.flotilla.protocol.time.Backoff;
 import io.flotilla.protocol.v1.RecordChunk;
 import java.time.Duration;
 
@@ -28,8 +29,8 @@ final class FetchFixtures {
     }
 
     /** Without chance: always the shortest pause that the schedule allows, half of its range. */
-    static ExponentialBackoff schedule() {
-        return new ExponentialBackoff(Duration.ofMillis(100), Duration.ofSeconds(10), () -> 0);
+    static RetrySchedule schedule() {
+        return new RetrySchedule(new Backoff(Duration.ofMillis(100), Duration.ofSeconds(10)), () -> 0);
     }
 
     /** Open and granted its window. */

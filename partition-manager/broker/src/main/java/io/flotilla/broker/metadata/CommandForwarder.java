@@ -6,6 +6,7 @@ import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.NotLeader;
 import io.flotilla.protocol.error.Refused;
+import io.flotilla.protocol.time.Backoff;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -35,10 +36,7 @@ public final class CommandForwarder {
     /** The deadline of a command. It is shorter than clients' timeouts, so that they learn why it failed. */
     private static final Duration DEADLINE = Duration.ofSeconds(7);
 
-    /** The range of the exponential backoff between attempts. */
-    private static final Duration PAUSE_MIN = Duration.ofMillis(25);
-
-    private static final Duration PAUSE_MAX = Duration.ofMillis(400);
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(50), Duration.ofMillis(400));
 
     /** Sends a command to one voter; fails with NOT_LEADER and a hint, or with another retriable error. */
     @FunctionalInterface
@@ -136,9 +134,7 @@ public final class CommandForwarder {
 
         private void retry(Optional<Integer> hint) {
             int failed = failures.incrementAndGet();
-            long pause = hint.isPresent() && failed == 1
-                    ? 0
-                    : Math.min(PAUSE_MAX.toMillis(), PAUSE_MIN.toMillis() << Math.min(failed, 10));
+            long pause = hint.isPresent() && failed == 1 ? 0 : BACKOFF.pauseMillis(failed);
             try {
                 var unused = timer.schedule(() -> attempt(hint), pause, TimeUnit.MILLISECONDS);
             } catch (RejectedExecutionException closing) {

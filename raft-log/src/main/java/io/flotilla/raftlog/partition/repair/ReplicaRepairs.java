@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  *   <li>A Raft member that has lost its log, vote or configuration leaves its group, so that its earlier votes and
  *       acknowledgments no longer count. It reopens empty, catches up as a learner and is promoted to voter. If its
  *       segments are damaged too, they are fetched while it is out of the group, without a minimum index.
- *   <li>A replica that has stopped although its files are intact is reopened; see {@link ReopenBackoff}.
+ *   <li>A replica that has stopped although its files are intact is reopened; see {@link ReopenAttempts}.
  * </ul>
  *
  * <p>Each attempt is bounded, except for fetching. The owner of the replicas calls {@link #check} periodically.
@@ -65,7 +65,7 @@ public final class ReplicaRepairs<K> implements AutoCloseable {
     private final Map<K, LogThrottle> throttles = new ConcurrentHashMap<>();
 
     /** For replicas that have stopped without damage. */
-    private final Map<K, ReopenBackoff> reopenings = new ConcurrentHashMap<>();
+    private final Map<K, ReopenAttempts> reopenings = new ConcurrentHashMap<>();
 
     private volatile @Nullable RaftHost raft;
     private volatile PeerChanges peers = PeerChanges.NONE;
@@ -203,18 +203,18 @@ public final class ReplicaRepairs<K> implements AutoCloseable {
     }
 
     private boolean isReopeningDue(K id) {
-        return reopenings.getOrDefault(id, ReopenBackoff.NONE).isDue(nanoTime.getAsLong());
+        return reopenings.getOrDefault(id, ReopenAttempts.NONE).isDue(nanoTime.getAsLong());
     }
 
     private void reopen(Repairable<K> replica) throws IOException {
         K id = replica.id();
-        ReopenBackoff tries = reopenings.getOrDefault(id, ReopenBackoff.NONE).triedAt(nanoTime.getAsLong());
+        ReopenAttempts tries = reopenings.getOrDefault(id, ReopenAttempts.NONE).triedAt(nanoTime.getAsLong());
         reopenings.put(id, tries);
         log.warn(
                 "opening a stopped replica again partition={} try={} of {}: {}",
                 id,
                 tries.tries(),
-                ReopenBackoff.TRIES_MAX,
+                ReopenAttempts.TRIES_MAX,
                 replica.failure().map(Throwable::toString).orElse(""));
         if (tries.isExhausted()) {
             log.error(

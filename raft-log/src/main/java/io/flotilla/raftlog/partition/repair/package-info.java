@@ -9,7 +9,7 @@
  *   <li>Damaged segments or a damaged checkpoint ({@code DamagedState}, {@code CorruptLog}) are fetched before the
  *       member opens.
  *   <li>A replica that stopped without damage ({@code StoppedMember}, {@code FailedIndex}, a lack of memory) is
- *       reopened up to ten times ({@code ReopenBackoff}), and its files are checked as at a start. If its Raft log has
+ *       reopened up to ten times ({@code ReopenAttempts}), and its files are checked as at a start. If its Raft log has
  *       failed meanwhile, it stays closed until the broker restarts ({@code StartupCheck.logFailed}).
  *   <li>A member that has lost its log, vote or configuration ({@code DamagedMember}) may have cast votes or
  *       acknowledged entries that it no longer has. {@code PeerChanges.remove} has the leader commit a configuration

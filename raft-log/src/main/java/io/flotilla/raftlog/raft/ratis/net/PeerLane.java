@@ -1,6 +1,6 @@
 package io.flotilla.raftlog.raft.ratis.net;
 
-import io.flotilla.raftlog.background.Backoff;
+import io.flotilla.protocol.time.Backoff;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package io.flotilla.raftlog.raft.ratis.read;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.flotilla.protocol.time.Backoff;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.ratis.mapping.RatisErrors;
 import java.time.Duration;
@@ -18,10 +19,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: thread-safe; futures complete on a worker thread, or immediately.
  */
 public final class ReadIndexBarrier {
-    /** The bounds of the polling interval. Responses normally arrive within a millisecond or two. */
-    private static final long POLL_MILLIS_MIN = 1;
-
-    private static final long POLL_MILLIS_MAX = 20;
+    /** The polling interval. Responses normally arrive within a millisecond or two. */
+    private static final Backoff POLLING = new Backoff(Duration.ofMillis(1), Duration.ofMillis(20));
 
     private final GroupId group;
     private final ReadIndexTracker tracker;
@@ -76,7 +75,7 @@ public final class ReadIndexBarrier {
 
     private void begin(RaftServer.Division leader, CompletableFuture<@Nullable Void> round) {
         try {
-            pollLater(leader, tracker.startRound(leader), System.nanoTime(), POLL_MILLIS_MIN, round);
+            pollLater(leader, tracker.startRound(leader), System.nanoTime(), 1, round);
         } catch (Throwable failure) {
             end(leader, round, failure);
         }
@@ -86,17 +85,19 @@ public final class ReadIndexBarrier {
             RaftServer.Division leader,
             ReadIndexTracker.HeartbeatRound heartbeatRound,
             long beganNanos,
-            long pauseMillis,
+            int attempt,
             CompletableFuture<@Nullable Void> round) {
         var unused = timer.schedule(
-                () -> poll(leader, heartbeatRound, beganNanos, pauseMillis, round), pauseMillis, TimeUnit.MILLISECONDS);
+                () -> poll(leader, heartbeatRound, beganNanos, attempt, round),
+                POLLING.pauseMillis(attempt),
+                TimeUnit.MILLISECONDS);
     }
 
     private void poll(
             RaftServer.Division leader,
             ReadIndexTracker.HeartbeatRound heartbeatRound,
             long beganNanos,
-            long pausedMillis,
+            int attempt,
             CompletableFuture<@Nullable Void> round) {
         try {
             if (!leader.getInfo().isLeader() || heartbeatRound.hasQuorum()) {
@@ -104,7 +105,7 @@ public final class ReadIndexBarrier {
             } else if (System.nanoTime() - beganNanos >= timeout.toNanos()) {
                 end(leader, round, RatisErrors.unconfirmed(group, timeout.toMillis()));
             } else {
-                pollLater(leader, heartbeatRound, beganNanos, Math.min(POLL_MILLIS_MAX, 2 * pausedMillis), round);
+                pollLater(leader, heartbeatRound, beganNanos, attempt + 1, round);
             }
         } catch (Throwable failure) { // including an Error, or every later read would wait for this round
             end(leader, round, failure);

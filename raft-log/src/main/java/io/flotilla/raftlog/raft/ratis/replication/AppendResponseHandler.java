@@ -1,6 +1,6 @@
 package io.flotilla.raftlog.raft.ratis.replication;
 
-import io.flotilla.raftlog.background.Backoff;
+import io.flotilla.protocol.time.Backoff;
 import io.flotilla.raftlog.raft.ratis.replication.InFlightAppends.Sent;
 import java.time.Duration;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;

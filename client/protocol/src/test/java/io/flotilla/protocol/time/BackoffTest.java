@@ -1,4 +1,4 @@
-package io.flotilla.raftlog.background;
+package io.flotilla.protocol.time;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

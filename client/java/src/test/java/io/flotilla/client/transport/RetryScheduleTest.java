@@ -2,15 +2,16 @@ package io.flotilla.client.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.protocol.time.Backoff;
 import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-class ExponentialBackoffTest {
+class RetryScheduleTest {
     private static final long MILLI = 1_000_000;
 
-    private final ExponentialBackoff schedule =
-            new ExponentialBackoff(Duration.ofMillis(50), Duration.ofSeconds(1), new Random(1));
+    private final RetrySchedule schedule =
+            new RetrySchedule(new Backoff(Duration.ofMillis(50), Duration.ofSeconds(1)), new Random(1));
 
     @Test
     void shouldDoubleUpToTheLongestPause() {
