@@ -2,7 +2,6 @@
  * A broker's TLS material, for the Raft port and the client listeners. {@link io.flotilla.raftlog.tls.TlsFiles} has the
  * paths, {@link io.flotilla.raftlog.tls.TlsIdentity} is their validated content, and
  * {@link io.flotilla.raftlog.tls.PeerCertificate} reads the broker identity from a certificate.
- * {@link io.flotilla.raftlog.tls.Reloadable} reloads files that change, and
  * {@link io.flotilla.raftlog.tls.PlaintextFallback} handles a peer that has no TLS yet; the other classes are
  * immutable. The listeners and transports run the handshakes.
  */

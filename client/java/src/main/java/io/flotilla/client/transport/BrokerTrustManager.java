@@ -1,5 +1,6 @@
 package io.flotilla.client.transport;
 
+import io.flotilla.protocol.tls.CertificateReloader;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -31,7 +32,7 @@ final class BrokerTrustManager extends X509ExtendedTrustManager {
     private static final int NAMES_LISTED_MAX = 5;
 
     private final Optional<Path> caFile;
-    private final ReloadingValue<X509ExtendedTrustManager> delegate;
+    private final CertificateReloader<X509ExtendedTrustManager> delegate;
 
     /** A broker's certificate was rejected. The message continues a sentence that begins with "the certificate". */
     static final class Untrusted extends CertificateException {
@@ -45,7 +46,7 @@ final class BrokerTrustManager extends X509ExtendedTrustManager {
     /** @param caFile empty for the system's CAs */
     BrokerTrustManager(Optional<Path> caFile) {
         this.caFile = caFile;
-        this.delegate = new ReloadingValue<>(caFile.stream().toList(), () -> trustManagerOf(caFile));
+        this.delegate = CertificateReloader.forClient(caFile.stream().toList(), () -> trustManagerOf(caFile));
     }
 
     private static X509ExtendedTrustManager trustManagerOf(Optional<Path> caFile) {

@@ -1,6 +1,7 @@
 package io.flotilla.client.transport;
 
 import io.flotilla.client.ClientSecurity;
+import io.flotilla.protocol.tls.CertificateReloader;
 import java.net.Socket;
 import java.security.Principal;
 import java.security.PrivateKey;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class ClientKeyManager extends X509ExtendedKeyManager {
     private static final String ALIAS = "client";
 
-    private final ReloadingValue<Pair> pair;
+    private final CertificateReloader<Pair> pair;
 
     /** Not a record, because a record's {@code toString} would print the key. */
     private static final class Pair {
@@ -35,7 +36,7 @@ final class ClientKeyManager extends X509ExtendedKeyManager {
     }
 
     ClientKeyManager(ClientSecurity.CertificateFiles files) {
-        this.pair = new ReloadingValue<>(List.of(files.certificate(), files.key()), () -> new Pair(files));
+        this.pair = CertificateReloader.forClient(List.of(files.certificate(), files.key()), () -> new Pair(files));
     }
 
     @Override

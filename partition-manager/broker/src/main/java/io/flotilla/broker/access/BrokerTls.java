@@ -3,8 +3,8 @@ package io.flotilla.broker.access;
 import io.flotilla.broker.config.listener.BrokerCertificate;
 import io.flotilla.broker.config.listener.SecuritySettings.Certificates;
 import io.flotilla.metadata.access.Principal;
+import io.flotilla.protocol.tls.CertificateReloader;
 import io.flotilla.raftlog.tls.CaTrustManager;
-import io.flotilla.raftlog.tls.Reloadable;
 import io.flotilla.raftlog.tls.TlsFiles;
 import io.flotilla.raftlog.tls.TlsIdentity;
 import io.flotilla.raftlog.tls.TlsProvider;
@@ -47,9 +47,9 @@ public final class BrokerTls {
             CertificatePrincipals names,
             Instant end) {}
 
-    private final Reloadable<Loaded> loaded;
+    private final CertificateReloader<Loaded> loaded;
 
-    private BrokerTls(Reloadable<Loaded> loaded) {
+    private BrokerTls(CertificateReloader<Loaded> loaded) {
         this.loaded = loaded;
     }
 
@@ -58,7 +58,7 @@ public final class BrokerTls {
         TlsFiles own = settings.own();
         List<Path> files = new ArrayList<>(List.of(own.certificate(), own.key(), own.caCertificates()));
         settings.usersAuthorities().ifPresent(files::add);
-        return new BrokerTls(Reloadable.open(files, () -> load(settings)));
+        return new BrokerTls(CertificateReloader.forBroker(files, () -> load(settings)));
     }
 
     private static Loaded load(Certificates settings) throws IOException {
@@ -102,32 +102,32 @@ public final class BrokerTls {
 
     /** Returns a server context that requests a client certificate but does not require one. */
     public SslContext forKafka() {
-        return loaded.current().serving();
+        return loaded.reloadIfChanged().serving();
     }
 
     /** Returns an engine like those of {@link #forKafka}, for one connection of a server that does not use Netty. */
     public SSLEngine newEngine() {
-        return loaded.current().servingHttp().newEngine(ByteBufAllocator.DEFAULT);
+        return loaded.reloadIfChanged().servingHttp().newEngine(ByteBufAllocator.DEFAULT);
     }
 
     /** Like {@link #forKafka}, and negotiates HTTP/2 by ALPN. */
     public SslContext forGrpc() {
-        return loaded.current().servingGrpc();
+        return loaded.reloadIfChanged().servingGrpc();
     }
 
     /** Returns a client context that presents this broker's certificate and accepts only brokers' certificates. */
     public SslContext forOutbound() {
-        return loaded.current().dialing();
+        return loaded.reloadIfChanged().dialing();
     }
 
     /** Returns the principal of the peer's certificate; ANONYMOUS if there is none. */
     public Principal principalOf(SSLSession session) {
-        return loaded.current().names().principalOf(session);
+        return loaded.reloadIfChanged().names().principalOf(session);
     }
 
     /** Returns when the first of the certificates in use expires, CA certificates included. */
     public Instant earliestExpiry() {
-        return loaded.current().end();
+        return loaded.reloadIfChanged().end();
     }
 
     public boolean isOutdated() {

@@ -1,8 +1,8 @@
 package io.flotilla.raftlog.raft.ratis.net;
 
+import io.flotilla.protocol.tls.CertificateReloader;
 import io.flotilla.raftlog.tls.CaTrustManager;
 import io.flotilla.raftlog.tls.PeerCertificate;
-import io.flotilla.raftlog.tls.Reloadable;
 import io.flotilla.raftlog.tls.TlsFiles;
 import io.flotilla.raftlog.tls.TlsIdentity;
 import io.flotilla.raftlog.tls.TlsProvider;
@@ -48,13 +48,13 @@ public final class WireTls {
      * @throws io.flotilla.raftlog.tls.UnusableTlsFile if peers would not accept them as those of {@code self}
      */
     public static WireTls open(TlsFiles files, String realm, RaftPeerId self) throws IOException {
-        Reloadable<Contexts> reloadable =
-                Reloadable.open(List.of(files.certificate(), files.key(), files.caCertificates()), () -> {
+        CertificateReloader<Contexts> reloader =
+                CertificateReloader.forBroker(List.of(files.certificate(), files.key(), files.caCertificates()), () -> {
                     TlsIdentity identity = TlsIdentity.load(files);
                     identity.requirePeer(realm, self.toString());
                     return contextsOf(identity, files.provider());
                 });
-        return new WireTls(reloadable::current);
+        return new WireTls(reloader::reloadIfChanged);
     }
 
     static WireTls of(TlsIdentity identity, TlsProvider provider) throws SSLException {

@@ -1,4 +1,4 @@
-package io.flotilla.raftlog.tls;
+package io.flotilla.protocol.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,13 +12,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ReloadableTest {
+class CertificateReloaderTest {
     @Test
     void shouldKeepWhatWasGoodAndTryBadFilesAgainLater(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("certificate"), "first");
         AtomicLong nanos = new AtomicLong();
         AtomicBoolean valid = new AtomicBoolean(true);
-        Reloadable<String> reloadable = Reloadable.open(
+        CertificateReloader<String> reloader = CertificateReloader.forBroker(
                 List.of(file),
                 () -> {
                     if (!valid.get()) {
@@ -29,17 +29,18 @@ class ReloadableTest {
                 nanos::get);
 
         Files.writeString(file, "the second");
-        assertThat(reloadable.current()).isEqualTo("the second");
+        assertThat(reloader.current()).isEqualTo("first");
+        assertThat(reloader.reloadIfChanged()).isEqualTo("the second");
 
         valid.set(false);
         Files.writeString(file, "one for tomorrow");
-        assertThat(reloadable.current()).isEqualTo("the second");
+        assertThat(reloader.reloadIfChanged()).isEqualTo("the second");
         valid.set(true);
-        assertThat(reloadable.current()).isEqualTo("the second");
-        assertThat(reloadable.isOutdated()).isTrue();
+        assertThat(reloader.reloadIfChanged()).isEqualTo("the second");
+        assertThat(reloader.isOutdated()).isTrue();
 
         nanos.addAndGet(Duration.ofMinutes(1).toNanos());
-        assertThat(reloadable.current()).isEqualTo("one for tomorrow");
-        assertThat(reloadable.isOutdated()).isFalse();
+        assertThat(reloader.reloadIfChanged()).isEqualTo("one for tomorrow");
+        assertThat(reloader.isOutdated()).isFalse();
     }
 }
