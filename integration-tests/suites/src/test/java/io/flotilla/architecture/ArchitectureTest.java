@@ -128,7 +128,7 @@ final class ArchitectureTest {
                 .containsExactlyInAnyOrder("Broker.stage", "Broker.ready", "UnaryObserver.future");
     }
 
-    /** A third-party library and the only packages that may import it. */
+    /** A third-party library, or legacy code, and the only packages that may import it. */
     private record Fence(String library, List<String> insiders) {
         static Fence around(String library, String... insiders) {
             return new Fence(library, List.of(insiders));
@@ -171,6 +171,10 @@ final class ArchitectureTest {
                         "io.flotilla.raftlog.raft.ratis..",
                         "io.flotilla.simulation.storage..",
                         "io.flotilla.simulation.network.."),
+                Fence.around(
+                        "io.flotilla.raftlog.raft.ratis.legacy",
+                        "io.flotilla.raftlog.raft.ratis.legacy",
+                        "io.flotilla.raftlog.raft.ratis.store"),
                 Fence.around("org.rocksdb..", "io.flotilla.raftlog.index.."),
                 Fence.around("org.pcollections..", "io.flotilla.metadata"),
                 Fence.around("io.micrometer..", "io.flotilla.broker.metrics..", "io.flotilla.client.metrics.."),

@@ -1,7 +1,7 @@
 package io.flotilla.simulation.storage;
 
 import io.flotilla.raftlog.io.DurableFiles;
-import io.flotilla.raftlog.raft.ratis.files.OwnFiles;
+import io.flotilla.raftlog.raft.ratis.legacy.OwnFiles;
 import io.flotilla.simulation.disk.SimulatedDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;

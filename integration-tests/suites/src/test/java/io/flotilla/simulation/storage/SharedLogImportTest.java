@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.raftlog.raft.DamagedMember;
-import io.flotilla.raftlog.raft.ratis.shared.SharedLogImport;
+import io.flotilla.raftlog.raft.ratis.legacy.SharedLogImport;
 import io.flotilla.simulation.disk.CrashImage;
 import io.flotilla.simulation.disk.CrashStates;
 import io.flotilla.simulation.disk.SimulatedDisk;

@@ -28,11 +28,11 @@ public record LogFile(Path path, long first, long last, long bytes) {
         return last == NOT_CLOSED;
     }
 
-    static Path openName(Path directory, long first) {
+    public static Path openName(Path directory, long first) {
         return directory.resolve("log_inprogress_" + first);
     }
 
-    static Path closedName(Path directory, long first, long last) {
+    public static Path closedName(Path directory, long first, long last) {
         return directory.resolve("log_" + first + "-" + last);
     }
 

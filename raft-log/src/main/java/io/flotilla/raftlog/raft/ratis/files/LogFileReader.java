@@ -12,9 +12,9 @@ import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
  * entry its length as a varint, its bytes, and a CRC-32C of both. Anything may follow the last entry.
  */
 public final class LogFileReader {
-    static final byte[] HEADER = {'R', 'a', 'f', 't', 'L', 'o', 'g', '1'};
+    public static final String HEADER = "RaftLog1";
     private static final int LENGTH_BYTES_MAX = 5;
-    static final int CRC_BYTES = 4;
+    public static final int CRC_BYTES = 4;
     private static final int TERM_TAG = 1 << 3;
     private static final int INDEX_TAG = 2 << 3;
 
@@ -39,7 +39,7 @@ public final class LogFileReader {
         if (!hasHeader(bytes)) {
             return 0;
         }
-        int at = HEADER.length;
+        int at = HEADER.length();
         while (at < bytes.length && bytes[at] != 0) {
             int end = endOfEntry(bytes, at, entryBytesMax);
             int lengthBytes = lengthBytes(bytes, at);
@@ -81,8 +81,8 @@ public final class LogFileReader {
     }
 
     private static boolean hasHeader(byte[] bytes) {
-        for (int i = 0; i < HEADER.length; i++) {
-            if (bytes.length <= i || bytes[i] != HEADER[i]) {
+        for (int i = 0; i < HEADER.length(); i++) {
+            if (bytes.length <= i || bytes[i] != HEADER.charAt(i)) {
                 return false;
             }
         }

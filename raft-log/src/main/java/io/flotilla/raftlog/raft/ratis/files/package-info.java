@@ -1,7 +1,6 @@
 /**
- * Reads and writes a member's own log files in Ratis's format. {@link io.flotilla.raftlog.raft.ratis.files.LogFile}
- * parses their names, and {@link io.flotilla.raftlog.raft.ratis.files.LogFileReader} and
- * {@link io.flotilla.raftlog.raft.ratis.files.OwnFiles} handle their content.
+ * Reads a member's own log files in Ratis's format. {@link io.flotilla.raftlog.raft.ratis.files.LogFile}
+ * parses their names, and {@link io.flotilla.raftlog.raft.ratis.files.LogFileReader} their content.
  */
 @NullMarked
 package io.flotilla.raftlog.raft.ratis.files;

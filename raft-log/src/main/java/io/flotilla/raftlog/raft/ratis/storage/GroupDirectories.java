@@ -114,7 +114,7 @@ public final class GroupDirectories {
     }
 
     /** Returns the file that holds a member's configuration, once it has one. */
-    static Path configurationFile(Path groupDirectory) {
+    public static Path configurationFile(Path groupDirectory) {
         return current(groupDirectory).resolve(CONFIGURATION);
     }
 

@@ -8,7 +8,6 @@ import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.raft.ReplicatedState;
 import io.flotilla.raftlog.raft.ratis.files.LogFile;
-import io.flotilla.raftlog.raft.ratis.shared.SharedLogImport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -103,7 +102,6 @@ public final class StartupCheck {
             throws IOException {
         Path directory = directories.of(group);
         Path current = GroupDirectories.current(directory);
-        SharedLogImport.requireComplete(group, current);
         ConfigurationFileCheck peers = ConfigurationFileCheck.read(group, directory, watermark);
         LogContent log =
                 LogContent.read(group, current, entryBytesMax, Set.copyOf(List.of(durable.index(), peers.index())));

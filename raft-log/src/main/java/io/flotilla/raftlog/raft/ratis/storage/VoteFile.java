@@ -13,9 +13,9 @@ import java.util.Properties;
  *
  * @param votedFor empty if the member has not voted
  */
-record VoteFile(long term, String votedFor) {
+public record VoteFile(long term, String votedFor) {
     /** Reads the file; empty if it is missing or lacks either value. */
-    static Optional<VoteFile> read(Path file) throws IOException {
+    public static Optional<VoteFile> read(Path file) throws IOException {
         if (!Files.exists(file)) {
             return Optional.empty();
         }

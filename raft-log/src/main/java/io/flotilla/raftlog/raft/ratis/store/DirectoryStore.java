@@ -6,15 +6,15 @@ import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.raft.ReplicatedState;
 import io.flotilla.raftlog.raft.ratis.files.LogFile;
-import io.flotilla.raftlog.raft.ratis.files.OwnFiles;
+import io.flotilla.raftlog.raft.ratis.legacy.OwnFiles;
+import io.flotilla.raftlog.raft.ratis.legacy.SharedLogImport;
+import io.flotilla.raftlog.raft.ratis.legacy.StoredMember;
 import io.flotilla.raftlog.raft.ratis.mapping.RatisProfile;
-import io.flotilla.raftlog.raft.ratis.shared.SharedLogImport;
 import io.flotilla.raftlog.raft.ratis.storage.GroupDirectories;
 import io.flotilla.raftlog.raft.ratis.storage.QuorumLossRecovery;
 import io.flotilla.raftlog.raft.ratis.storage.RejoinMarker;
 import io.flotilla.raftlog.raft.ratis.storage.RemovalMarker;
 import io.flotilla.raftlog.raft.ratis.storage.StartupCheck;
-import io.flotilla.raftlog.raft.ratis.storage.StoredMember;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,7 +84,7 @@ final class DirectoryStore implements GroupStore {
     public boolean deleteIfUnfinished(GroupId id) throws IOException {
         boolean unfinished = !isRejoining(id) && directories.isUnfinished(id);
         if (unfinished) {
-            LOG.warn("deleted the folder of a group that was never finished group={}", id);
+            LOG.warn("deleted the directory of a group whose creation was interrupted group={}", id);
             directories.delete(id);
         }
         return unfinished;
@@ -94,9 +94,9 @@ final class DirectoryStore implements GroupStore {
     public void discardUnknown(GroupId id) throws IOException {
         if (RemovalMarker.exists(directories.of(id))) {
             directories.delete(id);
-            LOG.info("finished the removal of a group that the end of the process had interrupted group={}", id);
+            LOG.info("finished the interrupted removal of a group group={}", id);
         } else {
-            LOG.error("unknown group, its Raft files went to {} group={}", directories.quarantine(id), id);
+            LOG.error("unknown group, its Raft files were moved to {} group={}", directories.quarantine(id), id);
         }
     }
 
@@ -106,8 +106,8 @@ final class DirectoryStore implements GroupStore {
         if (directories.isQuarantined(id)) {
             throw new DamagedMember(
                     "group " + id + " has files in " + directories.directory().resolve("quarantine")
-                            + "; a member that starts anew beside them could vote against what it once acknowledged."
-                            + " Use another group, or delete them if it never had acknowledged anything");
+                            + "; a new member could vote against what the old one acknowledged."
+                            + " Use another group, or delete them if it never acknowledged anything");
         }
     }
 
@@ -120,6 +120,7 @@ final class DirectoryStore implements GroupStore {
     @Override
     public MemberStorage openExisting(GroupId id, ReplicatedState state) throws IOException {
         RemovalMarker.delete(directories.of(id));
+        SharedLogImport.requireComplete(id, GroupDirectories.current(directories.of(id)));
         return storage(id, check.openExisting(id, state), List.of());
     }
 

@@ -3,7 +3,7 @@ package io.flotilla.raftlog.raft.ratis.store;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.ReplicatedState;
-import io.flotilla.raftlog.raft.ratis.storage.StoredMember;
+import io.flotilla.raftlog.raft.ratis.legacy.StoredMember;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

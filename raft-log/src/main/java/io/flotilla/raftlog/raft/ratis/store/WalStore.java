@@ -11,10 +11,9 @@ import io.flotilla.raftlog.raft.PeerId;
 import io.flotilla.raftlog.raft.RaftObserver;
 import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.raft.ReplicatedState;
-import io.flotilla.raftlog.raft.ratis.files.OwnFiles;
+import io.flotilla.raftlog.raft.ratis.legacy.StoredMember;
 import io.flotilla.raftlog.raft.ratis.mapping.RatisProfile;
 import io.flotilla.raftlog.raft.ratis.storage.InitialConfiguration;
-import io.flotilla.raftlog.raft.ratis.storage.StoredMember;
 import io.flotilla.raftlog.raft.ratis.wal.HardState;
 import io.flotilla.raftlog.raft.ratis.wal.HardState.Mark;
 import io.flotilla.raftlog.raft.ratis.wal.MemberLog;
@@ -30,7 +29,6 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -136,7 +134,7 @@ final class WalStore implements GroupStore {
     public void discardUnknown(GroupId id) throws IOException {
         if (isMarked(id, Mark.REMOVING)) {
             delete(id);
-            LOG.info("finished the removal of a group that the end of the process had interrupted group={}", id);
+            LOG.info("finished the interrupted removal of a group group={}", id);
         } else {
             mark(id, Mark.QUARANTINED, true);
             LOG.error("unknown group, its member stays closed in the write-ahead log group={}", id);
@@ -216,15 +214,7 @@ final class WalStore implements GroupStore {
             importedBytes.addAndGet(-member.bytes());
             return false;
         }
-        HardState state = HardState.initial(id)
-                .withVote(member.term(), member.votedFor())
-                .withConfiguration(member.configuration());
-        wal().create(state, member.previous());
-        MemberLog log = wal().open(id, Optional.empty());
-        for (OwnFiles.Location entry : member.entries()) {
-            var unused = log.append(LogEntryProto.parseFrom(member.files().read(entry)));
-        }
-        log.sync();
+        member.copyTo(wal(), id);
         return true;
     }
 

@@ -1,4 +1,4 @@
-package io.flotilla.raftlog.raft.ratis.shared;
+package io.flotilla.raftlog.raft.ratis.legacy;
 
 import io.flotilla.raftlog.io.DurableFiles;
 import java.io.IOException;

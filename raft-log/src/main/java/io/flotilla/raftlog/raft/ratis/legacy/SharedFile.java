@@ -1,4 +1,4 @@
-package io.flotilla.raftlog.raft.ratis.shared;
+package io.flotilla.raftlog.raft.ratis.legacy;
 
 import static java.nio.file.StandardOpenOption.READ;
 
@@ -40,7 +40,7 @@ final class SharedFile implements Closeable {
     static SharedFile open(Path path) throws IOException {
         Matcher name = NAME.matcher(path.getFileName().toString());
         if (!name.matches()) {
-            throw new IllegalArgumentException(path + " is no file of a shared log");
+            throw new IllegalArgumentException(path + " is not a file of a shared log");
         }
         return new SharedFile(
                 path, HexFormat.fromHexDigits(name.group(1)), Files.size(path), DiskFile.open(path, READ));

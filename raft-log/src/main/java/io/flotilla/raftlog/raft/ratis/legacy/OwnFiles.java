@@ -1,4 +1,4 @@
-package io.flotilla.raftlog.raft.ratis.files;
+package io.flotilla.raftlog.raft.ratis.legacy;
 
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
@@ -8,8 +8,11 @@ import io.flotilla.raftlog.io.DiskFile;
 import io.flotilla.raftlog.io.DurableFiles;
 import io.flotilla.raftlog.raft.DamagedMember;
 import io.flotilla.raftlog.raft.GroupId;
+import io.flotilla.raftlog.raft.ratis.files.LogFile;
+import io.flotilla.raftlog.raft.ratis.files.LogFileReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -91,7 +94,7 @@ public final class OwnFiles {
         try (DiskFile file = DiskFile.open(path, READ)) {
             file.readUpTo(stored, location.position() - (long) lengthBytes);
         } catch (NoSuchFileException gone) {
-            throw new DamagedMember("the file " + path + " of the Raft log of group " + group + " is gone", gone);
+            throw new DamagedMember("the file " + path + " of the Raft log of group " + group + " is missing", gone);
         }
         if (stored.hasRemaining() || stored.getInt(checked) != checksum(stored, checked)) {
             throw new DamagedMember("entry " + location.index() + " of group " + group + " is damaged in " + path);
@@ -168,8 +171,8 @@ public final class OwnFiles {
             file.truncate(keptBytes);
             int end = keptBytes;
             if (end == 0) {
-                file.write(ByteBuffer.wrap(LogFileReader.HEADER), 0);
-                end = LogFileReader.HEADER.length;
+                file.write(StandardCharsets.US_ASCII.encode(LogFileReader.HEADER), 0);
+                end = LogFileReader.HEADER.length();
             }
             while (locations.size() < count && end < fileBytes) {
                 ByteBuffer entry = entries.entry(locations.size());

@@ -1,9 +1,8 @@
-package io.flotilla.raftlog.raft.ratis.shared;
+package io.flotilla.raftlog.raft.ratis.legacy;
 
 import io.flotilla.raftlog.io.DurableFiles;
 import io.flotilla.raftlog.raft.DamagedMember;
 import io.flotilla.raftlog.raft.GroupId;
-import io.flotilla.raftlog.raft.ratis.files.OwnFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

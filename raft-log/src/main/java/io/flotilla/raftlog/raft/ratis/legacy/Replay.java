@@ -1,6 +1,5 @@
-package io.flotilla.raftlog.raft.ratis.shared;
+package io.flotilla.raftlog.raft.ratis.legacy;
 
-import io.flotilla.raftlog.raft.ratis.files.OwnFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

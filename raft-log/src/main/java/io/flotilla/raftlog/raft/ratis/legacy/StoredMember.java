@@ -1,12 +1,18 @@
-package io.flotilla.raftlog.raft.ratis.storage;
+package io.flotilla.raftlog.raft.ratis.legacy;
 
+import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.LogPosition;
-import io.flotilla.raftlog.raft.ratis.files.OwnFiles;
+import io.flotilla.raftlog.raft.ratis.storage.GroupDirectories;
+import io.flotilla.raftlog.raft.ratis.storage.VoteFile;
+import io.flotilla.raftlog.raft.ratis.wal.HardState;
+import io.flotilla.raftlog.raft.ratis.wal.MemberLog;
+import io.flotilla.raftlog.raft.ratis.wal.WriteAheadLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
 /**
@@ -23,7 +29,7 @@ public record StoredMember(
         LogPosition previous,
         OwnFiles files,
         List<OwnFiles.Location> entries) {
-    /** Reads a directory that {@link StartupCheck} has accepted. */
+    /** Reads a directory that {@code StartupCheck} has accepted. */
     public static StoredMember read(Path directory, OwnFiles files, LogPosition checkpoint) throws IOException {
         Path voteFile = GroupDirectories.metaFile(directory);
         VoteFile vote = VoteFile.read(voteFile).orElseThrow(() -> new IOException(voteFile + " has no vote"));
@@ -46,5 +52,15 @@ public record StoredMember(
 
     public long bytes() {
         return entries.stream().mapToLong(OwnFiles.Location::bytes).sum();
+    }
+
+    /** Durably creates this member in a write-ahead log, in place of any other of its group. */
+    public void copyTo(WriteAheadLog wal, GroupId group) throws IOException {
+        wal.create(HardState.initial(group).withVote(term, votedFor).withConfiguration(configuration), previous);
+        MemberLog log = wal.open(group, Optional.empty());
+        for (OwnFiles.Location entry : entries) {
+            var unused = log.append(LogEntryProto.parseFrom(files.read(entry)));
+        }
+        log.sync();
     }
 }
