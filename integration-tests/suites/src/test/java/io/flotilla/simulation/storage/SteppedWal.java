@@ -141,6 +141,7 @@ final class SteppedWal {
         final int number;
         final MemberLog log;
         boolean takesCheckpoints = true;
+        boolean throwsOnFailure;
         int checkpointRequests;
 
         @Nullable
@@ -173,6 +174,9 @@ final class SteppedWal {
         @Override
         public void logFailed(IOException cause) {
             failure = cause;
+            if (throwsOnFailure) {
+                throw new IllegalStateException("injected bug");
+            }
         }
 
         @Override

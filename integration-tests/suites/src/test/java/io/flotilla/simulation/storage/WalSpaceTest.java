@@ -5,6 +5,7 @@ import static io.flotilla.simulation.storage.SteppedWal.entry;
 import static io.flotilla.simulation.storage.SteppedWal.filesOn;
 import static io.flotilla.simulation.storage.SteppedWal.group;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.raftlog.io.DiskFullErrors;
 import io.flotilla.raftlog.raft.StoppedMember;
@@ -78,15 +79,39 @@ class WalSpaceTest {
         assertThat(restarted.open(2, -1).log.read(1)).isEqualTo(entry(2, 1, 1));
     }
 
-    @Test
-    void shouldWaitForACheckpointButNotForOneThatNeverComes() throws IOException {
-        Member stuck = stepped.create(1);
+    /** Appends and commits entries, and returns the first one that waits for another member's checkpoint. */
+    private CompletableFuture<Long> awaitCheckpointOf(Member stuck) {
         stuck.takesCheckpoints = false;
         stuck.appendAndCommit(1);
         CompletableFuture<Long> waiting = busy.append();
         for (; waiting.isDone(); waiting = busy.append()) {
             busy.log.committed(waiting.join());
         }
+        return waiting;
+    }
+
+    @Test
+    void shouldResumeAsSoonAsTheCheckpointCompletes() throws IOException {
+        Member late = stepped.create(1);
+        CompletableFuture<Long> waiting = awaitCheckpointOf(late);
+
+        late.log.checkpointed(0);
+
+        assertThat(waiting).isCompleted();
+    }
+
+    @Test
+    void shouldNotWaitForACheckpointWhenItCloses() throws IOException {
+        CompletableFuture<Long> waiting = awaitCheckpointOf(stepped.create(1));
+
+        stepped.wal.close();
+
+        assertThat(waiting).isCompleted();
+    }
+
+    @Test
+    void shouldWaitForACheckpointButNotForOneThatNeverComes() throws IOException {
+        CompletableFuture<Long> waiting = awaitCheckpointOf(stepped.create(1));
 
         stepped.wal.update(group(1), state -> state.withVote(7, "1-a"));
         assertThat(waiting).isNotDone();
@@ -154,6 +179,29 @@ class WalSpaceTest {
             last = busy.append();
         }
         return last;
+    }
+
+    @Test
+    void shouldNotWaitForCommitsWhenItCloses() throws IOException {
+        CompletableFuture<Long> waiting = fill();
+
+        stepped.wal.close();
+
+        assertThatThrownBy(() -> waiting.getNow(0L)).hasCauseInstanceOf(StoppedMember.class);
+    }
+
+    @Test
+    void shouldFailAllWritesAfterAnInternalErrorAndStillClose() throws IOException {
+        Member other = stepped.create(1);
+        busy.throwsOnFailure = true;
+        CompletableFuture<Long> waiting = fill();
+        CompletableFuture<Long> queued = other.append();
+
+        stepped.idle(COMMIT_WAIT);
+
+        assertThat(List.of(waiting, queued)).allMatch(CompletableFuture::isCompletedExceptionally);
+        assertThatThrownBy(() -> stepped.create(2)).hasMessageContaining("restart the broker");
+        stepped.wal.close();
     }
 
     @Test

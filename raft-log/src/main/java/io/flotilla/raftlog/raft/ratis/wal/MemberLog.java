@@ -36,7 +36,7 @@ public final class MemberLog implements EntryLog {
     private static final Logger LOG = LoggerFactory.getLogger(MemberLog.class);
 
     private final MemberState state;
-    private final WriteQueue queue;
+    private final WalWriter writer;
     private final WalFiles files;
     private final WriteAheadLog.Settings settings;
     private final @Nullable Sideloading sideloading;
@@ -58,18 +58,18 @@ public final class MemberLog implements EntryLog {
 
     MemberLog(
             MemberState state,
-            WriteQueue queue,
+            WalWriter writer,
             WalFiles files,
             WriteAheadLog.Settings settings,
             Optional<Sideloader> sideloader) {
         this.state = state;
-        this.queue = queue;
+        this.writer = writer;
         this.files = files;
         this.settings = settings;
         this.tailStart = state.end();
         this.sideloading = sideloader
-                .map(one ->
-                        new Sideloading(this, state, queue, one, settings.sideloaders(), settings.sideloadedBytesMin()))
+                .map(one -> new Sideloading(
+                        this, state, writer, one, settings.sideloaders(), settings.sideloadedBytesMin()))
                 .orElse(null);
         sideloader.ifPresent(one -> one.attach(requireNonNull(sideloading)));
     }
@@ -140,7 +140,7 @@ public final class MemberLog implements EntryLog {
     @Override
     public void committed(long index) {
         if (state.commit(index)) {
-            queue.committed(state);
+            writer.committed(state);
         }
     }
 
@@ -309,7 +309,7 @@ public final class MemberLog implements EntryLog {
         }
         lastWrite = write.durable;
         if (sideloading == null) {
-            queue.submit(write);
+            writer.submit(write);
         } else {
             sideloading.submit(write);
         }
@@ -383,7 +383,7 @@ public final class MemberLog implements EntryLog {
                 state.checkpointed(Math.min(index, tailStart - 1));
             }
         }
-        queue.checkpointed();
+        writer.checkpointed();
     }
 
     /** Returns the highest index from which the entries up to another one have more than so many bytes, or -1. */

@@ -110,10 +110,7 @@ final class RoundWriter {
 
     /** Makes the current round durable and completes its writes, or fails them all. */
     void write() throws IOException {
-        List<Write> round = List.copyOf(writes);
-        writes.clear();
-        summaryBytes = Summary.HEADER_BYTES;
-        payloadBytes = 0;
+        List<Write> round = takeWrites();
         Summary summary;
         try {
             summary = encode(round);
@@ -131,6 +128,15 @@ final class RoundWriter {
         position = summary.end();
         Summary stored = summary;
         DeferredTask.batch(() -> apply(round, stored));
+    }
+
+    /** Empties the current round. The caller completes or fails its writes. */
+    List<Write> takeWrites() {
+        List<Write> round = List.copyOf(writes);
+        writes.clear();
+        summaryBytes = Summary.HEADER_BYTES;
+        payloadBytes = 0;
+        return round;
     }
 
     private Summary encode(List<Write> round) throws IOException {

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class Sideloading implements Sideloader.Log {
     private final MemberLog log;
     private final MemberState state;
-    private final WriteQueue queue;
+    private final WalWriter writer;
     private final Sideloader sideloader;
     private final Executor threads;
     private final int entryBytesMin;
@@ -42,13 +42,13 @@ final class Sideloading implements Sideloader.Log {
     Sideloading(
             MemberLog log,
             MemberState state,
-            WriteQueue queue,
+            WalWriter writer,
             Sideloader sideloader,
             Executor threads,
             int entryBytesMin) {
         this.log = log;
         this.state = state;
-        this.queue = queue;
+        this.writer = writer;
         this.sideloader = sideloader;
         this.threads = threads;
         this.entryBytesMin = entryBytesMin;
@@ -82,7 +82,7 @@ final class Sideloading implements Sideloader.Log {
 
     private void pass(Write write) {
         lastSubmitted = write;
-        queue.submit(write);
+        writer.submit(write);
     }
 
     private void runOnce() {
@@ -214,7 +214,7 @@ final class Sideloading implements Sideloader.Log {
         List<Entry> pointers = durablePointersFrom(index);
         for (Entry entry : pointers) {
             Write copy = new Write(log, Action.COPY, state.number, wholeOf(entry));
-            queue.submit(copy);
+            writer.submit(copy);
             copy.await();
         }
         if (!pointers.isEmpty()) {

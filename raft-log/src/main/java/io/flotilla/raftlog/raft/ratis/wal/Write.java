@@ -71,10 +71,13 @@ final class Write {
     }
 
     void fail(IOException reason) {
-        if (log != null) {
-            log.fail(reason);
+        try {
+            if (log != null) {
+                log.fail(reason);
+            }
+        } finally {
+            durable.completeExceptionally(reason);
         }
-        durable.completeExceptionally(reason);
     }
 
     /** Waits until it is durable, whether or not the thread is interrupted. */

@@ -57,7 +57,7 @@ public final class WriteAheadLog implements Closeable {
     private final Geometry geometry;
     private final WalFiles files;
     private final Members members;
-    private final WriteQueue queue;
+    private final WalWriter writer;
 
     private WriteAheadLog(
             Settings settings, ManifestFiles manifests, Manifest manifest, WalFiles files, WatermarkFile watermark)
@@ -68,8 +68,8 @@ public final class WriteAheadLog implements Closeable {
         this.members = new Members(manifest);
         Recovery.End end = Recovery.run(manifest, files, members, watermark.read());
         RoundWriter rounds = new RoundWriter(files, manifests, members, geometry, manifest, end, settings.syncNanos());
-        this.queue =
-                new WriteQueue(files, members, rounds, watermark, geometry, settings.writer(), settings.nanoTime());
+        SpaceAllocator space = new SpaceAllocator(files, members, rounds, geometry, settings.nanoTime());
+        this.writer = new WalWriter(files, rounds, space, watermark, settings);
     }
 
     /**
@@ -189,7 +189,7 @@ public final class WriteAheadLog implements Closeable {
 
     private void write(WalRecord record) throws IOException {
         Write write = new Write(null, record);
-        queue.submit(write);
+        writer.submit(write);
         write.await();
     }
 
@@ -201,7 +201,7 @@ public final class WriteAheadLog implements Closeable {
             before.close();
             before.awaitWrites();
         }
-        MemberLog log = new MemberLog(member, queue, files, settings, sideloader);
+        MemberLog log = new MemberLog(member, writer, files, settings, sideloader);
         member.log = log;
         return log;
     }
@@ -215,7 +215,7 @@ public final class WriteAheadLog implements Closeable {
 
     /** Runs the periodic work in the background. Call it a few times per second. */
     public void poll() {
-        queue.poll();
+        writer.poll();
     }
 
     /** Finishes the queued writes and saves the manifest, which needs no free space. */
@@ -223,7 +223,7 @@ public final class WriteAheadLog implements Closeable {
     public void close() throws IOException {
         members.all().forEach(WriteAheadLog::closeLog);
         try (files) {
-            queue.close()
+            writer.close()
                     .copy()
                     .orTimeout(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .join();

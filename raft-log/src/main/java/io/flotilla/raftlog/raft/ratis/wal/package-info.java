@@ -2,8 +2,8 @@
  * The write-ahead log that is the only Raft log of a host's members, with their hard state (ADR 0032).
  *
  * <pre>{@code
- * MemberLog > Sideloading (large entries) > WriteQueue > RoundWriter > WalFiles
- *                                                        Reclaimer   > ManifestFiles
+ * MemberLog > Sideloading (large entries) > WalWriter, WriteQueue > RoundWriter > WalFiles
+ *                                           SpaceAllocator        > Reclaimer   > ManifestFiles
  * }</pre>
  *
  * <p>{@link io.flotilla.raftlog.raft.ratis.wal.WriteAheadLog} creates, opens and removes members. One thread writes
