@@ -1,5 +1,6 @@
 package io.flotilla.raftlog.catchup;
 
+import io.flotilla.raftlog.io.Crc32c;
 import io.flotilla.raftlog.io.DurableFiles;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.segment.CorruptLog;
@@ -7,7 +8,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -73,7 +73,7 @@ final class InstalledMarker {
         ByteBuffer file = ByteBuffer.allocate(FILE_BYTES);
         file.putInt(MAGIC).putInt(VERSION).putInt(BODY_BYTES);
         file.putLong(position.term()).putLong(position.index());
-        return file.putInt(crcOf(file)).flip();
+        return file.putInt(Crc32c.beforePosition(file)).flip();
     }
 
     private static LogPosition decode(Path path, ByteBuffer file) throws CorruptLog {
@@ -85,16 +85,9 @@ final class InstalledMarker {
             throw new CorruptLog(path + " is corrupt: it is not a version 1 marker of " + FILE_BYTES + " bytes");
         }
         LogPosition position = new LogPosition(file.getLong(), file.getLong());
-        if (crcOf(file) != file.getInt()) {
+        if (Crc32c.beforePosition(file) != file.getInt()) {
             throw new CorruptLog(path + " is corrupt: its bytes do not match its CRC-32C");
         }
         return position;
-    }
-
-    /** Checksum of all bytes before the buffer's position. */
-    private static int crcOf(ByteBuffer file) {
-        CRC32C crc = new CRC32C();
-        crc.update(file.duplicate().flip());
-        return (int) crc.getValue();
     }
 }

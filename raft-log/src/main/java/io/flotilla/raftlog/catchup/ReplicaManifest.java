@@ -2,6 +2,7 @@ package io.flotilla.raftlog.catchup;
 
 import io.flotilla.raftlog.catchup.plan.KnownPrefix;
 import io.flotilla.raftlog.catchup.plan.SegmentSummary;
+import io.flotilla.raftlog.io.Crc32c;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.LogPosition;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.zip.CRC32C;
 
 /**
  * Describes a replica at one checkpoint: the checkpoint itself and the segment bytes up to it.
@@ -92,7 +92,7 @@ public record ReplicaManifest(
         if (!known.isNone()) {
             bytes.putLong(known.segmentBase()).putInt(known.bytes()).putLong(known.endOffset());
         }
-        return bytes.putInt(crcOf(bytes)).flip();
+        return bytes.putInt(Crc32c.beforePosition(bytes)).flip();
     }
 
     /**
@@ -134,17 +134,10 @@ public record ReplicaManifest(
             throw new IllegalArgumentException(
                     "body of " + (bytes.remaining() - CRC_BYTES) + " bytes, expected " + bodyBytes);
         }
-        int crc = crcOf(bytes.duplicate().position(bytes.limit() - CRC_BYTES));
+        int crc = Crc32c.beforePosition(bytes.duplicate().position(bytes.limit() - CRC_BYTES));
         if (crc != bytes.getInt(bytes.limit() - CRC_BYTES)) {
             throw new IllegalArgumentException("its bytes do not match its CRC-32C");
         }
         return version;
-    }
-
-    /** Checksum of all bytes before the buffer's position. */
-    private static int crcOf(ByteBuffer bytes) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes.duplicate().flip());
-        return (int) crc.getValue();
     }
 }

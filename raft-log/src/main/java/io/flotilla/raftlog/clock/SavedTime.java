@@ -1,10 +1,10 @@
 package io.flotilla.raftlog.clock;
 
+import io.flotilla.raftlog.io.Crc32c;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.zip.CRC32C;
 
 /**
  * The content of the {@link ClockFile}. It has the size of one disk sector, so that it can be overwritten in place.
@@ -30,14 +30,16 @@ record SavedTime(long millis, WallClockOffsets offsets) {
         ByteBuffer fields = ByteBuffer.wrap(bytes);
         fields.putInt(VERSION).putLong(millis).putInt(offsets.periods().size());
         offsets.periods().forEach(period -> fields.putLong(period.afterMillis()).putLong(period.offsetMillis()));
-        fields.putInt(CRC_POSITION, crcOf(bytes));
+        fields.putInt(CRC_POSITION, Crc32c.of(bytes, 0, CRC_POSITION));
         return bytes;
     }
 
     /** Returns empty if the bytes are missing, damaged or of another version. */
     static Optional<SavedTime> decode(byte[] bytes) {
         ByteBuffer fields = ByteBuffer.wrap(bytes);
-        if (bytes.length != BYTES || fields.getInt(CRC_POSITION) != crcOf(bytes) || fields.getInt() != VERSION) {
+        if (bytes.length != BYTES
+                || fields.getInt(CRC_POSITION) != Crc32c.of(bytes, 0, CRC_POSITION)
+                || fields.getInt() != VERSION) {
             return Optional.empty();
         }
         long millis = fields.getLong();
@@ -46,11 +48,5 @@ record SavedTime(long millis, WallClockOffsets offsets) {
             periods.add(new WallClockOffsets.Period(fields.getLong(), fields.getLong()));
         }
         return Optional.of(new SavedTime(millis, new WallClockOffsets(periods)));
-    }
-
-    private static int crcOf(byte[] bytes) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, 0, CRC_POSITION);
-        return (int) crc.getValue();
     }
 }

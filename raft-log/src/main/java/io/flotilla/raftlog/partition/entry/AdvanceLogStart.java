@@ -1,8 +1,8 @@
 package io.flotilla.raftlog.partition.entry;
 
+import io.flotilla.raftlog.io.Crc32c;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.zip.CRC32C;
 
 /**
  * The Raft entry that removes the oldest records from a partition's log, at a user's request or for retention. It is
@@ -49,9 +49,7 @@ public record AdvanceLogStart(long proposedAtMillis, long offset) implements Par
     }
 
     private static int crcOf(long offset) {
-        CRC32C crc = new CRC32C();
-        crc.update(ByteBuffer.allocate(Long.BYTES).putLong(offset).flip());
-        return (int) crc.getValue();
+        return Crc32c.beforePosition(ByteBuffer.allocate(Long.BYTES).putLong(offset));
     }
 
     @Override

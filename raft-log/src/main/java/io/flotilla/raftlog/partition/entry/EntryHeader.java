@@ -1,9 +1,9 @@
 package io.flotilla.raftlog.partition.entry;
 
+import io.flotilla.raftlog.io.Crc32c;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.UUID;
-import java.util.zip.CRC32C;
 
 /**
  * The first bytes of every entry in a partition's Raft log.
@@ -77,7 +77,7 @@ record EntryHeader(
         entry.putLong(topicId.getLeastSignificantBits());
         entry.putInt(partition);
         entry.putLong(proposedAtMillis).putInt(batchCount).putInt(bodyBytes);
-        return entry.putInt(crcOf(entry));
+        return entry.putInt(Crc32c.of(entry, 0, CRC_AT));
     }
 
     /**
@@ -96,7 +96,7 @@ record EntryHeader(
             throw new IOException("entry of version " + version + " and " + headerBytes
                     + " header bytes; this release knows versions 1 to 3, 48 bytes: run a newer one");
         }
-        int expectedCrc = crcOf(entry);
+        int expectedCrc = Crc32c.of(entry, 0, CRC_AT);
         if (entry.getInt(CRC_AT) != expectedCrc) {
             throw new IOException("entry header has CRC-32C " + Integer.toHexString(entry.getInt(CRC_AT))
                     + ", its bytes have " + Integer.toHexString(expectedCrc));
@@ -115,18 +115,10 @@ record EntryHeader(
     /** Returns the fields of a body that starts at the buffer's position and ends with their CRC-32C. */
     ByteBuffer fieldsIn(ByteBuffer body) throws IOException {
         ByteBuffer fields = body.slice(BYTES, Math.max(0, bodyBytes - Integer.BYTES));
-        CRC32C crc = new CRC32C();
-        crc.update(fields.duplicate());
-        if (!fields.hasRemaining() || body.getInt(BYTES + fields.limit()) != (int) crc.getValue()) {
+        if (!fields.hasRemaining() || body.getInt(BYTES + fields.limit()) != Crc32c.of(fields, 0, fields.limit())) {
             throw new IOException(
                     "the " + bodyBytes + " bytes of an entry of kind " + kind + " do not match their CRC-32C");
         }
         return fields;
-    }
-
-    private static int crcOf(ByteBuffer entry) {
-        CRC32C crc = new CRC32C();
-        crc.update(entry.slice(0, CRC_AT));
-        return (int) crc.getValue();
     }
 }

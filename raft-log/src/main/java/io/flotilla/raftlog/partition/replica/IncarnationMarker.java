@@ -1,12 +1,12 @@
 package io.flotilla.raftlog.partition.replica;
 
+import io.flotilla.raftlog.io.Crc32c;
 import io.flotilla.raftlog.io.DurableFiles;
 import io.flotilla.raftlog.segment.CorruptLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.zip.CRC32C;
 
 /**
  * The file {@code incarnation} in a replica's directory, which says to which of its partition's Raft groups the replica
@@ -69,7 +69,9 @@ record IncarnationMarker(int incarnation, int sourceIncarnation, long recoveredE
         ByteBuffer file = ByteBuffer.allocate(FILE_BYTES);
         file.putInt(MAGIC).putInt(VERSION).putInt(BODY_BYTES);
         file.putInt(incarnation).putInt(sourceIncarnation).putLong(recoveredEndOffset);
-        DurableFiles.replace(directory.resolve(NAME), file.putInt(crcOf(file)).flip());
+        DurableFiles.replace(
+                directory.resolve(NAME),
+                file.putInt(Crc32c.beforePosition(file)).flip());
     }
 
     private static IncarnationMarker decode(Path path, ByteBuffer file) throws CorruptLog {
@@ -81,16 +83,9 @@ record IncarnationMarker(int incarnation, int sourceIncarnation, long recoveredE
             throw new CorruptLog(path + " is corrupt: it is not a version 1 marker of " + FILE_BYTES + " bytes");
         }
         IncarnationMarker mark = new IncarnationMarker(file.getInt(), file.getInt(), file.getLong());
-        if (crcOf(file) != file.getInt()) {
+        if (Crc32c.beforePosition(file) != file.getInt()) {
             throw new CorruptLog(path + " is corrupt: its bytes do not match its CRC-32C");
         }
         return mark;
-    }
-
-    /** Checksum of all bytes before the buffer's position. */
-    private static int crcOf(ByteBuffer file) {
-        CRC32C crc = new CRC32C();
-        crc.update(file.duplicate().flip());
-        return (int) crc.getValue();
     }
 }

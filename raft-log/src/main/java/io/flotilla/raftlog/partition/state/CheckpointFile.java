@@ -2,6 +2,7 @@ package io.flotilla.raftlog.partition.state;
 
 import io.flotilla.raftlog.compaction.Compaction;
 import io.flotilla.raftlog.compaction.CompactionState;
+import io.flotilla.raftlog.io.Crc32c;
 import io.flotilla.raftlog.io.DurableFiles;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.PartitionSettings;
@@ -28,7 +29,6 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.zip.CRC32C;
 
 /**
  * The file {@code checkpoint} in a replica's directory, which is replaced atomically.
@@ -181,7 +181,7 @@ public final class CheckpointFile {
             }
             file.put(checkpoint.partialBatch().duplicate());
         }
-        return file.putInt(crcOf(file)).flip();
+        return file.putInt(Crc32c.beforePosition(file)).flip();
     }
 
     private static void encodeCompaction(ByteBuffer file, CompactionState compactions, CleanedRange cleaned) {
@@ -298,7 +298,7 @@ public final class CheckpointFile {
             throw new IllegalArgumentException(
                     "body of " + (file.remaining() - CRC_BYTES) + " bytes, expected " + bodyBytes);
         }
-        int crc = crcOf(file.duplicate().position(file.limit() - CRC_BYTES));
+        int crc = Crc32c.beforePosition(file.duplicate().position(file.limit() - CRC_BYTES));
         if (crc != file.getInt(file.limit() - CRC_BYTES)) {
             throw new IllegalArgumentException("its bytes do not match its CRC-32C");
         }
@@ -319,12 +319,5 @@ public final class CheckpointFile {
                     hasTimestamps ? file.getLong() : BatchMetadata.NO_TIMESTAMP));
         }
         return new ProducerStateEntry(producerId, epoch, batches, hasAge ? file.getLong() : 0);
-    }
-
-    /** Checksum of all bytes before the buffer's position. */
-    private static int crcOf(ByteBuffer file) {
-        CRC32C crc = new CRC32C();
-        crc.update(file.duplicate().flip());
-        return (int) crc.getValue();
     }
 }

@@ -1,10 +1,10 @@
 package io.flotilla.raftlog.raft.ratis.files;
 
+import io.flotilla.raftlog.io.Crc32c;
 import io.flotilla.raftlog.raft.GroupId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.zip.CRC32C;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 
 /**
@@ -75,9 +75,7 @@ public final class LogFileReader {
         if (length < 0 || length > entryBytesMax || end + CRC_BYTES > bytes.length) {
             return -1;
         }
-        CRC32C checksum = new CRC32C();
-        checksum.update(bytes, at, (int) (end - at));
-        return (int) checksum.getValue() == intAt(bytes, (int) end) ? (int) end + CRC_BYTES : -1;
+        return Crc32c.of(bytes, at, (int) (end - at)) == intAt(bytes, (int) end) ? (int) end + CRC_BYTES : -1;
     }
 
     private static boolean hasHeader(byte[] bytes) {

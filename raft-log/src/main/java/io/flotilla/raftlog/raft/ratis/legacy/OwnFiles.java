@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.flotilla.raftlog.io.Crc32c;
 import io.flotilla.raftlog.io.DiskFile;
 import io.flotilla.raftlog.io.DurableFiles;
 import io.flotilla.raftlog.raft.DamagedMember;
@@ -22,7 +23,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
-import java.util.zip.CRC32C;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 import org.jspecify.annotations.Nullable;
@@ -96,7 +96,7 @@ public final class OwnFiles {
         } catch (NoSuchFileException gone) {
             throw new DamagedMember("the file " + path + " of the Raft log of group " + group + " is missing", gone);
         }
-        if (stored.hasRemaining() || stored.getInt(checked) != checksum(stored, checked)) {
+        if (stored.hasRemaining() || stored.getInt(checked) != Crc32c.of(stored, 0, checked)) {
             throw new DamagedMember("entry " + location.index() + " of group " + group + " is damaged in " + path);
         }
         return stored.slice(lengthBytes, location.bytes());
@@ -193,12 +193,6 @@ public final class OwnFiles {
         CodedOutputStream length = CodedOutputStream.newInstance(stored.array());
         length.writeUInt32NoTag(entry.remaining());
         stored.position(length.getTotalBytesWritten()).put(entry);
-        return stored.putInt(checksum(stored, stored.position())).flip();
-    }
-
-    private static int checksum(ByteBuffer stored, int bytes) {
-        CRC32C checksum = new CRC32C();
-        checksum.update(stored.slice(0, bytes));
-        return (int) checksum.getValue();
+        return stored.putInt(Crc32c.beforePosition(stored)).flip();
     }
 }

@@ -1,9 +1,9 @@
 package io.flotilla.raftlog.raft.ratis.legacy;
 
+import io.flotilla.raftlog.io.Crc32c;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.function.ObjIntConsumer;
-import java.util.zip.CRC32C;
 
 /**
  * The format of the shared log, version 1; integers are big-endian. A file is a series of writes, each synced before the
@@ -95,12 +95,6 @@ final class Records {
 
     /** @param seed the file's salt plus the position in the file at which the buffer begins */
     static boolean isWhole(ByteBuffer buffer, int seed, int at, int bytes) {
-        return buffer.getInt(at) == checksum(buffer, seed, at, bytes);
-    }
-
-    private static int checksum(ByteBuffer buffer, int seed, int at, int bytes) {
-        CRC32C crc = new CRC32C();
-        crc.update(buffer.slice(at + CHECKSUM_BYTES, bytes - CHECKSUM_BYTES));
-        return (int) crc.getValue() + seed + at;
+        return buffer.getInt(at) == Crc32c.of(buffer, at + CHECKSUM_BYTES, bytes - CHECKSUM_BYTES) + seed + at;
     }
 }

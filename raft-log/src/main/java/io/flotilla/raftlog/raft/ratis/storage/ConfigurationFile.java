@@ -1,12 +1,12 @@
 package io.flotilla.raftlog.raft.ratis.storage;
 
+import io.flotilla.raftlog.io.Crc32c;
 import io.flotilla.raftlog.raft.LogPosition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.zip.CRC32C;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
@@ -26,10 +26,8 @@ record ConfigurationFile(LogPosition position, int crc) {
             if (!namesPeers(entry) || !Arrays.equals(entry.toByteArray(), bytes)) {
                 return Optional.empty();
             }
-            CRC32C crc = new CRC32C();
-            crc.update(bytes, 0, bytes.length);
-            return Optional.of(
-                    new ConfigurationFile(new LogPosition(entry.getTerm(), entry.getIndex()), (int) crc.getValue()));
+            return Optional.of(new ConfigurationFile(
+                    new LogPosition(entry.getTerm(), entry.getIndex()), Crc32c.of(bytes, 0, bytes.length)));
         } catch (InvalidProtocolBufferException damaged) {
             return Optional.empty();
         }

@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.flotilla.raftlog.io.Crc32c;
 import io.flotilla.raftlog.io.DiskFile;
 import io.flotilla.raftlog.raft.DamagedMember;
 import io.flotilla.raftlog.raft.GroupId;
@@ -18,7 +19,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -136,18 +136,12 @@ final class HardStateWatermarkFile implements AutoCloseable {
         slot.putInt(watermark.configurationCrc());
         put(slot, watermark.base());
         slot.putShort((short) vote.length).put(vote);
-        slot.putInt(crc(slot.array(), 0, slot.position()));
+        slot.putInt(Crc32c.beforePosition(slot));
         return slot.array();
     }
 
     private static void put(ByteBuffer slot, LogPosition position) {
         slot.putLong(position.term()).putLong(position.index());
-    }
-
-    private static int crc(byte[] bytes, int offset, int length) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, offset, length);
-        return (int) crc.getValue();
     }
 
     private static @Nullable Slot newest(Path directory) throws IOException {
@@ -178,7 +172,7 @@ final class HardStateWatermarkFile implements AutoCloseable {
             if (body < FIXED_BODY_BYTES || body > FIXED_BODY_BYTES + VOTE_BYTES_MAX) {
                 return null;
             }
-            if (slot.getInt(HEADER_BYTES + body) != crc(bytes, 0, HEADER_BYTES + body)) {
+            if (slot.getInt(HEADER_BYTES + body) != Crc32c.of(bytes, 0, HEADER_BYTES + body)) {
                 return null;
             }
             long number = slot.getLong();

@@ -1,5 +1,6 @@
 package io.flotilla.raftlog.raft.ratis.storage;
 
+import io.flotilla.raftlog.io.Crc32c;
 import io.flotilla.raftlog.raft.DamagedMember;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.LogPosition;
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.zip.CRC32C;
 
 /**
  * The result of reading every byte of a closed member's Raft log. Ratis loads a file as far as it is readable and
@@ -68,9 +68,7 @@ final class LogContent {
             last = new LogPosition(term, index);
             if (wanted.contains(index)) {
                 terms.put(index, term);
-                CRC32C checksum = new CRC32C();
-                checksum.update(bytes, offset, length);
-                checksums.put(index, (int) checksum.getValue());
+                checksums.put(index, Crc32c.of(bytes, offset, length));
             }
             return file.isOpen() || index < file.last();
         });

@@ -1,5 +1,6 @@
 package io.flotilla.raftlog.raft.ratis.wal;
 
+import io.flotilla.raftlog.io.Crc32c;
 import io.flotilla.raftlog.raft.LogPosition;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -63,7 +64,7 @@ record Manifest(
         ByteBuffer file = ByteBuffer.allocate(HEADER_BYTES + body.size());
         file.putInt(0).putInt(MAGIC).putInt(VERSION).putInt(body.size());
         file.put(body.toByteArray()).flip();
-        return file.putInt(0, Summary.crcOf(file, CRC_BYTES, file.limit() - CRC_BYTES));
+        return file.putInt(0, Crc32c.of(file, CRC_BYTES, file.limit() - CRC_BYTES));
     }
 
     private static void write(CodedOutputStream out, MemberState.Saved member) throws IOException {
@@ -94,7 +95,7 @@ record Manifest(
         if (bodyBytes < 0
                 || bodyBytes > file.limit() - HEADER_BYTES
                 || file.getInt(CRC_BYTES) != MAGIC
-                || file.getInt(0) != Summary.crcOf(file, CRC_BYTES, HEADER_BYTES - CRC_BYTES + bodyBytes)) {
+                || file.getInt(0) != Crc32c.of(file, CRC_BYTES, HEADER_BYTES - CRC_BYTES + bodyBytes)) {
             return Optional.empty();
         }
         int version = file.getInt(2 * Integer.BYTES);

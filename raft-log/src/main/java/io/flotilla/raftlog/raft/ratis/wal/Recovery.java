@@ -2,6 +2,7 @@ package io.flotilla.raftlog.raft.ratis.wal;
 
 import static java.util.Objects.requireNonNull;
 
+import io.flotilla.raftlog.io.Crc32c;
 import io.flotilla.raftlog.raft.ratis.wal.WalRecord.Kind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -108,7 +109,7 @@ final class Recovery {
             }
         }
         int at = WalFiles.offsetOf(position);
-        return at + record.bytes() <= content.limit() && Summary.crcOf(content, at, record.bytes()) == record.crc()
+        return at + record.bytes() <= content.limit() && Crc32c.of(content, at, record.bytes()) == record.crc()
                 ? content.slice(at, record.bytes())
                 : null;
     }

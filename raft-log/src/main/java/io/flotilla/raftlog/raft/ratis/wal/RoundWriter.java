@@ -3,6 +3,7 @@ package io.flotilla.raftlog.raft.ratis.wal;
 import static java.util.Objects.requireNonNull;
 
 import io.flotilla.raftlog.background.DeferredTask;
+import io.flotilla.raftlog.io.Crc32c;
 import io.flotilla.raftlog.io.DirectIo;
 import io.flotilla.raftlog.io.DiskFullErrors;
 import java.io.IOException;
@@ -156,7 +157,7 @@ final class RoundWriter {
                 CodedOutputStream out = CodedOutputStream.newInstance(buffer);
                 payload.writeTo(out);
                 out.flush();
-                records.set(i, records.get(i).withCrc(Summary.crcOf(buffer, at, buffer.position() - at)));
+                records.set(i, records.get(i).withCrc(Crc32c.of(buffer, at, buffer.position() - at)));
             }
         }
         Summary summary = Summary.of(position, lastRound, copyBytes, records, salt);

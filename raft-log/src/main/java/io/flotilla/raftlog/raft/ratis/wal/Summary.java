@@ -1,10 +1,10 @@
 package io.flotilla.raftlog.raft.ratis.wal;
 
+import io.flotilla.raftlog.io.Crc32c;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.zip.CRC32C;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +49,7 @@ record Summary(long position, long previous, int copyBytes, List<WalRecord> reco
         ByteBuffer stored = ByteBuffer.wrap(bytes, 0, size).slice();
         stored.putInt(0).putInt(MAGIC).putInt(size);
         stored.putLong(position).putLong(previous).putInt(copyBytes).rewind();
-        stored.putInt(0, crcOf(stored, CRC_BYTES, size - CRC_BYTES) + salt);
+        stored.putInt(0, Crc32c.of(stored, CRC_BYTES, size - CRC_BYTES) + salt);
         return new Summary(position, previous, copyBytes, records, stored);
     }
 
@@ -61,7 +61,7 @@ record Summary(long position, long previous, int copyBytes, List<WalRecord> reco
         int size = content.getInt(at + 2 * Integer.BYTES);
         if (size < HEADER_BYTES
                 || size > content.limit() - at
-                || content.getInt(at) != crcOf(content, at + CRC_BYTES, size - CRC_BYTES) + salt) {
+                || content.getInt(at) != Crc32c.of(content, at + CRC_BYTES, size - CRC_BYTES) + salt) {
             return null;
         }
         byte[] bytes = new byte[size];
@@ -73,12 +73,6 @@ record Summary(long position, long previous, int copyBytes, List<WalRecord> reco
         }
         ByteBuffer header = ByteBuffer.wrap(bytes).position(3 * Integer.BYTES);
         return new Summary(header.getLong(), header.getLong(), header.getInt(), records, ByteBuffer.wrap(bytes));
-    }
-
-    static int crcOf(ByteBuffer buffer, int at, int bytes) {
-        CRC32C crc = new CRC32C();
-        crc.update(buffer.slice(at, bytes));
-        return (int) crc.getValue();
     }
 
     int bytes() {

@@ -1,5 +1,6 @@
 package io.flotilla.raftlog.raft.ratis.wal;
 
+import io.flotilla.raftlog.io.Crc32c;
 import io.flotilla.raftlog.io.DurableFiles;
 import java.io.Closeable;
 import java.io.IOException;
@@ -136,10 +137,10 @@ final class WalFiles implements Closeable {
         WalFile file = inUse.get(numberOf(position));
         if (file == null) {
             throw new IOException(
-                    "file " + numberOf(position) + " of the write-ahead log in " + directory + " is gone");
+                    "file " + numberOf(position) + " of the write-ahead log in " + directory + " is no longer in use");
         }
         ByteBuffer payload = file.read(offsetOf(position), bytes);
-        if (Summary.crcOf(payload, 0, bytes) != crc) {
+        if (Crc32c.of(payload, 0, bytes) != crc) {
             throw new IOException("the entry at byte " + offsetOf(position) + " of " + file.path() + " is damaged");
         }
         return payload;

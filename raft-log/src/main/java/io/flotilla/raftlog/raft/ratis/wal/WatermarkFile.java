@@ -3,6 +3,7 @@ package io.flotilla.raftlog.raft.ratis.wal;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.flotilla.raftlog.io.Crc32c;
 import io.flotilla.raftlog.io.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -29,7 +30,7 @@ final class WatermarkFile {
     long read() {
         try {
             ByteBuffer file = ByteBuffer.wrap(Files.readAllBytes(path));
-            boolean intact = file.limit() == BYTES && file.getInt(Long.BYTES) == Summary.crcOf(file, 0, Long.BYTES);
+            boolean intact = file.limit() == BYTES && file.getInt(Long.BYTES) == Crc32c.of(file, 0, Long.BYTES);
             return intact ? file.getLong() : -1;
         } catch (IOException unreadable) {
             return -1;
@@ -40,7 +41,7 @@ final class WatermarkFile {
         if (position > written) {
             ByteBuffer content = ByteBuffer.allocate(BYTES).putLong(position);
             try (DiskFile file = DiskFile.open(path, CREATE, WRITE)) {
-                file.write(content.putInt(Summary.crcOf(content, 0, Long.BYTES)).flip(), 0);
+                file.write(content.putInt(Crc32c.of(content, 0, Long.BYTES)).flip(), 0);
             }
             written = position;
         }
