@@ -34,6 +34,12 @@ public final class DurableFiles {
         syncDirectory(parentOf(file));
     }
 
+    /** Renames a file or a directory atomically, within its parent directory. */
+    public static void rename(Path from, Path to) throws IOException {
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        syncDirectory(parentOf(to));
+    }
+
     /** Creates an empty file, unless it exists. */
     public static void createEmpty(Path file) throws IOException {
         DiskFile.open(file, CREATE, WRITE).close();

@@ -17,7 +17,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -136,7 +135,7 @@ public final class OwnFiles {
         fill(file, kept == null ? 0 : kept.end(), first, count, entries, locations);
         while (locations.size() < count) {
             long next = first + locations.size();
-            rename(LogFile.openName(directory, file), LogFile.closedName(directory, file, next - 1));
+            DurableFiles.rename(LogFile.openName(directory, file), LogFile.closedName(directory, file, next - 1));
             file = next;
             fill(file, 0, first, count, entries, locations);
         }
@@ -154,14 +153,9 @@ public final class OwnFiles {
             if (kept == null || file.first() > kept.file()) {
                 delete(file);
             } else if (file.first() == kept.file() && !file.isOpen()) {
-                rename(file.path(), LogFile.openName(directory, file.first()));
+                DurableFiles.rename(file.path(), LogFile.openName(directory, file.first()));
             }
         }
-    }
-
-    private void rename(Path from, Path to) throws IOException {
-        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-        DurableFiles.syncDirectory(directory);
     }
 
     /** Writes the remaining entries to the open file until it is full. */

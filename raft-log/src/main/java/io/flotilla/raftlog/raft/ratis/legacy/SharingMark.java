@@ -4,7 +4,6 @@ import io.flotilla.raftlog.io.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -48,8 +47,7 @@ record SharingMark(Path directory, long incarnation) {
 
     void lose() throws IOException {
         if (Files.exists(path())) {
-            Files.move(path(), directory.resolve(LOST), StandardCopyOption.ATOMIC_MOVE);
-            DurableFiles.syncDirectory(directory);
+            DurableFiles.rename(path(), directory.resolve(LOST));
         }
     }
 

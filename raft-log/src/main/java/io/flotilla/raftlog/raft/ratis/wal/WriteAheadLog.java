@@ -11,7 +11,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -100,7 +99,7 @@ public final class WriteAheadLog implements Closeable {
         DurableFiles.deleteDirectory(unfinished);
         DurableFiles.createDirectory(unfinished);
         new ManifestFiles(unfinished).write(Manifest.empty(new SecureRandom().nextInt()));
-        rename(unfinished, directory);
+        DurableFiles.rename(unfinished, directory);
     }
 
     private static void replace(Path directory) throws IOException {
@@ -111,13 +110,8 @@ public final class WriteAheadLog implements Closeable {
                         + " are moved to {}; delete them when the replicas are repaired",
                 directory,
                 damaged);
-        rename(directory, damaged);
+        DurableFiles.rename(directory, damaged);
         create(directory);
-    }
-
-    private static void rename(Path from, Path to) throws IOException {
-        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-        DurableFiles.syncDirectory(to.toAbsolutePath().resolveSibling("."));
     }
 
     public List<HardState> hardStates() {
