@@ -52,6 +52,7 @@ final class ArchitectureTest {
     private static final String SIMULATION = "io.flotilla.simulation..";
     private static final String CHAOS = "io.flotilla.chaos..";
     private static final String BENCHMARKS = "io.flotilla.benchmarks..";
+    private static final String RUNNER = "io.flotilla.runner..";
     private static final String SUITES = "io.flotilla.suite..";
     /** The only part of the broker that clusters of separate processes use. */
     private static final String FREE_PORTS = "io.flotilla.broker.ports..";
@@ -81,9 +82,10 @@ final class ArchitectureTest {
                 onlyUses(CLI, CLIENT, PROTOCOL),
                 onlyUses(CONSOLE, CLI, CLIENT, PROTOCOL),
                 onlyUses(CLUSTER, FREE_PORTS, CLIENT, CLI, PROTOCOL),
-                onlyUses(SIMULATION, BROKER, MANAGER, METADATA, RAFT_LOG, PROTOCOL),
+                onlyUses(RUNNER, CLUSTER),
+                onlyUses(SIMULATION, RUNNER, BROKER, MANAGER, METADATA, RAFT_LOG, PROTOCOL),
                 onlyUses(CHAOS, CLUSTER, CLI, CLIENT, METADATA, RAFT_LOG, PROTOCOL),
-                onlyUses(BENCHMARKS, CLUSTER, CLI, CLIENT, PROTOCOL));
+                onlyUses(BENCHMARKS, RUNNER, CLUSTER, CLI, CLIENT, PROTOCOL));
     }
 
     /** A module may use its own packages and the named ones, and no other package of Flotilla. */
@@ -216,8 +218,7 @@ final class ArchitectureTest {
                         "io.flotilla.broker.grpc..",
                         "io.flotilla.broker.peer..",
                         WIRING,
-                        "io.flotilla.broker.network..",
-                        "io.flotilla.suite.benchmark.."));
+                        "io.flotilla.broker.network.."));
     }
 
     @ParameterizedTest(name = "{0}")
