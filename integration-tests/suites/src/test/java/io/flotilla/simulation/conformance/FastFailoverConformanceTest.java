@@ -1,7 +1,7 @@
 package io.flotilla.simulation.conformance;
 
-import static io.flotilla.simulation.conformance.TestCluster.TIMEOUT;
-import static io.flotilla.simulation.conformance.TestCluster.others;
+import static io.flotilla.simulation.raft.SimulatedCluster.TIMEOUT;
+import static io.flotilla.simulation.raft.SimulatedCluster.others;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,13 +12,11 @@ import ch.qos.logback.core.read.ListAppender;
 import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.raft.ratis.election.FastFailover;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.LoggerFactory;
@@ -27,13 +25,9 @@ import org.slf4j.LoggerFactory;
  * Fast failover, which Flotilla's transport adds to Ratis's: a leader whose process has died is replaced immediately.
  * The timeouts are long enough to distinguish that from an ordinary election.
  */
-class FastFailoverConformanceTest {
+class FastFailoverConformanceTest extends TransportFixture {
     private static final Duration TIMEOUT_MIN = Duration.ofSeconds(5);
     private static final Duration TIMEOUT_MAX = Duration.ofSeconds(10);
-
-    @TempDir
-    @SuppressWarnings("NullAway.Init") // by JUnit
-    private Path directory;
 
     private final Logger log = (Logger) LoggerFactory.getLogger(FastFailover.class);
     private final ListAppender<ILoggingEvent> events = new ListAppender<>();
@@ -54,8 +48,7 @@ class FastFailoverConformanceTest {
     }
 
     private static RaftSettings withLongTimeouts(RaftSettings settings) {
-        return settings.withElections(
-                new RaftSettings.Elections(TIMEOUT_MIN, TIMEOUT_MAX, TestCluster.TIMEOUT_MIN, TestCluster.TIMEOUT_MAX));
+        return settings.withElections(new RaftSettings.Elections(TIMEOUT_MIN, TIMEOUT_MAX, ELECTION_MIN, ELECTION_MAX));
     }
 
     private List<String> events() {
@@ -65,45 +58,40 @@ class FastFailoverConformanceTest {
     @ParameterizedTest(name = "{0}")
     @EnumSource(value = Transport.class, names = "GRPC", mode = EnumSource.Mode.EXCLUDE)
     void shouldElectAnotherLeaderWithoutWaitingForTheTimeout(Transport transport) throws IOException {
-        try (TestCluster cluster =
-                TestCluster.start(transport, directory, FastFailoverConformanceTest::withLongTimeouts)) {
-            int leader = cluster.awaitLeader();
-            long term = cluster.member(leader).leadership().term();
-            cluster.append(leader, "a");
-            cluster.awaitEntriesEverywhere(List.of("a"));
+        start(transport, FastFailoverConformanceTest::withLongTimeouts);
+        int leader = group.awaitLeader();
+        long term = group.leadership(leader).term();
+        group.append(leader, "a");
+        group.awaitEntriesEverywhere(List.of("a"));
 
-            cluster.stop(leader);
-            int next = cluster.awaitLeaderAmong(others(leader));
-            cluster.append(next, "b");
+        cluster.stop(leader);
+        int next = group.awaitLeaderAmong(others(leader));
+        group.append(next, "b");
 
-            assertThat(cluster.member(next).leadership().term()).isEqualTo(term + 1);
-            assertThat(events())
-                    .anyMatch(event -> event.contains("stands for election") && event.endsWith("started=true"));
-            cluster.awaitEntries(others(leader), List.of("a", "b"));
-        }
+        assertThat(group.leadership(next).term()).isEqualTo(term + 1);
+        assertThat(events()).anyMatch(event -> event.contains("stands for election") && event.endsWith("started=true"));
+        group.awaitEntries(others(leader), List.of("a", "b"));
     }
 
     /** The other follower hears from the leader all the time and supports nobody. */
     @ParameterizedTest(name = "{0}")
     @EnumSource(value = Transport.class, names = "NETTY")
     void shouldKeepALeaderThatOnlyOneHasLost(Transport transport) throws IOException {
-        try (TestCluster cluster =
-                TestCluster.start(transport, directory, FastFailoverConformanceTest::withLongTimeouts)) {
-            int leader = cluster.awaitLeader();
-            int follower = others(leader).get(0);
-            long term = cluster.member(leader).leadership().term();
-            cluster.append(leader, "a");
-            cluster.awaitEntriesEverywhere(List.of("a"));
+        start(transport, FastFailoverConformanceTest::withLongTimeouts);
+        int leader = group.awaitLeader();
+        int follower = others(leader).get(0);
+        long term = group.leadership(leader).term();
+        group.append(leader, "a");
+        group.awaitEntriesEverywhere(List.of("a"));
 
-            cluster.cutLink(leader, follower);
-            await("a pre-vote that the other follower rejects").atMost(TIMEOUT).until(() -> events().stream()
-                    .anyMatch(event -> event.endsWith("supports=false")));
-            cluster.append(leader, "b");
-            cluster.healLink(leader, follower);
-            cluster.awaitEntriesEverywhere(List.of("a", "b"));
+        cluster.cutLink(leader, follower);
+        await("a pre-vote that the other follower rejects").atMost(TIMEOUT).until(() -> events().stream()
+                .anyMatch(event -> event.endsWith("supports=false")));
+        group.append(leader, "b");
+        cluster.healLink(leader, follower);
+        group.awaitEntriesEverywhere(List.of("a", "b"));
 
-            assertThat(cluster.member(leader).leadership().term()).isEqualTo(term);
-            assertThat(cluster.member(leader).leadership().ready()).isTrue();
-        }
+        assertThat(group.leadership(leader).term()).isEqualTo(term);
+        assertThat(group.leadership(leader).ready()).isTrue();
     }
 }

@@ -25,9 +25,6 @@ import org.slf4j.LoggerFactory;
 final class LinkProxy implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LinkProxy.class);
 
-    /** Directory id of all nodes, by which their ids are found among other bytes. */
-    static final String DIRECTORY = "linkproxy";
-
     private static final int BUFFER_BYTES = 64 * 1024;
 
     private final int node;

@@ -4,6 +4,7 @@ import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.raft.ReplicatedStateFactory;
 import io.flotilla.raftlog.raft.ratis.RatisHost;
+import io.flotilla.simulation.raft.Network;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;

@@ -1,10 +1,11 @@
 package io.flotilla.simulation.conformance;
 
+import io.flotilla.simulation.raft.Network;
 import java.nio.charset.StandardCharsets;
 
 /** Looks for the first id of a node in a stream of bytes that is not the receiver's own. */
 final class SenderScan {
-    private static final byte[] SUFFIX = ("-" + LinkProxy.DIRECTORY).getBytes(StandardCharsets.ISO_8859_1);
+    private static final byte[] SUFFIX = ("-" + Network.DIRECTORY).getBytes(StandardCharsets.ISO_8859_1);
 
     private final int receiver;
     private int matched;

@@ -1,11 +1,11 @@
 package io.flotilla.simulation.conformance;
 
-import static io.flotilla.simulation.conformance.TestCluster.TIMEOUT;
+import static io.flotilla.simulation.raft.SimulatedCluster.NODES;
+import static io.flotilla.simulation.raft.SimulatedCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -15,9 +15,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * <p>{@code -Dconformance.soak.seed=S} draws other faults.
  */
 @EnabledIfSystemProperty(named = "conformance.soak.seconds", matches = "\\d+")
-class SoakTest {
+class SoakTest extends TransportFixture {
     private static final Logger LOG = LoggerFactory.getLogger(SoakTest.class);
     private static final long SECONDS = Long.getLong("conformance.soak.seconds", 300);
     private static final long SEED = Long.getLong("conformance.soak.seed", 1);
@@ -38,49 +36,37 @@ class SoakTest {
     private static final int PROPOSALS_MAX = 20;
     private static final int FAULT_MILLIS_MAX = 600;
 
-    @TempDir
-    @SuppressWarnings("NullAway.Init") // by JUnit
-    private Path directory;
-
     @OnEveryTransport
     void shouldKeepWhatItAcknowledged(Transport transport) throws IOException {
-        try (TestCluster cluster = TestCluster.start(transport, directory)) {
-            Soak soak = new Soak(cluster);
+        start(transport);
+        Soak soak = new Soak();
 
-            soak.run();
+        soak.run();
 
-            String last = cluster.appendAmong(nodes(), "last");
-            await().atMost(TIMEOUT).until(() -> soak.unanswered.get() == 0);
-            await().atMost(TIMEOUT).until(() -> nodes().stream()
-                    .allMatch(node -> cluster.journal(node).texts().contains(last)
-                            && cluster.journal(node)
-                                    .texts()
-                                    .equals(cluster.journal(1).texts())));
-            List<String> entries = cluster.journal(1).texts();
-            LOG.warn(
-                    "{}: {} faults, {} of {} proposals acknowledged, {} entries",
-                    transport,
-                    soak.faults,
-                    soak.acknowledged.size(),
-                    soak.proposed,
-                    entries.size());
-            Set<String> distinct = new HashSet<>(entries);
-            assertThat(entries).hasSameSizeAs(distinct);
-            assertThat(soak.acknowledged.stream().filter(entry -> !distinct.contains(entry)))
-                    .isEmpty();
-            // A soak in which little happens proves little.
-            assertThat(soak.acknowledged.size()).isGreaterThan((int) SECONDS);
-            assertThat(soak.faults).isGreaterThan((int) SECONDS);
-        }
-    }
-
-    private static List<Integer> nodes() {
-        return IntStream.rangeClosed(1, TestCluster.NODES).boxed().toList();
+        String last = group.appendAmong(NODES, "last");
+        await().atMost(TIMEOUT).until(() -> soak.unanswered.get() == 0);
+        await().atMost(TIMEOUT).until(() -> NODES.stream()
+                .allMatch(node -> group.state(node).texts().contains(last)
+                        && group.state(node).texts().equals(group.state(1).texts())));
+        List<String> entries = group.state(1).texts();
+        LOG.warn(
+                "{}: {} faults, {} of {} proposals acknowledged, {} entries",
+                transport,
+                soak.faults,
+                soak.acknowledged.size(),
+                soak.proposed,
+                entries.size());
+        Set<String> distinct = new HashSet<>(entries);
+        assertThat(entries).hasSameSizeAs(distinct);
+        assertThat(soak.acknowledged.stream().filter(entry -> !distinct.contains(entry)))
+                .isEmpty();
+        // A soak in which little happens proves little.
+        assertThat(soak.acknowledged.size()).isGreaterThan((int) SECONDS);
+        assertThat(soak.faults).isGreaterThan((int) SECONDS);
     }
 
     /** One cluster's faults and proposals, by turns on one thread. */
-    private static final class Soak {
-        private final TestCluster cluster;
+    private final class Soak {
         private final SplittableRandom random = new SplittableRandom(SEED);
         private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
         private final AtomicInteger unanswered = new AtomicInteger();
@@ -88,11 +74,7 @@ class SoakTest {
         private int faults;
         private int proposed;
 
-        Soak(TestCluster cluster) {
-            this.cluster = cluster;
-        }
-
-        void run() throws IOException {
+        void run() {
             long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
             while (System.nanoTime() - endNanos < 0) {
                 fault();
@@ -101,10 +83,10 @@ class SoakTest {
             healAll();
         }
 
-        private void fault() throws IOException {
+        private void fault() {
             faults++;
-            int node = random.nextInt(1, TestCluster.NODES + 1);
-            int other = node % TestCluster.NODES + 1;
+            int node = random.nextInt(1, NODES.size() + 1);
+            int other = node % NODES.size() + 1;
             switch (random.nextInt(8)) {
                 case 0 -> cluster.isolate(node);
                 case 1 -> cluster.mute(node);
@@ -123,8 +105,8 @@ class SoakTest {
             }
         }
 
-        private void healAll() throws IOException {
-            for (int node : nodes()) {
+        private void healAll() {
+            for (int node : NODES) {
                 cluster.heal(node);
             }
             for (int node : stopped) {
@@ -140,7 +122,7 @@ class SoakTest {
                     .pollInterval(Duration.ofMillis(20))
                     .atMost(TIMEOUT)
                     .until(() -> {
-                        cluster.leaderNow().ifPresent(this::propose);
+                        group.readyLeader().ifPresent(this::propose);
                         return System.nanoTime() - endNanos >= 0;
                     });
         }
@@ -150,7 +132,7 @@ class SoakTest {
             for (int i = 0; i < count; i++) {
                 String entry = "entry " + proposed++;
                 unanswered.incrementAndGet();
-                Object unused = cluster.propose(leader, entry).whenComplete((answer, failure) -> {
+                Object unused = group.propose(leader, entry).whenComplete((answer, failure) -> {
                     if (failure == null) {
                         acknowledged.add(entry);
                     }

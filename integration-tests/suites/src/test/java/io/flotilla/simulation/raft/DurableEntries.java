@@ -8,7 +8,7 @@ import java.util.List;
  *
  * <p>Threading: thread-safe.
  */
-public final class DurableEntries {
+final class DurableEntries {
     /** @param fetched position at which the content came from another member, {@link LogPosition#NONE} for never */
     record Content(LogPosition position, List<AppliedEntry> entries, LogPosition fetched) {
         static final Content EMPTY = new Content(LogPosition.NONE, List.of(), LogPosition.NONE);

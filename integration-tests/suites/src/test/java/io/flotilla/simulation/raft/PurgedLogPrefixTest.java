@@ -1,63 +1,46 @@
 package io.flotilla.simulation.raft;
 
+import static io.flotilla.simulation.raft.SimulatedCluster.NODES;
+import static io.flotilla.simulation.raft.SimulatedCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.LogPosition;
-import io.flotilla.raftlog.raft.ReplicatedGroup;
 import io.flotilla.simulation.network.Faults;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Followers that can catch up from the leader's log, although it starts after the index that the leader has recorded
  * for them.
  */
-class PurgedLogPrefixTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
-
+class PurgedLogPrefixTest extends GroupFixture {
     /** As many of these fill a file of the log that the next begins another, whatever else is in it. */
     private static final int BIG = 8000;
 
     private static final int BIG_IN_FILE = SimulatedCluster.LOG.segmentBytes() / BIG;
 
-    private Path directory;
-    private SimulatedCluster simulatedCluster;
-    private SimulatedGroup group;
     private int leader;
     private int follower;
 
     @BeforeEach
-    void start(@TempDir Path folder) throws IOException {
-        directory = folder;
-        simulatedCluster = SimulatedCluster.start(1, directory);
-        group = simulatedCluster.create(new GroupId(new UUID(1, 1)));
-    }
-
-    @AfterEach
-    void close() throws IOException {
-        simulatedCluster.close();
-        group.safety().check();
+    void startCluster() throws IOException {
+        start(SimulatedCluster.inMemory(1, directory));
     }
 
     @Test
     void shouldSendTheFirstEntryOfTheLogToAFollowerWhoseCheckpointEndsBeforeIt() throws IOException {
         long edge = fillFile();
-        follower = leader % SimulatedCluster.NODES + 1;
+        follower = leader % NODES.size() + 1;
         awaitApplied(follower, edge);
         checkpoint(follower);
         group.suspend(follower);
@@ -69,17 +52,18 @@ class PurgedLogPrefixTest {
         group.resume(follower);
 
         awaitApplied(follower, last);
-        assertThat(group.journal(follower).installed()).isZero();
+        assertThat(group.state(follower).installed()).isZero();
     }
 
     @Test
     void shouldFindOutHowFarAFollowerIsWhoseAnswersWereLostWhileTheLogWasPurged() throws IOException {
         propose();
-        follower = leader % SimulatedCluster.NODES + 1;
-        setFollower(Faults.CUT, Faults.CUT);
+        follower = leader % NODES.size() + 1;
+        group.setIncoming(follower, Faults.CUT);
+        group.setOutgoing(follower, Faults.CUT);
         long edge = fillFile();
         long last = propose();
-        setFollower(Faults.NONE, Faults.CUT); // hears all of them at once
+        group.setIncoming(follower, Faults.NONE); // hears all of them at once
         awaitApplied(follower, last);
         checkpoint(leader);
         awaitLogWithout(edge);
@@ -87,20 +71,7 @@ class PurgedLogPrefixTest {
         group.setAll(Faults.NONE);
 
         awaitApplied(follower, propose());
-        assertThat(group.journal(follower).installed()).isZero();
-    }
-
-    private void setFollower(Faults in, Faults out) {
-        for (int other : SimulatedGroup.nodes()) {
-            if (other != follower) {
-                group.set(other, follower, in);
-                group.set(follower, other, out);
-            }
-        }
-    }
-
-    private ReplicatedGroup member(int node) {
-        return group.member(node).orElseThrow();
+        assertThat(group.state(follower).installed()).isZero();
     }
 
     /**
@@ -109,7 +80,7 @@ class PurgedLogPrefixTest {
      * @return the entry's index
      */
     private long propose() {
-        return await().atMost(PATIENCE)
+        return await().atMost(TIMEOUT)
                 .ignoreExceptionsInstanceOf(CompletionException.class)
                 .until(this::proposed, index -> index >= 0);
     }
@@ -120,7 +91,7 @@ class PurgedLogPrefixTest {
             return -1;
         }
         leader = leading.get();
-        Object answer = member(leader).propose(ByteBuffer.allocate(BIG)).join();
+        Object answer = group.member(leader).propose(ByteBuffer.allocate(BIG)).join();
         return ((LogPosition) answer).index();
     }
 
@@ -134,18 +105,18 @@ class PurgedLogPrefixTest {
     }
 
     private void checkpoint(int node) {
-        member(node).checkpoint().join();
+        group.member(node).checkpoint().join();
     }
 
     private void awaitApplied(int node, long index) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
-                        () -> assertThat(group.journal(node).position().index()).isGreaterThanOrEqualTo(index));
+                        () -> assertThat(group.state(node).position().index()).isGreaterThanOrEqualTo(index));
     }
 
     /** Waits until the leader has removed the file of its log that ends with an entry. */
     private void awaitLogWithout(long index) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(logFiles()).isNotEmpty().noneMatch(name -> name.endsWith("-" + index)));
     }
 

@@ -12,7 +12,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +40,6 @@ public final class RecordingStateMachine implements ReplicatedState, CatchUp {
     private final DurableEntries durableEntries;
     private final Supplier<Collection<RecordingStateMachine>> others;
     private final Witness witness;
-    private final List<Leadership> leaderships = new CopyOnWriteArrayList<>();
 
     @GuardedBy("this")
     private LogPosition position = LogPosition.NONE;
@@ -55,7 +53,7 @@ public final class RecordingStateMachine implements ReplicatedState, CatchUp {
     private volatile @Nullable Throwable failure;
     private volatile boolean closed;
 
-    public RecordingStateMachine(
+    RecordingStateMachine(
             DurableEntries durableEntries, Supplier<Collection<RecordingStateMachine>> others, Witness witness) {
         this.durableEntries = durableEntries;
         this.others = others;
@@ -146,7 +144,6 @@ public final class RecordingStateMachine implements ReplicatedState, CatchUp {
 
     @Override
     public void leadershipChanged(Leadership leadership) {
-        leaderships.add(leadership);
         if (leadership.isLeader()) {
             witness.led(leadership.term());
         }
@@ -179,16 +176,8 @@ public final class RecordingStateMachine implements ReplicatedState, CatchUp {
         return installed;
     }
 
-    public List<Leadership> leaderships() {
-        return List.copyOf(leaderships);
-    }
-
     /** Why the member stopped by itself, null if it did not. */
     public @Nullable Throwable failure() {
         return failure;
-    }
-
-    public boolean isClosed() {
-        return closed;
     }
 }

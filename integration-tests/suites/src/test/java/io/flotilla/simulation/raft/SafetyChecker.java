@@ -13,7 +13,7 @@ import java.util.Map;
  *
  * <p>Threading: thread-safe.
  */
-public final class SafetyChecker {
+final class SafetyChecker {
     @GuardedBy("this")
     private final Map<Long, Integer> leaderOfTerm = new HashMap<>();
 
@@ -23,7 +23,7 @@ public final class SafetyChecker {
     @GuardedBy("this")
     private final List<String> violations = new ArrayList<>();
 
-    public RecordingStateMachine.Witness witnessOf(int node) {
+    RecordingStateMachine.Witness witnessOf(int node) {
         return new RecordingStateMachine.Witness() {
             @Override
             public void applied(AppliedEntry entry) {
@@ -38,7 +38,7 @@ public final class SafetyChecker {
     }
 
     /** A node led in a term: it said so, or acknowledged an entry of it. */
-    public synchronized void noteLeader(int node, long term) {
+    synchronized void noteLeader(int node, long term) {
         Integer before = leaderOfTerm.putIfAbsent(term, node);
         if (before != null && before != node) {
             violations.add("nodes " + before + " and " + node + " both led in term " + term);
@@ -53,21 +53,21 @@ public final class SafetyChecker {
         }
     }
 
-    public synchronized List<String> violations() {
+    synchronized List<String> violations() {
         return List.copyOf(violations);
     }
 
     /** All that any member ever applied, by index. */
-    public synchronized Map<Long, AppliedEntry> entries() {
+    synchronized Map<Long, AppliedEntry> entries() {
         return Map.copyOf(entryAt);
     }
 
-    public synchronized int terms() {
+    synchronized int terms() {
         return leaderOfTerm.size();
     }
 
     /** Fails if anything was violated so far. */
-    public void check() {
+    void check() {
         List<String> found = violations();
         if (!found.isEmpty()) {
             throw new AssertionError(String.join("\n", found));

@@ -1,5 +1,6 @@
 package io.flotilla.simulation.raft;
 
+import static io.flotilla.simulation.raft.SimulatedCluster.NODES;
 import static org.awaitility.Awaitility.await;
 
 import io.flotilla.raftlog.raft.GroupId;
@@ -48,27 +49,27 @@ final class Schedule {
         this.history = new History(group.safety());
     }
 
-    static Result run(long seed, SimulatedCluster simulatedCluster) throws IOException, InterruptedException {
+    static Result run(long seed, SimulatedCluster cluster) throws IOException, InterruptedException {
         GroupId id = new GroupId(new UUID(1, seed));
-        SimulatedGroup group = simulatedCluster.create(id);
+        SimulatedGroup group = cluster.create(id);
         Result result;
         try {
             result = new Schedule(seed, group).run();
         } catch (Throwable failure) {
             try {
-                remove(group, id, simulatedCluster);
+                remove(group, id, cluster);
             } catch (IOException consequence) {
                 failure.addSuppressed(consequence);
             }
             throw failure;
         }
-        remove(group, id, simulatedCluster);
+        remove(group, id, cluster);
         return result;
     }
 
-    private static void remove(SimulatedGroup group, GroupId id, SimulatedCluster simulatedCluster) throws IOException {
+    private static void remove(SimulatedGroup group, GroupId id, SimulatedCluster cluster) throws IOException {
         group.setAll(Faults.NONE);
-        simulatedCluster.remove(id);
+        cluster.remove(id);
     }
 
     private Result run() throws IOException, InterruptedException {
@@ -91,16 +92,15 @@ final class Schedule {
             awaitEqualStates();
         } catch (ConditionTimeoutException stuck) {
             history.violated(stuck.getMessage() + ": "
-                    + SimulatedGroup.nodes().stream()
-                            .map(node -> group.member(node).map(ReplicatedGroup::leadership) + " at "
-                                    + group.journal(node).position() + " failed "
-                                    + group.journal(node).failure())
+                    + NODES.stream()
+                            .map(node -> group.findMember(node).map(ReplicatedGroup::leadership) + " at "
+                                    + group.state(node).position() + " failed "
+                                    + group.state(node).failure())
                             .toList());
         }
-        List<AppliedEntry> last = group.journal(1).entries();
-        int installed = SimulatedGroup.nodes().stream()
-                .mapToInt(node -> group.journal(node).installed())
-                .sum();
+        List<AppliedEntry> last = group.state(1).entries();
+        int installed =
+                NODES.stream().mapToInt(node -> group.state(node).installed()).sum();
         return new Result(
                 seed, history.acknowledgedCount(), group.safety().terms(), installed, recovery, history.verdict(last));
     }
@@ -113,7 +113,7 @@ final class Schedule {
                 .pollInterval(POLL)
                 .until(() -> {
                     Optional<Integer> leader = group.readyLeader();
-                    Optional<ReplicatedGroup> member = leader.flatMap(group::member);
+                    Optional<ReplicatedGroup> member = leader.flatMap(group::findMember);
                     return member.isPresent()
                             && history.propose(leader.get(), member.get(), 0)
                                     .completeOnTimeout(false, RECOVERY_MAX.toSeconds(), TimeUnit.SECONDS)
@@ -128,10 +128,10 @@ final class Schedule {
                 .pollDelay(Duration.ZERO)
                 .pollInterval(POLL)
                 .until(() -> {
-                    RecordingStateMachine first = group.journal(1);
-                    return SimulatedGroup.nodes().stream()
-                            .allMatch(node -> group.journal(node).position().equals(first.position())
-                                    && group.journal(node).entries().equals(first.entries()));
+                    RecordingStateMachine first = group.state(1);
+                    return NODES.stream()
+                            .allMatch(node -> group.state(node).position().equals(first.position())
+                                    && group.state(node).entries().equals(first.entries()));
                 });
     }
 }

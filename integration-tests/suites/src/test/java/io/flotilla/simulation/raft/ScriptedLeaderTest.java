@@ -1,5 +1,7 @@
 package io.flotilla.simulation.raft;
 
+import static io.flotilla.simulation.raft.SimulatedCluster.NODES;
+import static io.flotilla.simulation.raft.SimulatedCluster.others;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -21,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.IntStream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
@@ -46,12 +47,8 @@ class ScriptedLeaderTest {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final Duration LONG = Duration.ofMinutes(5);
     private static final GroupId GROUP = new GroupId(new UUID(1, 1));
-    private static final RaftPeerId FOLLOWER = raftId(1);
-    private static final RaftPeerId LEADER = raftId(2);
-
-    private static RaftPeerId raftId(int node) {
-        return RaftPeerId.valueOf(SimulatedCluster.peerId(node).value());
-    }
+    private static final RaftPeerId FOLLOWER = Network.raftId(1);
+    private static final RaftPeerId LEADER = Network.raftId(2);
 
     private final Replies replies = new Replies();
     private final RecordingStateMachine other = newStateMachine(List.of());
@@ -68,14 +65,14 @@ class ScriptedLeaderTest {
     void start(@TempDir Path directory) throws IOException {
         RaftSettings settings = RaftSettings.in(directory)
                 .withElections(new RaftSettings.Elections(LONG, LONG.multipliedBy(2), LONG, LONG.multipliedBy(2)));
-        follower = router.open(settings, SimulatedCluster.peerId(1), id -> Optional.of(state));
+        follower = router.open(settings, Network.peerId(1), id -> Optional.of(state));
         leader.addPeer(FOLLOWER, "127.0.0.1:1");
         leader.start(replies);
         follower.start();
         follower.create(
                 GROUP,
-                IntStream.rangeClosed(1, SimulatedCluster.NODES)
-                        .mapToObj(node -> new Peer(SimulatedCluster.peerId(node), "127.0.0.1", node))
+                NODES.stream()
+                        .map(node -> new Peer(Network.peerId(node), "127.0.0.1", node))
                         .toList());
     }
 

@@ -3,97 +3,129 @@ package io.flotilla.simulation.raft;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.LogSharing;
 import io.flotilla.raftlog.raft.Peer;
-import io.flotilla.raftlog.raft.PeerId;
 import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.raft.ReplicatedState;
 import io.flotilla.raftlog.raft.ratis.RatisHost;
-import io.flotilla.simulation.network.Faults;
-import io.flotilla.simulation.network.Route;
 import io.flotilla.simulation.network.Router;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServerConfigKeys;
 
 /**
- * Three hosts over one {@link Router}, on which many groups live side by side, each with faults of its own. Nodes are
- * counted from 1.
+ * Three Raft hosts on a {@link Network}, with any number of groups. Nodes are counted from 1. Closing the cluster fails
+ * if a group has violated Raft's safety properties.
  *
  * <p>Threading: thread-safe.
  */
 public final class SimulatedCluster implements AutoCloseable {
-    static final int NODES = 3;
+    public static final List<Integer> NODES = List.of(1, 2, 3);
+
+    /** The longest wait for anything that has to happen. */
+    public static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private static final int KIB = 1024;
     private static final Duration TIMEOUT_MIN = Duration.ofMillis(150);
     private static final Duration TIMEOUT_MAX = Duration.ofMillis(300);
 
-    /** Small files and no mercy for those who lag: a follower soon needs more than the log. */
+    /** The files are small and none is kept for a lagging follower, which therefore soon needs a snapshot. */
     static final RaftSettings.Log LOG = new RaftSettings.Log(8 * KIB, 64 * KIB, 0);
 
     private static final RaftSettings.Proposals PROPOSALS =
             new RaftSettings.Proposals(256, KIB * KIB, Duration.ofSeconds(2));
 
-    /** Of what the router loses, nobody hears: it is given up soon. */
-    private static final Map<String, String> LIBRARY = Map.of(
+    private static final Map<String, String> RATIS_PROPERTIES = Map.of(
             RaftServerConfigKeys.Rpc.REQUEST_TIMEOUT_KEY,
             TIMEOUT_MAX.toMillis() + "ms",
             RaftServerConfigKeys.STAGING_TIMEOUT_KEY,
             TIMEOUT_MAX.toMillis() * 5 + "ms");
 
-    private final long seed;
     private final Path directory;
-    private final Router router;
-    private final List<RatisHost> hosts = new ArrayList<>();
+    private final Network network;
+    private final IntPredicate usesWal;
+    private final UnaryOperator<RaftSettings> adjust;
+    private final Map<Integer, RatisHost> hosts = new ConcurrentHashMap<>();
     private final Map<GroupId, SimulatedGroup> groups = new ConcurrentHashMap<>();
 
-    private SimulatedCluster(long seed, Path directory) {
-        this.seed = seed;
+    /**
+     * Creates a cluster whose nodes are stopped. It owns the network.
+     *
+     * @param usesWal the nodes with a write-ahead log, of the minimum size; the others have a log for each group
+     */
+    public SimulatedCluster(Path directory, Network network, IntPredicate usesWal, UnaryOperator<RaftSettings> adjust) {
         this.directory = directory;
-        this.router = new Router(seed);
+        this.network = network;
+        this.usesWal = usesWal;
+        this.adjust = adjust;
     }
 
-    /** Starts the hosts over a directory. */
-    static SimulatedCluster start(long seed, Path directory) throws IOException {
-        SimulatedCluster simulatedCluster = new SimulatedCluster(seed, directory);
-        try {
-            for (int node = 1; node <= NODES; node++) {
-                simulatedCluster.hosts.add(simulatedCluster.open(node));
-                simulatedCluster.host(node).start();
+    /** Creates a cluster with both kinds of log over a {@link Router}, on which each group can have its own faults. */
+    static SimulatedCluster inMemory(long seed, Path directory) {
+        Network network = new MemoryNetwork(new Router(seed), RATIS_PROPERTIES);
+        var elections = new RaftSettings.Elections(TIMEOUT_MIN, TIMEOUT_MAX, TIMEOUT_MIN, TIMEOUT_MAX);
+        UnaryOperator<RaftSettings> small =
+                settings -> settings.withElections(elections).withLog(LOG).withProposals(PROPOSALS);
+        return new SimulatedCluster(directory, network, node -> (seed + node) % 2 != 0, small);
+    }
+
+    public static List<Integer> others(int node) {
+        return NODES.stream().filter(other -> other != node).toList();
+    }
+
+    /** Starts stopped nodes from their directories. */
+    public void start(int... nodes) {
+        inParallel(nodes, node -> {
+            RaftSettings settings = adjust.apply(RaftSettings.in(directory.resolve("node-" + node)));
+            if (usesWal.test(node)) {
+                settings = settings.withLog(settings.log().withSharing(LogSharing.ofAll(1)));
             }
-            return simulatedCluster;
-        } catch (Throwable failure) {
-            simulatedCluster.close();
-            throw failure;
-        }
-    }
-
-    private RatisHost open(int node) throws IOException {
-        RaftSettings settings = RaftSettings.in(directory.resolve("node-" + node))
-                .withElections(new RaftSettings.Elections(TIMEOUT_MIN, TIMEOUT_MAX, TIMEOUT_MIN, TIMEOUT_MAX))
-                // Both kinds of log meet in each group; the shared one is as small as can be, so that it laps.
-                .withLog((seed + node) % 2 == 0 ? LOG : LOG.withSharing(LogSharing.ofAll(1)))
-                .withProposals(PROPOSALS)
-                .withLibraryProperties(LIBRARY);
-        return router.open(settings, peerId(node), id -> stateOf(node, id));
+            hosts.put(node, network.start(node, settings, id -> stateOf(node, id)));
+        });
     }
 
     private Optional<ReplicatedState> stateOf(int node, GroupId id) {
-        return Optional.ofNullable(groups.get(id)).map(group -> group.newJournal(node));
+        return Optional.ofNullable(groups.get(id)).map(group -> group.newState(node));
     }
 
-    /** Makes a group on all nodes. */
+    public void stop(int... nodes) {
+        inParallel(nodes, node -> host(node).close());
+    }
+
+    private interface Action {
+        void run(int node) throws IOException;
+    }
+
+    /** Saves time, since each host waits up to a second for Ratis's log. */
+    private static void inParallel(int[] nodes, Action action) {
+        List<CompletableFuture<Void>> running = IntStream.of(nodes)
+                .mapToObj(node -> CompletableFuture.runAsync(
+                        () -> {
+                            try {
+                                action.run(node);
+                            } catch (IOException failure) {
+                                throw new UncheckedIOException(failure);
+                            }
+                        },
+                        task -> new Thread(task, "node-" + node).start()))
+                .toList();
+        running.forEach(CompletableFuture::join);
+    }
+
+    /** Creates a group on all nodes. */
     SimulatedGroup create(GroupId id) throws IOException {
         SimulatedGroup group = new SimulatedGroup(id, this);
         groups.put(id, group);
-        for (int node = 1; node <= NODES; node++) {
+        for (int node : NODES) {
             host(node).create(id, peers());
         }
         return group;
@@ -101,62 +133,69 @@ public final class SimulatedCluster implements AutoCloseable {
 
     /** Removes a group and its files. */
     void remove(GroupId id) throws IOException {
-        for (int node = 1; node <= NODES; node++) {
+        for (int node : NODES) {
             host(node).remove(id);
         }
         groups.remove(id);
     }
 
-    /** Closes a node's host, as if its process had ended. */
-    void stop(int node) throws IOException {
-        host(node).close();
+    public RatisHost host(int node) {
+        return Objects.requireNonNull(hosts.get(node));
     }
 
-    /** Starts a stopped node's host again over its directory. */
-    void restart(int node) throws IOException {
-        hosts.set(node - 1, open(node));
-        host(node).start();
+    public Peer peer(int node) {
+        return network.peer(node);
     }
 
+    public List<Peer> peers() {
+        return NODES.stream().map(this::peer).toList();
+    }
+
+    /** Returns the router of a cluster on a {@link MemoryNetwork}. */
     Router router() {
-        return router;
+        return ((MemoryNetwork) network).router();
     }
 
-    RatisHost host(int node) {
-        return hosts.get(node - 1);
+    /** Cuts the link between two nodes, in both directions. */
+    public void cutLink(int one, int other) {
+        network.cut(one, other);
+        network.cut(other, one);
     }
 
-    void set(int from, int to, GroupId group, Faults faults) {
-        router.set(new Route(raftId(from), raftId(to), group.value()), faults);
+    public void healLink(int one, int other) {
+        network.heal(one, other);
+        network.heal(other, one);
     }
 
-    /** Messages that have arrived, and that have not. */
-    long[] traffic() {
-        return new long[] {router.delivered(), router.lost()};
+    /** Nothing that a node sends reaches another. */
+    public void mute(int node) {
+        others(node).forEach(other -> network.cut(node, other));
     }
 
-    static PeerId peerId(int node) {
-        return PeerId.of(node, "simulated");
+    /** Breaks all connections. */
+    public void resetAll() {
+        for (int one = 1; one < NODES.size(); one++) {
+            for (int other = one + 1; other <= NODES.size(); other++) {
+                network.reset(one, other);
+            }
+        }
     }
 
-    private static RaftPeerId raftId(int node) {
-        return RaftPeerId.valueOf(peerId(node).value());
+    /** Cuts a node off from all others, in both directions. */
+    public void isolate(int node) {
+        others(node).forEach(other -> cutLink(node, other));
     }
 
-    private static List<Peer> peers() {
-        return IntStream.rangeClosed(1, NODES)
-                .mapToObj(node -> new Peer(peerId(node), "127.0.0.1", node))
-                .toList();
+    public void heal(int node) {
+        others(node).forEach(other -> healLink(node, other));
     }
 
     @Override
     public void close() throws IOException {
-        try {
-            for (RatisHost host : hosts) {
-                host.close();
-            }
-        } finally {
-            router.close();
+        try (network) {
+            NODES.forEach(this::heal);
+            stop(hosts.keySet().stream().mapToInt(Integer::intValue).toArray());
         }
+        groups.values().forEach(group -> group.safety().check());
     }
 }

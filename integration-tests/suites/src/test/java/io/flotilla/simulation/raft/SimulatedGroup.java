@@ -1,48 +1,57 @@
 package io.flotilla.simulation.raft;
 
+import static io.flotilla.simulation.raft.SimulatedCluster.NODES;
+import static io.flotilla.simulation.raft.SimulatedCluster.TIMEOUT;
+import static io.flotilla.simulation.raft.SimulatedCluster.others;
+import static org.awaitility.Awaitility.await;
+
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.Leadership;
 import io.flotilla.raftlog.raft.ReplicatedGroup;
 import io.flotilla.raftlog.raft.ReplicatedState;
 import io.flotilla.simulation.network.Faults;
+import io.flotilla.simulation.network.Route;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
-import java.util.stream.IntStream;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * One group of a {@link SimulatedCluster}, with what a test may do to it alone.
+ * One group of a {@link SimulatedCluster}, with a {@link RecordingStateMachine} on each node.
  *
- * <p>Threading: confined to the thread of its schedule, but for {@link #newJournal}.
+ * <p>Threading: confined to the thread of its test, except for {@link #newState}.
  */
-final class SimulatedGroup {
+public final class SimulatedGroup {
     private final GroupId id;
-    private final SimulatedCluster simulatedCluster;
+    private final SimulatedCluster cluster;
     private final SafetyChecker safety = new SafetyChecker();
     private final Map<Integer, DurableEntries> disks = new ConcurrentHashMap<>();
-    private final Map<Integer, RecordingStateMachine> journals = new ConcurrentHashMap<>();
+    private final Map<Integer, RecordingStateMachine> states = new ConcurrentHashMap<>();
 
-    SimulatedGroup(GroupId id, SimulatedCluster simulatedCluster) {
+    SimulatedGroup(GroupId id, SimulatedCluster cluster) {
         this.id = id;
-        this.simulatedCluster = simulatedCluster;
+        this.cluster = cluster;
     }
 
-    /** The state of a member that is about to open: what its disk holds. */
-    ReplicatedState newJournal(int node) {
-        DurableEntries durableEntries = disks.computeIfAbsent(node, unused -> new DurableEntries());
-        Collection<RecordingStateMachine> others = journals.values();
-        RecordingStateMachine recordingStateMachine =
-                new RecordingStateMachine(durableEntries, () -> others, safety.witnessOf(node));
-        journals.put(node, recordingStateMachine);
-        return recordingStateMachine;
+    /** Creates the state machine of a member that is about to open, from its durable entries. */
+    ReplicatedState newState(int node) {
+        DurableEntries disk = disks.computeIfAbsent(node, unused -> new DurableEntries());
+        var state = new RecordingStateMachine(disk, states::values, safety.witnessOf(node));
+        states.put(node, state);
+        return state;
     }
 
-    GroupId id() {
+    public GroupId id() {
         return id;
     }
 
@@ -50,60 +59,131 @@ final class SimulatedGroup {
         return safety;
     }
 
-    RecordingStateMachine journal(int node) {
-        return Objects.requireNonNull(journals.get(node));
+    public RecordingStateMachine state(int node) {
+        return Objects.requireNonNull(states.get(node));
     }
 
-    /** A node's member, empty while it is suspended. */
-    Optional<ReplicatedGroup> member(int node) {
-        return simulatedCluster.host(node).group(id);
+    public ReplicatedGroup member(int node) {
+        return findMember(node).orElseThrow();
     }
 
-    static List<Integer> nodes() {
-        return IntStream.rangeClosed(1, SimulatedCluster.NODES).boxed().toList();
+    /** Returns a node's member; empty while it is suspended. */
+    Optional<ReplicatedGroup> findMember(int node) {
+        return cluster.host(node).group(id);
     }
 
-    /** Those that believe they lead, the newest term last. */
+    /** Returns the nodes that believe they are the leader, highest term last. */
     List<Integer> leaders() {
-        return nodes().stream()
-                .filter(node -> leads(node, Leadership::isLeader))
-                .sorted((one, other) -> Long.compare(term(one), term(other)))
+        return NODES.stream()
+                .filter(node -> leadership(node).isLeader())
+                .sorted(Comparator.comparingLong(node -> leadership(node).term()))
                 .toList();
     }
 
-    Optional<Integer> readyLeader() {
-        return leaders().stream().filter(node -> leads(node, Leadership::ready)).reduce((older, newer) -> newer);
+    public Optional<Integer> readyLeader() {
+        return readyLeaderAmong(NODES);
     }
 
-    private boolean leads(int node, Predicate<Leadership> how) {
-        return member(node).map(ReplicatedGroup::leadership).filter(how).isPresent();
+    private Optional<Integer> readyLeaderAmong(Collection<Integer> nodes) {
+        return leaders().stream()
+                .filter(node -> nodes.contains(node) && leadership(node).ready())
+                .reduce((older, newer) -> newer);
     }
 
-    private long term(int node) {
-        return member(node).map(member -> member.leadership().term()).orElse(0L);
+    public Leadership leadership(int node) {
+        return findMember(node).map(ReplicatedGroup::leadership).orElse(Leadership.UNKNOWN);
     }
 
-    void set(int from, int to, Faults faults) {
-        simulatedCluster.set(from, to, id, faults);
+    public int awaitLeader() {
+        return awaitLeaderAmong(NODES);
     }
 
-    /** All directions between all nodes. */
-    void setAll(Faults faults) {
-        for (int from : nodes()) {
-            for (int to : nodes()) {
-                if (from != to) {
-                    set(from, to, faults);
-                }
-            }
+    /** Waits until one of the nodes is ready to lead. */
+    public int awaitLeaderAmong(Collection<Integer> nodes) {
+        return await().atMost(TIMEOUT)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(2))
+                .until(() -> readyLeaderAmong(nodes), Optional::isPresent)
+                .orElseThrow();
+    }
+
+    public CompletableFuture<Object> propose(int node, String text) {
+        return member(node).propose(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** Proposes to a node and waits for the acknowledgement. */
+    public void append(int node, String text) {
+        Object unused = propose(node, text)
+                .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                .join();
+    }
+
+    /**
+     * Proposes an entry to the leader among the nodes, and retries until it is acknowledged.
+     *
+     * @return the entry, which names the attempt: those before may have been replicated too
+     */
+    public String appendAmong(Collection<Integer> nodes, String text) {
+        AtomicInteger attempts = new AtomicInteger();
+        return await(text)
+                .atMost(TIMEOUT)
+                .pollInterval(Duration.ofMillis(5))
+                .until(
+                        () -> {
+                            String entry = text + "/" + attempts.incrementAndGet();
+                            return propose(awaitLeaderAmong(nodes), entry)
+                                    .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                                    .handle((result, failure) ->
+                                            failure == null ? Optional.of(entry) : Optional.<String>empty())
+                                    .join();
+                        },
+                        Optional::isPresent)
+                .orElseThrow();
+    }
+
+    /** Waits until members of nodes have applied exactly these entries. */
+    public void awaitEntries(Collection<Integer> nodes, List<String> expected) {
+        for (int node : nodes) {
+            await("entries of node " + node)
+                    .atMost(TIMEOUT)
+                    .pollInterval(Duration.ofMillis(5))
+                    .until(() -> state(node).texts(), expected::equals);
         }
+    }
+
+    public void awaitEntriesEverywhere(List<String> expected) {
+        awaitEntries(NODES, expected);
+    }
+
+    /** Sets the faults of this group's messages in one direction. */
+    void set(int from, int to, Faults faults) {
+        cluster.router().set(new Route(Network.raftId(from), Network.raftId(to), id.value()), faults);
+    }
+
+    void setOutgoing(int node, Faults faults) {
+        others(node).forEach(other -> set(node, other, faults));
+    }
+
+    void setIncoming(int node, Faults faults) {
+        others(node).forEach(other -> set(other, node, faults));
+    }
+
+    void setAll(Faults faults) {
+        NODES.forEach(node -> setOutgoing(node, faults));
+    }
+
+    /** Removes a node's member and its files. */
+    public void removeMember(int node) throws IOException {
+        cluster.host(node).remove(id);
+        disks.put(node, new DurableEntries());
     }
 
     /** Stops a node's member. Its state forgets what it had not made durable; its Raft log is all there. */
     void suspend(int node) throws IOException {
-        simulatedCluster.host(node).suspend(id);
+        cluster.host(node).suspend(id);
     }
 
     void resume(int node) throws IOException {
-        simulatedCluster.host(node).resume(id);
+        cluster.host(node).resume(id);
     }
 }

@@ -1,11 +1,11 @@
 package io.flotilla.simulation.raft;
 
+import io.flotilla.cluster.DirectoryTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -13,7 +13,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,9 +34,10 @@ final class Simulation {
                 ? Files.createTempDirectory(MEMORY, "simulation")
                 : Files.createTempDirectory("simulation");
         ExecutorService threads = Executors.newFixedThreadPool(sideBySide);
-        try (SimulatedCluster simulatedCluster = SimulatedCluster.start(firstSeed, directory)) {
+        try (SimulatedCluster cluster = SimulatedCluster.inMemory(firstSeed, directory)) {
+            cluster.start(1, 2, 3);
             List<Callable<Schedule.Result>> schedules = LongStream.range(firstSeed, firstSeed + count)
-                    .<Callable<Schedule.Result>>mapToObj(seed -> () -> run(seed, simulatedCluster))
+                    .<Callable<Schedule.Result>>mapToObj(seed -> () -> run(seed, cluster))
                     .toList();
             List<Schedule.Result> results = new ArrayList<>();
             for (Future<Schedule.Result> result : threads.invokeAll(schedules)) {
@@ -48,24 +48,16 @@ final class Simulation {
             throw new IllegalStateException(failure.getCause());
         } finally {
             threads.shutdown();
-            delete(directory);
+            DirectoryTree.delete(directory);
         }
     }
 
-    private static Schedule.Result run(long seed, SimulatedCluster simulatedCluster) throws InterruptedException {
+    private static Schedule.Result run(long seed, SimulatedCluster cluster) throws InterruptedException {
         try {
-            return Schedule.run(seed, simulatedCluster);
+            return Schedule.run(seed, cluster);
         } catch (IOException | RuntimeException failure) {
             LOG.error("seed {} broke off", seed, failure);
             return new Schedule.Result(seed, 0, 0, 0, Duration.ZERO, List.of("it broke off: " + failure));
-        }
-    }
-
-    private static void delete(Path directory) throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
         }
     }
 }

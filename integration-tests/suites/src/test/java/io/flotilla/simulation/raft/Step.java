@@ -1,5 +1,7 @@
 package io.flotilla.simulation.raft;
 
+import static io.flotilla.simulation.raft.SimulatedCluster.NODES;
+
 import io.flotilla.simulation.network.Faults;
 import java.io.IOException;
 import java.time.Duration;
@@ -49,8 +51,8 @@ record Step(String name, Action action) {
     }
 
     private static Step draw(SplittableRandom random) {
-        int node = random.nextInt(1, SimulatedCluster.NODES + 1);
-        int other = node % SimulatedCluster.NODES + 1;
+        int node = random.nextInt(1, NODES.size() + 1);
+        int other = node % NODES.size() + 1;
         return switch (random.nextInt(14)) {
             case 0 -> cut("cut " + node + " off", node, true, true);
             case 1 -> cut("mute " + node, node, true, false);
@@ -74,12 +76,12 @@ record Step(String name, Action action) {
             case 10 -> new Step("resume all", (group, history) -> resumeAll(group));
             case 11 -> new Step("hand over to " + node, (group, history) -> handOver(group, node));
             case 12 ->
-                new Step("checkpoint " + node, (group, history) -> group.member(node)
+                new Step("checkpoint " + node, (group, history) -> group.findMember(node)
                         .ifPresent(member -> member.checkpoint()
-                                .exceptionally(stopped -> group.journal(node).position())));
+                                .exceptionally(stopped -> group.state(node).position())));
             default ->
-                new Step("read barriers", (group, history) -> group.leaders().forEach(leader -> group.member(leader)
-                        .ifPresent(member -> history.barrier(leader, member, group.journal(leader)))));
+                new Step("read barriers", (group, history) -> group.leaders().forEach(leader -> group.findMember(leader)
+                        .ifPresent(member -> history.barrier(leader, member, group.state(leader)))));
         };
     }
 
@@ -88,13 +90,11 @@ record Step(String name, Action action) {
     }
 
     private static void cutOff(SimulatedGroup group, int node, boolean out, boolean in) {
-        for (int other : SimulatedGroup.nodes()) {
-            if (other != node && out) {
-                group.set(node, other, Faults.CUT);
-            }
-            if (other != node && in) {
-                group.set(other, node, Faults.CUT);
-            }
+        if (out) {
+            group.setOutgoing(node, Faults.CUT);
+        }
+        if (in) {
+            group.setIncoming(node, Faults.CUT);
         }
     }
 
@@ -110,16 +110,16 @@ record Step(String name, Action action) {
     }
 
     static void resumeAll(SimulatedGroup group) throws IOException {
-        for (int node : SimulatedGroup.nodes()) {
-            if (group.member(node).isEmpty()) {
+        for (int node : NODES) {
+            if (group.findMember(node).isEmpty()) {
                 group.resume(node);
             }
         }
     }
 
     private static void handOver(SimulatedGroup group, int target) {
-        group.readyLeader().flatMap(group::member).ifPresent(member -> member.transferLeadership(
-                        SimulatedCluster.peerId(target))
+        group.readyLeader().flatMap(group::findMember).ifPresent(member -> member.transferLeadership(
+                        Network.peerId(target))
                 .exceptionally(refused -> null));
     }
 
@@ -130,7 +130,7 @@ record Step(String name, Action action) {
         return new Step("propose " + count + (bytes > 0 ? " of " + bytes + " bytes" : ""), (group, history) -> {
             for (int leader : group.leaders()) {
                 for (int i = 0; i < count; i++) {
-                    group.member(leader).ifPresent(member -> {
+                    group.findMember(leader).ifPresent(member -> {
                         var unused = history.propose(leader, member, bytes);
                     });
                 }
