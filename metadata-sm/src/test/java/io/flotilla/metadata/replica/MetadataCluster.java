@@ -16,20 +16,17 @@ import io.flotilla.raftlog.raft.ratis.RatisHost;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
-import org.jspecify.annotations.Nullable;
 
 /** Three voters of a metadata group on the loopback address, with real consensus and real files. */
 final class MetadataCluster implements AutoCloseable {
@@ -67,13 +64,13 @@ final class MetadataCluster implements AutoCloseable {
     }
 
     private Voter open(int node) throws IOException {
-        Path folder = directory.resolve("broker-" + node);
+        Path data = directory.resolve("broker-" + node);
         MetadataReplica replica = MetadataReplica.open(
-                folder.resolve("metadata"),
+                data.resolve("metadata"),
                 Fixtures.CLUSTER,
                 minIndex -> snapshotOfAnother(node, minIndex),
                 () -> STEADY_MILLIS);
-        RaftSettings settings = RaftSettings.in(folder.resolve("raft"))
+        RaftSettings settings = RaftSettings.in(data.resolve("raft"))
                 .withAddress("127.0.0.1", "127.0.0.1", ports.getOrDefault(node, 0))
                 .withElectionTimeout(Duration.ofMillis(400), Duration.ofMillis(800))
                 .withLog(new RaftSettings.Log((1 << 20) + (64 << 10), RAFT_FILE_BYTES, RAFT_FILE_BYTES));
@@ -104,18 +101,7 @@ final class MetadataCluster implements AutoCloseable {
 
     /** Index of the first entry that is still in a voter's Raft log. */
     long raftLogStart(int node) throws IOException {
-        Path log = directory
-                .resolve("broker-" + node)
-                .resolve("raft")
-                .resolve(GROUP.toString())
-                .resolve("current");
-        try (Stream<Path> files = Files.list(log)) {
-            return files.map(file -> file.getFileName().toString())
-                    .filter(name -> name.startsWith("log_"))
-                    .mapToLong(name -> Long.parseLong(name.replaceAll("log_(inprogress_)?(\\d+)(-\\d+)?", "$2")))
-                    .min()
-                    .orElse(0);
-        }
+        return voter(node).host.logStart(GROUP);
     }
 
     /** Starts a stopped voter from its files, on its former port. */
@@ -132,51 +118,33 @@ final class MetadataCluster implements AutoCloseable {
     }
 
     MetadataReplica replica(int node) {
-        Voter voter = voters.get(node);
-        if (voter == null) {
-            throw new IllegalStateException("voter " + node + " is stopped");
-        }
-        return voter.replica;
+        return voter(node).replica;
+    }
+
+    private Voter voter(int node) {
+        return Objects.requireNonNull(voters.get(node), "voter " + node + " is stopped");
     }
 
     private static ConditionFactory waiting() {
         return await().atMost(PATIENCE).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(10));
     }
 
-    /** The voter that leads and is ready, waiting for one. */
+    /** Waits for a leader that is ready, and returns its node. */
     int leader() {
-        AtomicReference<@Nullable Integer> leader = new AtomicReference<>();
-        waiting().until(() -> voters.entrySet().stream()
-                .filter(entry -> entry.getValue().replica.leadership().ready())
-                .findFirst()
-                .map(entry -> {
-                    leader.set(entry.getKey());
-                    return true;
-                })
-                .orElse(false));
-        Integer found = leader.get();
-        if (found == null) {
-            throw new IllegalStateException("no voter leads");
-        }
-        return found;
+        return waiting().until(this::readyLeader, Optional::isPresent).orElseThrow();
+    }
+
+    private Optional<Integer> readyLeader() {
+        return voters.keySet().stream()
+                .filter(node -> replica(node).leadership().ready())
+                .findFirst();
     }
 
     /** Proposes at whoever leads, again until an outcome is known: the tests' commands may be applied twice. */
     Outcome propose(MetadataCommand command) {
-        AtomicReference<@Nullable Outcome> outcome = new AtomicReference<>();
-        waiting().until(() -> {
-            try {
-                outcome.set(replica(leader()).propose(command).join());
-                return true;
-            } catch (CompletionException retriable) {
-                return false;
-            }
-        });
-        Outcome known = outcome.get();
-        if (known == null) {
-            throw new IllegalStateException("no outcome");
-        }
-        return known;
+        return waiting()
+                .ignoreExceptionsInstanceOf(CompletionException.class)
+                .until(() -> replica(leader()).propose(command).join(), Objects::nonNull);
     }
 
     void awaitImageEverywhere(MetadataImage image) {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.flotilla.raftlog.raft.PeerId;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,7 +27,7 @@ class CatchUpTest {
     }
 
     @AfterEach
-    void stop() throws IOException {
+    void stop() {
         cluster.close();
     }
 
@@ -43,15 +42,6 @@ class CatchUpTest {
         return follower;
     }
 
-    private void assertEqualReplicas() throws IOException {
-        Map<String, byte[]> expected = cluster.segmentsOf(1);
-        for (int node = 2; node <= 3; node++) {
-            Map<String, byte[]> actual = cluster.segmentsOf(node);
-            assertThat(actual.keySet()).isEqualTo(expected.keySet());
-            expected.forEach((name, bytes) -> assertThat(actual.get(name)).isEqualTo(bytes));
-        }
-    }
-
     @Test
     void shouldFetchWhatDiffersAndFollowTheLogFromThere() throws IOException {
         int follower = followerWithoutLog();
@@ -63,7 +53,7 @@ class CatchUpTest {
         cluster.append(BEFORE + MISSED, 20);
 
         cluster.awaitEqual(BEFORE + MISSED + 20);
-        assertEqualReplicas();
+        cluster.assertEqualSegments();
         assertThat(fetched).isPositive().isLessThanOrEqualTo((long) (1.05 * differing));
     }
 
@@ -84,7 +74,7 @@ class CatchUpTest {
         cluster.start(other);
 
         cluster.awaitEqual(BEFORE + MISSED + 21);
-        assertEqualReplicas();
+        cluster.assertEqualSegments();
     }
 
     @Test
@@ -118,7 +108,7 @@ class CatchUpTest {
         cluster.start(leader);
 
         cluster.awaitEqual(BEFORE + MISSED + 5);
-        assertEqualReplicas();
+        cluster.assertEqualSegments();
     }
 
     @Test
@@ -141,7 +131,7 @@ class CatchUpTest {
         cluster.append(BEFORE + MISSED + 5, 5);
 
         cluster.awaitEqual(BEFORE + MISSED + 10);
-        assertEqualReplicas();
+        cluster.assertEqualSegments();
     }
 
     @Test
@@ -167,7 +157,7 @@ class CatchUpTest {
         long fetched = first.fetchedBytes() + cluster.broker(follower).storage().fetchedBytes();
         assertThat(first.fetchedBytes()).isPositive();
         assertThat(fetched).isLessThanOrEqualTo((long) (1.05 * differing));
-        assertEqualReplicas();
+        cluster.assertEqualSegments();
     }
 
     @Test
@@ -183,7 +173,7 @@ class CatchUpTest {
         cluster.start(follower);
         cluster.awaitEqual(BEFORE + MISSED);
 
-        waiting().untilAsserted(this::assertEqualReplicas);
+        waiting().untilAsserted(cluster::assertEqualSegments);
         assertThat(cluster.broker(follower).partition().logStartOffset()).isEqualTo(BEFORE + MISSED - 10);
         assertThat(cluster.broker(follower).storage().fetchedBytes())
                 .isLessThanOrEqualTo(cluster.segmentBytes(follower));
@@ -206,6 +196,6 @@ class CatchUpTest {
         cluster.start(follower);
         cluster.awaitEqual(BEFORE + MISSED + 1);
 
-        waiting().untilAsserted(this::assertEqualReplicas);
+        waiting().untilAsserted(cluster::assertEqualSegments);
     }
 }

@@ -71,7 +71,7 @@ class DifferingReplicasTest {
     }
 
     @AfterEach
-    void stop() throws IOException {
+    void stop() {
         cluster.close();
     }
 

@@ -50,7 +50,7 @@ class RecoveryTest {
     }
 
     @AfterEach
-    void stop() throws IOException {
+    void stop() {
         cluster.close();
     }
 

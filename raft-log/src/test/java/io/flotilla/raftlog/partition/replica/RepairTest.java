@@ -24,7 +24,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -52,7 +51,7 @@ class RepairTest {
     }
 
     @AfterEach
-    void stop() throws IOException {
+    void stop() {
         cluster.close();
     }
 
@@ -93,10 +92,7 @@ class RepairTest {
         cluster.awaitEqual(RECORDS);
         cluster.append(RECORDS, 5);
         cluster.awaitEqual(RECORDS + 5);
-        Map<String, byte[]> expected = cluster.segmentsOf(cluster.leader());
-        Map<String, byte[]> actual = cluster.segmentsOf(damaged);
-        assertThat(actual.keySet()).isEqualTo(expected.keySet());
-        expected.forEach((name, bytes) -> assertThat(actual.get(name)).isEqualTo(bytes));
+        cluster.assertEqualSegments();
         assertThat(cluster.broker(damaged).partition().failure()).isEmpty();
     }
 
@@ -221,7 +217,7 @@ class RepairTest {
 
     @Test
     void shouldRejoinWithoutARaftDirectory() throws IOException {
-        DurableFiles.deleteDirectory(cluster.raftDirectory(damaged));
+        DurableFiles.deleteDirectory(cluster.memberDirectory(damaged));
 
         cluster.start(damaged);
         cluster.awaitRepaired(damaged);
@@ -256,7 +252,7 @@ class RepairTest {
 
     @Test
     void shouldRejoinWithNeitherReplicaNorRaftFiles() throws IOException {
-        DurableFiles.deleteDirectory(cluster.raftDirectory(damaged));
+        DurableFiles.deleteDirectory(cluster.memberDirectory(damaged));
         corruptCheckpoint();
         for (Path segment : segments()) {
             Files.delete(segment);

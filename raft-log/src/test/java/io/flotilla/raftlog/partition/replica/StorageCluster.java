@@ -1,5 +1,7 @@
 package io.flotilla.raftlog.partition.replica;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.raftlog.catchup.CatchUpSettings;
 import io.flotilla.raftlog.catchup.ReplicaDigests;
@@ -20,8 +22,8 @@ import io.flotilla.raftlog.raft.PeerChanges;
 import io.flotilla.raftlog.raft.PeerId;
 import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.raft.ReplicatedGroup;
+import io.flotilla.raftlog.raft.ratis.LoopbackCluster;
 import io.flotilla.raftlog.raft.ratis.RatisHost;
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
@@ -36,12 +38,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -51,7 +54,7 @@ import org.awaitility.core.ConditionFactory;
  * Three brokers' storage on real consensus with one partition, whose Raft logs are purged early and whose replicas read
  * each other's files without a network.
  */
-final class StorageCluster implements AutoCloseable {
+final class StorageCluster extends LoopbackCluster {
     static final PartitionId ID = new PartitionId(new UUID(1, 2), 0);
     static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -66,7 +69,6 @@ final class StorageCluster implements AutoCloseable {
     private final LogSharing sharing;
     private final Duration electionTimeoutMax;
     private final Map<Integer, Broker> brokers = new ConcurrentSkipListMap<>();
-    private final Map<Integer, Integer> ports = new ConcurrentHashMap<>();
     private volatile ReadHook beforeRead = (node, read) -> {};
     private volatile ReadHook beforeAsk = (node, read) -> {};
 
@@ -75,15 +77,9 @@ final class StorageCluster implements AutoCloseable {
         void before(int sourceNode, int read) throws IOException;
     }
 
-    record Broker(PartitionHost storage, RatisHost raft) implements Closeable {
+    record Broker(PartitionHost storage, RatisHost raft) {
         Partition partition() {
             return storage.find(ID).orElseThrow();
-        }
-
-        @Override
-        public void close() throws IOException {
-            raft.close();
-            storage.close();
         }
     }
 
@@ -103,34 +99,33 @@ final class StorageCluster implements AutoCloseable {
         for (int node = 1; node <= 3; node++) {
             start(node);
         }
-        List<Peer> peers =
-                brokers.values().stream().map(broker -> broker.raft().peer()).toList();
         for (Broker broker : brokers.values()) {
-            broker.storage().create(ID, SETTINGS, peers);
+            assertThat(broker.storage().create(ID, SETTINGS, peers()).failure()).isEmpty();
         }
     }
 
     void start(int node) throws IOException {
-        Path data = data(node);
         PartitionHost storage = PartitionHost.open(
-                data,
+                data(node),
                 StorageSettings.DEFAULT,
                 new Neighbours(node),
                 CatchUpSettings.DEFAULT.withChunkBytes(CHUNK_BYTES));
-        RaftSettings settings = RaftSettings.in(data.resolve("raft"))
+        RaftSettings settings = settingsOf(node)
                 .withElectionTimeout(electionTimeoutMax.dividedBy(2), electionTimeoutMax)
                 .withCheckpoints(Duration.ofMillis(300), 64 << 10)
-                .withLog(new RaftSettings.Log((1 << 20) + (64 << 10), RAFT_FILE_BYTES, KEPT_FOR_PEERS_BYTES, sharing))
-                .withAddress("127.0.0.1", "127.0.0.1", ports.getOrDefault(node, 0));
-        RatisHost raft = RatisHost.open(settings, PeerId.of(node, "d" + node), storage::stateOf);
-        raft.start();
+                .withLog(new RaftSettings.Log((1 << 20) + (64 << 10), RAFT_FILE_BYTES, KEPT_FOR_PEERS_BYTES, sharing));
+        RatisHost raft = startHost(node, settings, storage::stateOf);
         storage.attach(raft, new LeaderAsked(raft.peer()));
-        ports.put(node, raft.peer().port());
         brokers.put(node, new Broker(storage, raft));
     }
 
-    void stop(int node) throws IOException {
-        Optional.ofNullable(brokers.remove(node)).orElseThrow().close();
+    @Override
+    public void stop(int node) throws IOException {
+        Broker broker = brokers.remove(node);
+        super.stop(node);
+        if (broker != null) {
+            broker.storage().close();
+        }
     }
 
     boolean isRunning(int node) {
@@ -157,12 +152,17 @@ final class StorageCluster implements AutoCloseable {
         return data(node).resolve("partitions").resolve(ID.toString());
     }
 
-    Path raftDirectory(int node) {
-        return data(node).resolve("raft").resolve(ID.groupId().toString());
+    @Override
+    public Path raftDirectory(int node) {
+        return data(node).resolve("raft");
+    }
+
+    Path memberDirectory(int node) {
+        return raftDirectory(node).resolve(ID.groupId().toString());
     }
 
     Path raftLog(int node) {
-        return raftDirectory(node).resolve("current");
+        return logDirectory(node, ID.groupId());
     }
 
     static ConditionFactory waiting() {
@@ -192,35 +192,31 @@ final class StorageCluster implements AutoCloseable {
                 .orElseThrow();
     }
 
-    /** Appends records of about 2 KB through whoever leads, sending again what failed in a way that allows it. */
-    void append(int fromSequence, int count) {
+    /** Appends records of about 2 KB, and returns their offsets. */
+    List<Long> append(int fromSequence, int count) {
+        List<Long> offsets = new ArrayList<>();
         for (int sequence = fromSequence; sequence < fromSequence + count; sequence++) {
             String value = ("value " + sequence + " ").repeat(200);
-            append(ValidBatches.numbered(77, (short) 0, sequence, 1_000 + sequence, value));
+            offsets.add(append(ValidBatches.numbered(77, (short) 0, sequence, 1_000 + sequence, value)));
         }
+        return offsets;
     }
 
-    /** Appends a batch that names its producer, so that sending it again stores it once. */
-    void append(ValidBatch batch) {
-        waiting()
+    /** Appends a batch and returns its offset. It must name its producer, so that a retry stores it once. */
+    long append(ValidBatch batch) {
+        return onLeader(replica -> replica.append(batch)).baseOffset();
+    }
+
+    /** Sends a request to the current leader, and again after each retriable failure. */
+    <T> T onLeader(Function<Partition, CompletableFuture<T>> request) {
+        return waiting()
                 .ignoreExceptionsMatching(StorageCluster::retriable)
-                .until(() -> broker(leader()).partition().append(batch).join(), result -> result != null);
+                .until(() -> request.apply(broker(leader()).partition()).join(), result -> result != null);
     }
 
     private static boolean retriable(Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         return cause instanceof LogException known && known.code().retriable();
-    }
-
-    /** Index of the first entry that is still in a node's Raft log. */
-    long raftLogStart(int node) throws IOException {
-        try (Stream<Path> files = Files.list(raftLog(node))) {
-            return files.map(file -> file.getFileName().toString())
-                    .filter(name -> name.startsWith("log_"))
-                    .mapToLong(name -> Long.parseLong(name.replaceAll("log_(inprogress_)?(\\d+)(-\\d+)?", "$2")))
-                    .min()
-                    .orElse(0);
-        }
     }
 
     long raftLogBytes(int node) throws IOException {
@@ -237,7 +233,7 @@ final class StorageCluster implements AutoCloseable {
     void awaitPurgedBeyond(long index) {
         waiting().until(() -> {
             for (int node : brokers.keySet()) {
-                if (raftLogStart(node) <= index) {
+                if (host(node).logStart(ID.groupId()) <= index) {
                     return false;
                 }
             }
@@ -266,6 +262,10 @@ final class StorageCluster implements AutoCloseable {
             }
         }
         return segments;
+    }
+
+    void assertEqualSegments() throws IOException {
+        assertThat(segmentsOf(1)).containsExactlyEntriesOf(segmentsOf(2)).containsExactlyEntriesOf(segmentsOf(3));
     }
 
     long segmentBytes(int node) throws IOException {
@@ -304,9 +304,7 @@ final class StorageCluster implements AutoCloseable {
     }
 
     private List<PeerId> voters(int node) {
-        return broker(node).raft().group(ID.groupId()).orElseThrow().peers().stream()
-                .map(Peer::id)
-                .toList();
+        return group(node, ID.groupId()).peers().stream().map(Peer::id).toList();
     }
 
     /** Has the leader, wherever it is, change a peer. */
@@ -416,10 +414,5 @@ final class StorageCluster implements AutoCloseable {
                 }
             };
         }
-    }
-
-    @Override
-    public void close() throws IOException {
-        SideBySide.close(brokers.values());
     }
 }

@@ -1,7 +1,5 @@
 package io.flotilla.raftlog.partition.replica;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.flotilla.raftlog.raft.LogSharing;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +27,7 @@ abstract class WalClusterFixture {
     }
 
     @AfterEach
-    void stop() throws IOException {
+    void stop() {
         cluster.close();
     }
 
@@ -39,9 +37,7 @@ abstract class WalClusterFixture {
 
     void assertEqualSegments(long highWatermark) throws IOException {
         cluster.awaitEqual(highWatermark);
-        assertThat(cluster.segmentsOf(1))
-                .containsExactlyEntriesOf(cluster.segmentsOf(2))
-                .containsExactlyEntriesOf(cluster.segmentsOf(3));
+        cluster.assertEqualSegments();
     }
 
     List<Path> walFiles(int node) throws IOException {

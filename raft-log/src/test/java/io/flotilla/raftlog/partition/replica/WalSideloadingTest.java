@@ -28,7 +28,7 @@ class WalSideloadingTest extends WalClusterFixture {
         appendLarge(2);
 
         assertEqualSegments(3);
-        assertThat(cluster.raftDirectory(1)).doesNotExist();
+        assertThat(cluster.memberDirectory(1)).doesNotExist();
         for (Path file : walFiles(cluster.leader())) {
             assertThat(textOf(file)).doesNotContain("large 0", "large 2");
         }

@@ -2,9 +2,7 @@ package io.flotilla.raftlog.raft.ratis;
 
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.Peer;
-import io.flotilla.raftlog.raft.PeerId;
 import io.flotilla.raftlog.raft.RaftSettings;
-import io.flotilla.raftlog.raft.ReplicatedGroup;
 import io.flotilla.raftlog.raft.ReplicatedState;
 import io.flotilla.raftlog.raft.ratis.files.LogFile;
 import java.io.IOException;
@@ -14,28 +12,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
 
 /** Several hosts on the loopback address with a {@link ListState} for each of their groups. */
-public final class Hosts implements AutoCloseable {
+public final class Hosts extends LoopbackCluster {
     public static final Duration PATIENCE = Duration.ofSeconds(20);
 
     private final Path directory;
     private final Adjusting adjust;
-    private final Map<Integer, RatisHost> hosts = new HashMap<>();
-    private final Map<Integer, Integer> ports = new HashMap<>();
     private final Map<Integer, Map<GroupId, ListState>> states = new ConcurrentHashMap<>();
     private final List<GroupId> unknown = new ArrayList<>();
 
@@ -71,14 +62,9 @@ public final class Hosts implements AutoCloseable {
 
     /** Starts a node, on its former port if it had one. */
     public RatisHost start(int node) throws IOException {
-        RaftSettings settings = adjust.adjust(
-                node,
-                RaftSettings.in(raftDirectory(node))
-                        .withElectionTimeout(Duration.ofMillis(400), Duration.ofMillis(800))
-                        .withAddress("127.0.0.1", "127.0.0.1", ports.getOrDefault(node, 0)));
         Map<GroupId, ListState> mine = new ConcurrentHashMap<>();
         states.put(node, mine);
-        RatisHost host = RatisHost.open(settings, peerId(node), group -> {
+        return startHost(node, adjust.adjust(node, settingsOf(node)), group -> {
             if (unknown.contains(group)) {
                 return Optional.empty();
             }
@@ -86,39 +72,19 @@ public final class Hosts implements AutoCloseable {
             mine.put(group, state);
             return Optional.<ReplicatedState>of(state);
         });
-        hosts.put(node, host);
-        host.start();
-        ports.put(node, host.peer().port());
-        return host;
-    }
-
-    public void stop(int node) throws IOException {
-        host(node).close();
     }
 
     void forget(GroupId group) {
         unknown.add(group);
     }
 
-    public RatisHost host(int node) {
-        return Objects.requireNonNull(hosts.get(node));
-    }
-
-    public static PeerId peerId(int node) {
-        return PeerId.of(node, "d" + node);
-    }
-
+    @Override
     public Path raftDirectory(int node) {
         return directory.resolve("raft-" + node);
     }
 
     public Path stateFile(int node, GroupId group) {
         return directory.resolve("state-" + node + "-" + group);
-    }
-
-    /** The group's log and vote on a node. */
-    public Path logDirectory(int node, GroupId group) {
-        return raftDirectory(node).resolve(group.toString()).resolve("current");
     }
 
     public Path watermarkFile(int node, GroupId group) {
@@ -130,23 +96,15 @@ public final class Hosts implements AutoCloseable {
         return files.get(files.size() - 1).path();
     }
 
-    public List<Peer> peers() {
-        return hosts.values().stream().map(RatisHost::peer).toList();
-    }
-
     public void create(GroupId group) throws IOException {
         List<Peer> peers = peers();
-        for (RatisHost host : hosts.values()) {
-            host.create(group, peers);
+        for (int node : nodes()) {
+            host(node).create(group, peers);
         }
     }
 
     public ListState state(int node, GroupId group) {
         return Objects.requireNonNull(Objects.requireNonNull(states.get(node)).get(group));
-    }
-
-    public ReplicatedGroup group(int node, GroupId group) {
-        return host(node).group(group).orElseThrow();
     }
 
     /** Waits for a leader that is ready and returns its node. */
@@ -160,12 +118,19 @@ public final class Hosts implements AutoCloseable {
     }
 
     private Optional<Integer> readyLeader(GroupId group) {
-        return hosts.keySet().stream()
+        return nodes().stream()
                 .filter(node -> host(node)
                         .group(group)
                         .filter(member -> member.leadership().ready())
                         .isPresent())
                 .findFirst();
+    }
+
+    /** Waits until every node has applied exactly these entries. */
+    public void awaitEntries(GroupId group, List<String> expected) {
+        for (int node : nodes()) {
+            Awaitility.await().atMost(PATIENCE).until(state(node, group)::entries, expected::equals);
+        }
     }
 
     public String propose(int node, GroupId group, String entry) {
@@ -185,27 +150,5 @@ public final class Hosts implements AutoCloseable {
 
     public boolean hasFiles(int node, GroupId group) {
         return Files.exists(raftDirectory(node).resolve(group.toString()));
-    }
-
-    /** Closes all hosts side by side, since each waits up to a second for Ratis's log. */
-    @Override
-    public void close() throws IOException {
-        ExecutorService closers = Executors.newCachedThreadPool();
-        try {
-            for (Future<?> closing : hosts.values().stream()
-                    .map(host -> closers.submit(() -> {
-                        host.close();
-                        return host;
-                    }))
-                    .toList()) {
-                closing.get();
-            }
-        } catch (ExecutionException failure) {
-            throw new IOException(failure.getCause());
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        } finally {
-            closers.shutdown();
-        }
     }
 }

@@ -33,7 +33,7 @@ class ReplicationTest {
     }
 
     @AfterEach
-    void stop() throws IOException {
+    void stop() {
         hosts.close();
     }
 
@@ -51,10 +51,7 @@ class ReplicationTest {
         for (int i = 0; i < 200; i++) {
             assertThat(answers.get(i).join()).isEqualTo(Integer.toString(i));
         }
-        for (int node = 1; node <= 3; node++) {
-            ListState state = hosts.state(node, GROUP);
-            await().atMost(PATIENCE).until(() -> state.entries().equals(proposed));
-        }
+        hosts.awaitEntries(GROUP, proposed);
         assertThat(hosts.group(leader, GROUP).peers()).containsExactlyInAnyOrderElementsOf(hosts.peers());
     }
 

@@ -65,7 +65,7 @@ class MemberBitRotTest {
     }
 
     @AfterEach
-    void close() throws IOException {
+    void close() {
         hosts.close();
     }
 

@@ -41,7 +41,7 @@ class OvertakenLogTest {
     }
 
     @AfterEach
-    void close() throws IOException {
+    void close() {
         hosts.close();
     }
 

@@ -42,7 +42,7 @@ class UnsyncedLogTest {
     }
 
     @AfterEach
-    void close() throws IOException {
+    void close() {
         hosts.close();
     }
 

@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.raft.ratis.Hosts;
-import io.flotilla.raftlog.raft.ratis.ListState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -44,7 +43,7 @@ class NettyTransportTest {
     }
 
     @AfterEach
-    void stop() throws IOException {
+    void stop() {
         hosts.close();
     }
 
@@ -72,14 +71,7 @@ class NettyTransportTest {
                             .join())
                     .isEqualTo(Integer.toString(i));
         }
-        awaitEverywhere(proposed);
-    }
-
-    private void awaitEverywhere(List<String> expected) {
-        for (int node = 1; node <= 3; node++) {
-            ListState state = hosts.state(node, GROUP);
-            await().atMost(PATIENCE).until(() -> state.entries().equals(expected));
-        }
+        hosts.awaitEntries(GROUP, proposed);
     }
 
     @Test
@@ -99,10 +91,10 @@ class NettyTransportTest {
         }
         hosts.start(follower);
 
-        awaitEverywhere(proposed);
+        hosts.awaitEntries(GROUP, proposed);
         hosts.propose(hosts.awaitLeader(GROUP), GROUP, "after");
         proposed.add("after");
-        awaitEverywhere(proposed);
+        hosts.awaitEntries(GROUP, proposed);
     }
 
     /** What a follower refused counted as on its way for ever, until nothing was sent to it for any group. */
@@ -184,7 +176,7 @@ class NettyTransportTest {
         hosts.start(leader);
 
         assertThat(next).isNotEqualTo(leader);
-        awaitEverywhere(proposed);
+        hosts.awaitEntries(GROUP, proposed);
     }
 
     @Test
@@ -195,7 +187,7 @@ class NettyTransportTest {
         hosts.propose(leader, GROUP, "kept");
         int second = leader % 3 + 1;
         int third = second % 3 + 1;
-        awaitEverywhere(proposed);
+        hosts.awaitEntries(GROUP, proposed);
 
         hosts.stop(second);
         hosts.stop(third);
@@ -213,7 +205,7 @@ class NettyTransportTest {
         }
         hosts.start(leader);
 
-        awaitEverywhere(proposed);
+        hosts.awaitEntries(GROUP, proposed);
         assertThat(lost).noneMatch(entry -> entry.isDone() && !entry.isCompletedExceptionally());
     }
 

@@ -4,12 +4,10 @@ import static io.flotilla.raftlog.raft.ratis.Hosts.PATIENCE;
 import static io.flotilla.raftlog.raft.ratis.Hosts.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.raft.ratis.Hosts;
-import io.flotilla.raftlog.raft.ratis.ListState;
 import io.flotilla.raftlog.raft.ratis.RatisHost;
 import io.flotilla.raftlog.tls.PeerCertificate;
 import io.flotilla.raftlog.tls.TestCa;
@@ -70,10 +68,7 @@ class NettyTransportTlsTest {
             hosts.start(leader);
 
             assertThat(next).isNotEqualTo(leader);
-            for (int node = 1; node <= 3; node++) {
-                ListState state = hosts.state(node, GROUP);
-                await().atMost(PATIENCE).until(() -> state.entries().equals(proposed));
-            }
+            hosts.awaitEntries(GROUP, proposed);
         }
     }
 
