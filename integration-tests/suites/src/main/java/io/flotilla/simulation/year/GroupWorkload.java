@@ -87,6 +87,7 @@ final class GroupWorkload {
         MemberInfo info = new MemberInfo(
                 key.memberId(), Optional.empty(), "year", "localhost", Optional.empty(), timeoutMillis, timeoutMillis);
         coordinator()
+                .serverAssigned()
                 .join(name, info, new TreeSet<>(Set.of(TopicPlan.ALTERED)), false)
                 .join();
         group.member = Optional.of(key);
@@ -100,7 +101,7 @@ final class GroupWorkload {
         if (random.nextBoolean()) {
             commit(group, topics.altered());
         }
-        coordinator().leave(key, false).join();
+        coordinator().serverAssigned().leave(key, false).join();
         group.member = Optional.empty();
         group.lastActive = time.now();
         if (random.nextInt(4) == 0) {
@@ -114,6 +115,7 @@ final class GroupWorkload {
         GroupCommand.Position position =
                 new GroupCommand.Position(topic.id(), topic.appendedRecords(), CommittedOffset.UNKNOWN_EPOCH, "");
         coordinator()
+                .offsets()
                 .commit(new GroupCommand.Commit(group.name, committer, List.of(position)))
                 .join();
         group.offsets.put(topic.id(), position.offset());
@@ -126,7 +128,7 @@ final class GroupWorkload {
         Moment now = time.now();
         for (Group group : List.copyOf(groups.values())) {
             if (group.member.isPresent()) {
-                coordinator().heartbeat(group.member.get());
+                coordinator().serverAssigned().heartbeat(group.member.get());
             } else if (actual.group(group.name).isPresent()) {
                 IDLE.requireNotLate(group.lastActive, now, () -> "idle group " + group.name + " is still there");
             } else {

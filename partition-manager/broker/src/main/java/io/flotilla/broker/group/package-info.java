@@ -1,16 +1,17 @@
 /**
  * The group coordinator, which runs on the leader of the metadata group.
  *
- * <p>{@link io.flotilla.broker.group.GroupCoordinator} takes requests from members and tools, replicates them through the
- * metadata group, and notifies members of the resulting rebalances. Liveness is tracked in memory only
- * ({@code MemberTimeouts}). Members, assignments and offsets are replicated, so the next leader continues with them.
+ * <p>{@link io.flotilla.broker.group.GroupCoordinator} follows the leadership and replicates changes through the metadata group.
+ * Each kind of group has a class that serves its members on top of it: {@code ServerAssignedGroups} here, and {@code ClassicGroups}
+ * in the Kafka listener. They share {@code OffsetCommits} and {@code MemberSessions}, which tracks liveness in memory only.
+ * Members, assignments and offsets are replicated, so the next leader continues with them.
  * {@link io.flotilla.broker.group.subscription.Subscription} resolves a member's topic pattern to names, again whenever topics are
  * created or deleted. {@code CommitBatcher} combines the commits of many members into one entry.
  *
  * <pre>{@code
- * member = JoinGroup stream = GroupSession > GroupCoordinator > ChangeGroups(Join, Acknowledge, Leave...) > metadata log
+ * member = JoinGroup stream = GroupSession > ServerAssignedGroups > ChangeGroups(Join, Acknowledge, ...)  > metadata log
  *   ^ assignment: owned and                   | ^                                                          | applied by
- *   | revoked partitions                      | + MemberTimeouts: last heartbeats, in memory   GroupTransition, GroupRebalancer
+ *   | revoked partitions                      | + MemberSessions: last heartbeats, in memory   GroupTransition, GroupRebalancer
  *   +----------- looked up in Groups <--------+--------------------------------------------------- Groups <+
  * CommitOffsets > CommitBatcher: one entry in flight, the next one accumulating > one entry for many members
  * }</pre>

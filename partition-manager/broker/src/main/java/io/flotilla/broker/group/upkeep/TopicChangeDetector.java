@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: not thread-safe; its owner holds a lock.
  */
-public final class TopicChangeDetector {
+final class TopicChangeDetector {
     private @Nullable MetadataImage seen;
 
     /** Returns whether topics were created, deleted or extended since the last call; true at first and after a reset. */
-    public boolean changed(MetadataImage image) {
+    boolean changed(MetadataImage image) {
         MetadataImage before = seen;
         seen = image;
         if (before == null || before.version() == image.version()) {
@@ -26,7 +26,7 @@ public final class TopicChangeDetector {
     }
 
     /** Makes the next call report a change. */
-    public void reset() {
+    void reset() {
         seen = null;
     }
 

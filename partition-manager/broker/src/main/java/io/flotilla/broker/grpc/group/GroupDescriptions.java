@@ -136,6 +136,7 @@ final class GroupDescriptions {
                 .sorted(GroupMember.ORDER)
                 .forEach(partition -> name(image, partition).ifPresent(description::addAwaited));
         coordinator
+                .sessions()
                 .silentMillis(new MemberKey(group.name(), member.id()))
                 .ifPresent(millis -> description.setSilentFor(WireTimes.duration(Duration.ofMillis(millis))));
         return description.build();

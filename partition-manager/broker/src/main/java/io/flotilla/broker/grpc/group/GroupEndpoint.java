@@ -115,6 +115,7 @@ public final class GroupEndpoint extends GroupServiceImplBase {
             }
         }
         return coordinator
+                .offsets()
                 .commit(
                         new GroupCommand.Commit(request.getGroup(), GroupRequests.committer(request), positions),
                         request.getSequence())

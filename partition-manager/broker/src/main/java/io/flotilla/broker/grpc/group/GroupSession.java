@@ -6,6 +6,7 @@ import io.flotilla.broker.group.CoordinatorLookup;
 import io.flotilla.broker.group.GroupCoordinator;
 import io.flotilla.broker.group.MemberKey;
 import io.flotilla.broker.group.MemberSession;
+import io.flotilla.broker.group.ServerAssignedGroups;
 import io.flotilla.broker.group.subscription.Subscription;
 import io.flotilla.broker.grpc.auth.CallAuthorizer;
 import io.flotilla.broker.grpc.wire.ErrorResponses;
@@ -213,7 +214,7 @@ final class GroupSession implements StreamObserver<JoinGroupRequest>, OpenStream
         if (asBefore) {
             return false;
         }
-        CompletableFuture<Void> begun = ours.follow(member, topics);
+        CompletableFuture<Void> begun = ours.serverAssigned().follow(member, topics);
         inFlight = begun;
         inFlightIsInternal = true;
         var unused = begun.whenComplete((done, failure) -> task.wake());
@@ -272,20 +273,25 @@ final class GroupSession implements StreamObserver<JoinGroupRequest>, OpenStream
         }
         return switch (request.getRequestCase()) {
             case HEARTBEAT -> {
-                ours.heartbeat(member);
+                ours.serverAssigned().heartbeat(member);
                 call.onNext(JoinGroupResponse.newBuilder()
                         .setHeartbeat(JoinGroupHeartbeat.getDefaultInstance())
                         .build());
                 yield CompletableFuture.completedFuture(null);
             }
             case ACKNOWLEDGE ->
-                ours.acknowledge(member, request.getAcknowledge().getAssignmentVersion());
+                ours.serverAssigned()
+                        .acknowledge(member, request.getAcknowledge().getAssignmentVersion());
             case SUBSCRIBE -> {
                 Subscription wanted = permitted(request.getSubscribe().getSubscription());
                 subscription = wanted;
-                yield ours.subscribe(member, wanted.topics(ours.image(), authorizer::mayDescribeTopic));
+                yield ours.serverAssigned()
+                        .subscribe(member, wanted.topics(ours.image(), authorizer::mayDescribeTopic));
             }
-            case LEAVE -> ours.leave(member, request.getLeave().getKeepPlace()).thenRun(() -> left = true);
+            case LEAVE ->
+                ours.serverAssigned()
+                        .leave(member, request.getLeave().getKeepPlace())
+                        .thenRun(() -> left = true);
             case OPEN, REQUEST_NOT_SET -> throw GroupRequests.invalid("a message of the stream is empty");
         };
     }
@@ -298,7 +304,8 @@ final class GroupSession implements StreamObserver<JoinGroupRequest>, OpenStream
         subscription = wanted;
         coordinator = ours;
         key = new MemberKey(open.getGroup(), open.getMemberId());
-        return ours.open(
+        return ours.serverAssigned()
+                .open(
                         open.getGroup(),
                         info,
                         wanted.topics(ours.image(), authorizer::mayDescribeTopic),
@@ -323,7 +330,7 @@ final class GroupSession implements StreamObserver<JoinGroupRequest>, OpenStream
             return;
         }
         ours.requireCoordinator();
-        GroupMember now = ours.member(member).orElseThrow(() -> GroupCoordinator.unknownMember(member));
+        GroupMember now = ours.member(member).orElseThrow(() -> ServerAssignedGroups.unknownMember(member));
         if (!opened) {
             opened = true;
             call.onNext(
@@ -364,6 +371,7 @@ final class GroupSession implements StreamObserver<JoinGroupRequest>, OpenStream
                         image, partition, revocation.sinceEpoch())
                 .ifPresent(assignment::addRevoked));
         coordinator
+                .sessions()
                 .revocationLeftMillis(key, member)
                 .ifPresent(millis -> assignment.setRevokeWithin(WireTimes.duration(Duration.ofMillis(millis))));
         return assignment.build();
@@ -379,7 +387,7 @@ final class GroupSession implements StreamObserver<JoinGroupRequest>, OpenStream
         GroupCoordinator ours = coordinator;
         MemberKey member = key;
         if (ours != null && member != null) {
-            ours.closed(member, this);
+            ours.sessions().closed(member, this);
         }
     }
 }

@@ -157,11 +157,12 @@ final class ClassicGroupTable {
 
     /** Collects the effects of a step. The caller holds the lock. */
     private void finish(GroupCoordinator coordinator, String name, ClassicGroup group, List<Runnable> responses) {
-        group.takeEvents().forEach(event -> coordinator.log(name, event));
+        group.rebalance().takeEvents().forEach(event -> coordinator.log(name, event));
         responses.addAll(group.takeResponses());
-        group.takeGenerationToStore()
+        group.rebalance()
+                .takeGenerationToStore()
                 .ifPresent(generation -> responses.add(() -> write(coordinator, name, group, generation)));
-        if (group.isDead()) {
+        if (group.rebalance().isDead()) {
             remove(name);
         } else {
             checks.schedule(name, nowMillis()); // the next tick finds the real deadline
@@ -191,9 +192,9 @@ final class ClassicGroupTable {
         synchronized (this) {
             if (groupsByName.get(name) == group) {
                 if (failure == null) {
-                    group.onStored(generation.number(), nowMillis());
+                    group.rebalance().onStored(generation.number(), nowMillis());
                 } else {
-                    group.onStoreFailed(generation.number(), errorOfWrite(failure), nowMillis());
+                    group.rebalance().onStoreFailed(generation.number(), errorOfWrite(failure), nowMillis());
                 }
                 finish(coordinator, name, group, responses);
             }
@@ -243,11 +244,11 @@ final class ClassicGroupTable {
 
     private void check(GroupCoordinator coordinator, String name, long nowMillis, List<Runnable> responses) {
         ClassicGroup group = Objects.requireNonNull(groupsByName.get(name));
-        group.tick(nowMillis);
+        group.rebalance().tick(nowMillis);
         finish(coordinator, name, group, responses);
-        if (!group.isDead()) {
+        if (!group.rebalance().isDead()) {
             checks.cancel(name);
-            checks.schedule(name, group.nextTimeoutMillis(nowMillis));
+            checks.schedule(name, group.rebalance().nextTimeoutMillis(nowMillis));
         }
     }
 }

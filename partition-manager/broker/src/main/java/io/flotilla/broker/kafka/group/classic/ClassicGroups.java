@@ -147,7 +147,7 @@ public final class ClassicGroups implements ClassicGroupReports, AutoCloseable {
                     classic -> classic.heartbeat(member, nowMillis()),
                     mixed -> mixed.heartbeat(member));
             if (reported == Errors.NONE || reported == Errors.REBALANCE_IN_PROGRESS) {
-                coordinator.recordClassicHeartbeat(new MemberKey(group, member.id()));
+                coordinator.sessions().recordHeartbeat(new MemberKey(group, member.id()));
             }
             return completedFuture(reported);
         });
@@ -159,7 +159,7 @@ public final class ClassicGroups implements ClassicGroupReports, AutoCloseable {
                 coordinator,
                 group,
                 classic -> member.generation() >= 0
-                                && classic.isDead()
+                                && classic.rebalance().isDead()
                                 && coordinator.groups().group(group).isEmpty()
                         ? Errors.GROUP_ID_NOT_FOUND
                         : classic.validateCommit(member, nowMillis()),
@@ -198,14 +198,15 @@ public final class ClassicGroups implements ClassicGroupReports, AutoCloseable {
                     if (upgrades.putIfAbsent(group, ended) != null) {
                         throw changingType(group);
                     }
-                    classic.beginUpgrade(nowMillis());
+                    classic.rebalance().beginUpgrade(nowMillis());
                     return upgrading;
                 },
                 mixed -> join);
         return access.call(leader -> leader.change(group, command))
                 .whenComplete((done, failure) -> {
                     if (command.upgraded().isPresent()) {
-                        table.stepIfClassic(coordinator, group, ClassicGroup::endUpgrade);
+                        table.stepIfClassic(coordinator, group, classic -> classic.rebalance()
+                                .endUpgrade());
                         upgrades.remove(group, ended);
                         ended.complete(null);
                     }

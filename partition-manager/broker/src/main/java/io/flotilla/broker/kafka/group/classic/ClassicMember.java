@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One member of a {@link ClassicGroup}. Only the group changes it. */
+/** One member of a {@link ClassicGroup}. Only the group and its parts change it. */
 final class ClassicMember {
     final String id;
     MemberInfo info;

@@ -4,6 +4,7 @@ import io.flotilla.broker.config.coordinator.KafkaGroupSettings;
 import io.flotilla.broker.config.coordinator.MigrationPolicy;
 import io.flotilla.broker.group.GroupCoordinator;
 import io.flotilla.broker.group.MemberKey;
+import io.flotilla.broker.group.ServerAssignedGroups;
 import io.flotilla.broker.kafka.group.ConsumerProtocol;
 import io.flotilla.broker.kafka.group.GroupErrors;
 import io.flotilla.metadata.group.ClassicProtocol;
@@ -63,6 +64,7 @@ record MixedGroup(GroupCoordinator coordinator, ConsumerGroup group) {
                 consumer.get().owned(),
                 Optional.empty());
         return coordinator
+                .serverAssigned()
                 .downgradeAfter(group.name(), replaces, () -> coordinator
                         .change(group.name(), command)
                         .thenApply(done -> joined(info)))
@@ -88,10 +90,10 @@ record MixedGroup(GroupCoordinator coordinator, ConsumerGroup group) {
 
     private JoinResult joined(MemberInfo info) {
         MemberKey key = keyOf(info.id());
-        coordinator.heartbeat(key);
+        coordinator.serverAssigned().heartbeat(key);
         int epoch = coordinator
                 .member(key)
-                .orElseThrow(() -> GroupCoordinator.unknownMember(key))
+                .orElseThrow(() -> ServerAssignedGroups.unknownMember(key))
                 .epoch();
         return new JoinResult(
                 Errors.NONE, info.id(), epoch, ClassicProtocol.CONSUMER_TYPE, protocolOf(info), "", List.of(), false);
@@ -118,7 +120,7 @@ record MixedGroup(GroupCoordinator coordinator, ConsumerGroup group) {
                 || (ofProtocol != null && !ofProtocol.equals(protocol))) {
             return SyncResult.refused(Errors.INCONSISTENT_GROUP_PROTOCOL);
         }
-        coordinator.heartbeat(keyOf(member.id()));
+        coordinator.serverAssigned().heartbeat(keyOf(member.id()));
         // A member that must release partitions needs its assignment to learn which.
         return member.epoch() < group.epoch() && member.revoking().isEmpty()
                 ? SyncResult.refused(Errors.REBALANCE_IN_PROGRESS)
@@ -134,7 +136,7 @@ record MixedGroup(GroupCoordinator coordinator, ConsumerGroup group) {
         if (refusal != Errors.NONE) {
             return refusal;
         }
-        coordinator.heartbeat(keyOf(claim.id()));
+        coordinator.serverAssigned().heartbeat(keyOf(claim.id()));
         return group.awaitsRejoin(group.member(claim.id()).orElseThrow()) ? Errors.REBALANCE_IN_PROGRESS : Errors.NONE;
     }
 
@@ -149,7 +151,7 @@ record MixedGroup(GroupCoordinator coordinator, ConsumerGroup group) {
                 : memberId;
         Errors refusal = GroupErrors.ofMember(group, id, instanceId);
         return refusal == Errors.NONE
-                ? coordinator.leave(keyOf(id), false).thenApply(done -> Errors.NONE)
+                ? coordinator.serverAssigned().leave(keyOf(id), false).thenApply(done -> Errors.NONE)
                 : CompletableFuture.completedFuture(refusal);
     }
 

@@ -44,8 +44,10 @@ final class UpgradedGroup {
         if (!settings.migrationPolicy().allowsUpgrade()) {
             throw refused(name, "group.consumer.migration.policy allows no upgrade");
         }
-        if (!group.type().equals(ClassicProtocol.CONSUMER_TYPE)) {
-            throw refused(name, "they are not consumers, but of type '" + group.type() + "'");
+        if (!group.rebalance().type().equals(ClassicProtocol.CONSUMER_TYPE)) {
+            throw refused(
+                    name,
+                    "they are not consumers, but of type '" + group.rebalance().type() + "'");
         }
         if (group.members().size() > settings.consumerMembersMax()) {
             throw refused(name, "they are more than group.consumer.max.size");
@@ -62,13 +64,18 @@ final class UpgradedGroup {
         for (ClassicMember member : group.members()) {
             ClassicConsumer consumer = ClassicConsumer.of(member.info, member.protocols, image)
                     .orElseThrow(() -> refused(name, "the subscription of " + member.id + " is malformed or unknown"));
-            GroupMember upgraded =
-                    member(consumer, assigned.getOrDefault(member.id, List.of()), owners, group.generation());
+            GroupMember upgraded = member(
+                    consumer,
+                    assigned.getOrDefault(member.id, List.of()),
+                    owners,
+                    group.rebalance().generation());
             members.put(member.id, upgraded);
             target.put(member.id, upgraded.owned().keySet());
         }
         // A higher epoch makes every member rejoin, which completes the interrupted rebalance.
-        int epoch = group.isStable() ? group.generation() : group.generation() + 1;
+        int epoch = group.rebalance().isStable()
+                ? group.rebalance().generation()
+                : group.rebalance().generation() + 1;
         GroupEntry entry = new GroupEntry(
                 new ConsumerGroup(name, epoch, AssignorKind.UNIFORM, members, target, List.of()),
                 Collections.emptySortedMap(),

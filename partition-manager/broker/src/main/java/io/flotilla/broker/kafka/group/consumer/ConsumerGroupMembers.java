@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.flotilla.broker.group.CoordinatorLookup;
 import io.flotilla.broker.group.GroupCoordinator;
 import io.flotilla.broker.group.MemberKey;
+import io.flotilla.broker.group.ServerAssignedGroups;
 import io.flotilla.broker.group.subscription.Subscription;
 import io.flotilla.broker.kafka.RequestAuthorizer;
 import io.flotilla.broker.kafka.group.GroupErrors;
@@ -73,7 +74,7 @@ public final class ConsumerGroupMembers {
                     .map(info::withSessionTimeoutMillis)
                     .orElse(info);
             return join(coordinator, group, configured, topicsOf(wanted, image, authorizer))
-                    .thenCompose(joined -> coordinator.acknowledge(key, Integer.MAX_VALUE))
+                    .thenCompose(joined -> coordinator.serverAssigned().acknowledge(key, Integer.MAX_VALUE))
                     .thenApply(done -> resultFor(coordinator, key, MemberState.joining(wanted), image, true));
         });
     }
@@ -83,7 +84,7 @@ public final class ConsumerGroupMembers {
         if (!coordinator.image().supports(Feature.GROUP_MIGRATION)) {
             requireServerAssigned(
                     coordinator, group, "stop them first, or run `flotilla cluster upgrade` to let the group migrate");
-            return coordinator.join(group, info.withKafka(Optional.empty()), topics, false);
+            return coordinator.serverAssigned().join(group, info.withKafka(Optional.empty()), topics, false);
         }
         GroupCommand.KafkaJoin command = new GroupCommand.KafkaJoin(
                 new GroupCommand.Join(group, info, topics, false, 0),
@@ -98,7 +99,7 @@ public final class ConsumerGroupMembers {
             MemberKey key, Optional<String> instanceId, Heartbeat heartbeat, RequestAuthorizer authorizer) {
         return access.call(coordinator -> {
             GroupMember before = sender(coordinator, key, instanceId);
-            coordinator.heartbeat(key);
+            coordinator.serverAssigned().heartbeat(key);
             MemberState member = known(coordinator, key, heartbeat, before);
             if (before.away() || !member.acceptsEpoch(heartbeat, before)) {
                 throw new Refused(
@@ -109,7 +110,9 @@ public final class ConsumerGroupMembers {
             MemberState after = member.after(heartbeat);
             MetadataImage image = coordinator.image();
             return follow(coordinator, key, member, after, image, authorizer)
-                    .thenCompose(done -> coordinator.acknowledge(key, after.releasedVersion(member(coordinator, key))))
+                    .thenCompose(done -> coordinator
+                            .serverAssigned()
+                            .acknowledge(key, after.releasedVersion(member(coordinator, key))))
                     .thenApply(done -> resultFor(coordinator, key, after, image, heartbeat.complete()));
         });
     }
@@ -121,7 +124,7 @@ public final class ConsumerGroupMembers {
             synchronized (this) {
                 known.remove(key);
             }
-            return coordinator.leave(key, keepPlace);
+            return coordinator.serverAssigned().leave(key, keepPlace);
         });
     }
 
@@ -137,7 +140,7 @@ public final class ConsumerGroupMembers {
                 .groups()
                 .group(key.group())
                 .map(GroupEntry::group)
-                .orElseThrow(() -> GroupCoordinator.unknownMember(key));
+                .orElseThrow(() -> ServerAssignedGroups.unknownMember(key));
         Errors refusal = GroupErrors.ofMember(group, key.memberId(), instanceId);
         if (refusal == Errors.FENCED_INSTANCE_ID) {
             throw new Refused(
@@ -147,7 +150,7 @@ public final class ConsumerGroupMembers {
         }
         return group.member(key.memberId())
                 .filter(member -> refusal == Errors.NONE && !member.info().isClassic())
-                .orElseThrow(() -> GroupCoordinator.unknownMember(key));
+                .orElseThrow(() -> ServerAssignedGroups.unknownMember(key));
     }
 
     private static void requireServerAssigned(GroupCoordinator coordinator, String group, String remedy) {
@@ -159,7 +162,7 @@ public final class ConsumerGroupMembers {
     }
 
     private static GroupMember member(GroupCoordinator coordinator, MemberKey key) {
-        return coordinator.member(key).orElseThrow(() -> GroupCoordinator.unknownMember(key));
+        return coordinator.member(key).orElseThrow(() -> ServerAssignedGroups.unknownMember(key));
     }
 
     /** Returns the member's tracked state. A member that is new to this coordinator must send a complete heartbeat. */
@@ -200,7 +203,7 @@ public final class ConsumerGroupMembers {
         if (!asBefore) {
             SortedSet<String> topics = topicsOf(after.subscription(), image, authorizer);
             if (!topics.equals(member(coordinator, key).topics())) {
-                return coordinator.subscribe(key, topics);
+                return coordinator.serverAssigned().subscribe(key, topics);
             }
         }
         return CompletableFuture.completedFuture(null);
@@ -219,7 +222,7 @@ public final class ConsumerGroupMembers {
         GroupMember now = member(coordinator, key);
         boolean changed = everything || !now.owned().keySet().equals(member.assigned());
         remember(coordinator, key, member.after(now, topicNamesVersion.versionIn(image)));
-        coordinator.recordSentEpoch(key, now.epoch());
+        coordinator.sessions().recordSentEpoch(key, now.epoch());
         Duration interval = groupSetting(image, key.group(), SettingNames.GROUP_HEARTBEAT_INTERVAL)
                 .filter(millis -> millis < now.info().sessionTimeoutMillis())
                 .map(millis -> Duration.ofMillis(millis))

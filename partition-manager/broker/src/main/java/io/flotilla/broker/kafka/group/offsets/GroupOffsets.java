@@ -81,8 +81,10 @@ final class GroupOffsets {
                 || entry.group().epoch() == 0) {
             return Errors.NONE;
         }
-        int sentEpoch =
-                coordinator.sentEpoch(new MemberKey(entry.name(), memberId)).orElse(0);
+        int sentEpoch = coordinator
+                .sessions()
+                .sentEpoch(new MemberKey(entry.name(), memberId))
+                .orElse(0);
         return entry.group()
                 .member(memberId)
                 .map(member -> sentEpoch <= epoch && epoch <= member.epoch()

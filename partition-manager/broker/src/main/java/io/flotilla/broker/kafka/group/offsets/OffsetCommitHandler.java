@@ -70,7 +70,7 @@ public final class OffsetCommitHandler implements Handler<OffsetCommitRequestDat
 
         @Override
         public CompletableFuture<CommitResult> commit(GroupCoordinator coordinator, GroupCommand.Commit commit) {
-            return coordinator.commit(commit);
+            return coordinator.offsets().commit(commit);
         }
 
         @Override
@@ -260,6 +260,7 @@ public final class OffsetCommitHandler implements Handler<OffsetCommitRequestDat
             return Optional.empty();
         }
         boolean currentEpoch = coordinator
+                .sessions()
                 .sentEpoch(new MemberKey(request.groupId(), request.memberId()))
                 .equals(OptionalInt.of(request.generationIdOrMemberEpoch()));
         return Optional.of(new GroupCommand.KafkaCommit(currentEpoch, request.retentionTimeMs()));

@@ -30,24 +30,24 @@ class ClassicGroupTest {
     private static final int PARTITIONS = 7;
     private static final int STEP_MILLIS = 100;
 
-    private ClassicGroup round = new ClassicGroup(3, KafkaGroupSettings.DEFAULTS);
-    private final Deque<Generation> unsettled = new ArrayDeque<>();
+    private ClassicGroup group = new ClassicGroup(3, KafkaGroupSettings.DEFAULTS);
+    private final Deque<Generation> unstored = new ArrayDeque<>();
     private final List<ClassicClient> clients = new ArrayList<>();
     private final Map<Integer, Map<Integer, String>> owners = new HashMap<>();
     private long now;
 
     private ClassicClient client(String name, Optional<String> instanceId) {
-        ClassicClient client = new ClassicClient(round, name, instanceId, PARTITIONS, () -> now);
+        ClassicClient client = new ClassicClient(group, name, instanceId, PARTITIONS, () -> now);
         clients.add(client);
         return client;
     }
 
     /** Says all that is to be said, and looks that nobody reads what another one reads in the same generation. */
     private void deliver() {
-        for (List<Runnable> answers = round.takeResponses(); !answers.isEmpty(); answers = round.takeResponses()) {
+        for (List<Runnable> answers = group.takeResponses(); !answers.isEmpty(); answers = group.takeResponses()) {
             answers.forEach(Runnable::run);
         }
-        round.takeGenerationToStore().ifPresent(unsettled::add);
+        group.rebalance().takeGenerationToStore().ifPresent(unstored::add);
         for (ClassicClient client : clients) {
             for (int partition : client.owned) {
                 String owner = owners.computeIfAbsent(client.generation, generation -> new HashMap<>())
@@ -65,8 +65,8 @@ class ClassicGroupTest {
     }
 
     private void settle() {
-        while (!unsettled.isEmpty()) {
-            round.onStored(unsettled.remove().number(), now);
+        while (!unstored.isEmpty()) {
+            group.rebalance().onStored(unstored.remove().number(), now);
             deliver();
         }
     }
@@ -78,7 +78,7 @@ class ClassicGroupTest {
                 client.act();
                 deliver();
             }
-            round.tick(now);
+            group.rebalance().tick(now);
             deliver();
             settle();
         }
@@ -126,19 +126,19 @@ class ClassicGroupTest {
         deliver();
         b.act();
         String reason = b.memberId + " has joined";
-        assertThat(round.report().status())
+        assertThat(group.report().status())
                 .isEqualTo(new GroupStatus(State.PREPARING_REBALANCE, reason, List.of(a.memberId)));
 
         a.act(); // its heartbeat tells it to rejoin
         a.act();
-        assertThat(round.report().status())
+        assertThat(group.report().status())
                 .isEqualTo(new GroupStatus(State.COMPLETING_REBALANCE, reason, List.of(a.memberId)));
 
         deliver();
-        assertThat(round.report().status()).isEqualTo(new GroupStatus(State.COMPLETING_REBALANCE, reason, List.of()));
+        assertThat(group.report().status()).isEqualTo(new GroupStatus(State.COMPLETING_REBALANCE, reason, List.of()));
 
         settle();
-        assertThat(round.report().status()).isEqualTo(GroupStatus.STABLE);
+        assertThat(group.report().status()).isEqualTo(GroupStatus.STABLE);
     }
 
     @Test
@@ -148,12 +148,13 @@ class ClassicGroupTest {
         a.die();
         run(20);
 
-        assertThat(round.takeEvents())
+        assertThat(group.rebalance().takeEvents())
                 .containsExactly(
                         new RebalanceEvent.Started(a.memberId + " has joined"),
                         new RebalanceEvent.Completed(4, 1),
-                        new RebalanceEvent.MemberRemoved(a.memberId + " has been silent for too long"),
-                        new RebalanceEvent.Started(a.memberId + " has been silent for too long"),
+                        new RebalanceEvent.MemberRemoved(
+                                a.memberId + " has sent no heartbeat within the session timeout"),
+                        new RebalanceEvent.Started(a.memberId + " has sent no heartbeat within the session timeout"),
                         new RebalanceEvent.Completed(5, 0));
     }
 
@@ -164,12 +165,12 @@ class ClassicGroupTest {
             Map<String, OpaqueBytes> protocols = Map.of("range", OpaqueBytes.NONE);
             JoinRequest wish = new JoinRequest(
                     "", Optional.empty(), "", "", 1_000, 1_000, "consumer", protocols, i % 2 == 0, true);
-            round.join(wish, "m-" + i, answer -> errors.add(answer.error()), now);
+            group.join(wish, "m-" + i, answer -> errors.add(answer.error()), now);
         }
-        round.takeResponses().forEach(Runnable::run);
+        group.takeResponses().forEach(Runnable::run);
 
-        assertThat(round.report().members()).hasSize(GroupLimits.MEMBERS_MAX / 2);
-        assertThat(round.report().status().waitingFor()).hasSize(GroupLimits.MEMBERS_MAX / 2);
+        assertThat(group.report().members()).hasSize(GroupLimits.MEMBERS_MAX / 2);
+        assertThat(group.report().status().waitingFor()).hasSize(GroupLimits.MEMBERS_MAX / 2);
         assertThat(errors).filteredOn(Errors.GROUP_MAX_SIZE_REACHED::equals).hasSize(9 * GroupLimits.MEMBERS_MAX);
     }
 
@@ -180,7 +181,7 @@ class ClassicGroupTest {
 
     @Test
     void shouldDelayTheFirstRebalanceAgainForEachNewMember() {
-        round = new ClassicGroup(0, settings(Duration.ofSeconds(1), 10));
+        group = new ClassicGroup(0, settings(Duration.ofSeconds(1), 10));
         ClassicClient a = client("a", Optional.empty());
         run(8);
         ClassicClient b = client("b", Optional.empty());
@@ -195,7 +196,7 @@ class ClassicGroupTest {
 
     @Test
     void shouldRejectAMemberBeyondTheConfiguredSize() {
-        round = new ClassicGroup(0, settings(Duration.ZERO, 1));
+        group = new ClassicGroup(0, settings(Duration.ZERO, 1));
         client("a", Optional.empty());
         run(5);
 
@@ -220,7 +221,7 @@ class ClassicGroupTest {
         assertShared(next, b);
         assertThat(next.generation).isEqualTo(generation);
         assertThat(next.owned).isEqualTo(share);
-        assertThat(round.heartbeat(a.claim(), now))
+        assertThat(group.heartbeat(a.claim(), now))
                 .as("what the former process hears, if it is still there")
                 .isEqualTo(Errors.FENCED_INSTANCE_ID);
     }
@@ -229,21 +230,21 @@ class ClassicGroupTest {
     void shouldNotTakeACommitBetweenTwoGenerations() {
         ClassicClient a = client("a", Optional.empty());
         run(20);
-        assertThat(round.validateCommit(a.claim(), now)).isEqualTo(Errors.NONE);
-        assertThat(round.validateCommit(new MemberIdentifier(a.memberId, Optional.empty(), a.generation - 1), now))
+        assertThat(group.validateCommit(a.claim(), now)).isEqualTo(Errors.NONE);
+        assertThat(group.validateCommit(new MemberIdentifier(a.memberId, Optional.empty(), a.generation - 1), now))
                 .isEqualTo(Errors.ILLEGAL_GENERATION);
 
         client("b", Optional.empty()).act();
         deliver();
         clients.get(1).act();
-        assertThat(round.validateCommit(a.claim(), now))
+        assertThat(group.validateCommit(a.claim(), now))
                 .as("before it joins anew a member says how far it has come")
                 .isEqualTo(Errors.NONE);
 
         a.act(); // hears of it
         a.act(); // joins anew
         deliver();
-        assertThat(round.validateCommit(a.claim(), now)).isEqualTo(Errors.REBALANCE_IN_PROGRESS);
+        assertThat(group.validateCommit(a.claim(), now)).isEqualTo(Errors.REBALANCE_IN_PROGRESS);
     }
 
     @Test
@@ -252,7 +253,7 @@ class ClassicGroupTest {
         run(20);
         List<Errors> told = new ArrayList<>();
 
-        round.join(
+        group.join(
                 new JoinRequest(
                         "",
                         Optional.empty(),
@@ -301,16 +302,16 @@ class ClassicGroupTest {
                 }
                 deliver();
             }
-            if (!unsettled.isEmpty() && random.nextInt(3) == 0) {
-                int number = unsettled.remove().number();
+            if (!unstored.isEmpty() && random.nextInt(3) == 0) {
+                int number = unstored.remove().number();
                 if (random.nextInt(5) == 0) {
-                    round.onStoreFailed(number, Errors.NOT_COORDINATOR, now);
+                    group.rebalance().onStoreFailed(number, Errors.NOT_COORDINATOR, now);
                 } else {
-                    round.onStored(number, now);
+                    group.rebalance().onStored(number, now);
                 }
                 deliver();
             }
-            round.tick(now);
+            group.rebalance().tick(now);
             deliver();
             clients.removeIf(client -> client.phase == ClassicClient.Phase.GONE);
         }
@@ -320,7 +321,7 @@ class ClassicGroupTest {
 
         clients.removeIf(client -> client.phase == ClassicClient.Phase.GONE); // fenced by the next process
         if (clients.isEmpty()) {
-            assertThat(round.isDead()).as("seed %d", seed).isTrue();
+            assertThat(group.rebalance().isDead()).as("seed %d", seed).isTrue();
         } else {
             assertShared(clients.toArray(ClassicClient[]::new));
         }

@@ -189,6 +189,7 @@ final class MigratingClient {
         generation = 0;
         MemberKey key = new MemberKey(GROUP, id);
         CompletableFuture<GroupMember> state = access.call(coordinator -> coordinator
+                .serverAssigned()
                 .acknowledge(key, releasedVersion)
                 .thenApply(done -> coordinator.member(key).orElseThrow()));
         send(state, member -> {

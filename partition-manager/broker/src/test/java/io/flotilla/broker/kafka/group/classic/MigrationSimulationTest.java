@@ -279,7 +279,7 @@ class MigrationSimulationTest {
             MigratingClient consumer = cluster.start(Protocol.CONSUMER);
             cluster.settle("mixed");
             CompletableFuture<Boolean> join = new CompletableFuture<>();
-            var unused = cluster.coordinator.downgradeAfter(GROUP, true, () -> join);
+            var unused = cluster.coordinator.serverAssigned().downgradeAfter(GROUP, true, () -> join);
             cluster.stop(consumer);
             cluster.applyNext();
             cluster.log.clear();

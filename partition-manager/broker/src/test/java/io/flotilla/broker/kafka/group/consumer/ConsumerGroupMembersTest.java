@@ -80,7 +80,10 @@ class ConsumerGroupMembersTest {
 
             for (int number = 0; number < 10 * REMEMBERED; number++) {
                 join(members, "removed-" + number);
-                coordinator.leave(key("removed-" + number), false).join();
+                coordinator
+                        .serverAssigned()
+                        .leave(key("removed-" + number), false)
+                        .join();
             }
 
             assertThat(members.subscription(key("current"))).isPresent();
