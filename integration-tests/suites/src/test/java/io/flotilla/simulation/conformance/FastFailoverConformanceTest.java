@@ -69,7 +69,8 @@ class FastFailoverConformanceTest extends TransportFixture {
         group.append(next, "b");
 
         assertThat(group.leadership(next).term()).isEqualTo(term + 1);
-        assertThat(events()).anyMatch(event -> event.contains("stands for election") && event.endsWith("started=true"));
+        assertThat(events())
+                .anyMatch(event -> event.contains("starting an election") && event.endsWith("started=true"));
         group.awaitEntries(others(leader), List.of("a", "b"));
     }
 
