@@ -34,7 +34,7 @@ public final class CoordinatorLookup {
      */
     public GroupCoordinator coordinator() {
         GroupCoordinator own = coordinator.orElseThrow(() -> new NotLeader(
-                "this broker does not coordinate consumer groups: ask the leader of the metadata",
+                "this broker is not the group coordinator; send the request to the metadata leader",
                 0,
                 metadata.quorum().leader()));
         own.requireCoordinator();
