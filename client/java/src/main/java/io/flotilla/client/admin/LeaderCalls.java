@@ -104,7 +104,7 @@ public final class LeaderCalls {
                     result.completeExceptionally(new Refused(
                             ErrorCode.UNKNOWN_TOPIC,
                             "topic " + view.name()
-                                    + " was deleted and made anew meanwhile; the new one was not touched"));
+                                    + " was deleted and recreated meanwhile; the new one was not touched"));
                 } else {
                     topicId = view == null ? topicId : view.topicId();
                     metadata.leader(partition)
@@ -153,7 +153,7 @@ public final class LeaderCalls {
             LogException cause = last;
             return new Refused(
                     ErrorCode.TIMEOUT,
-                    method.getBareMethodName() + " got no answer within "
+                    method.getBareMethodName() + " got no response within "
                             + TimeUnit.NANOSECONDS.toMillis(timeoutNanos) + " ms from the leader of " + partition
                             + (cause == null ? ": none is known" : "; last: " + cause.getMessage()),
                     Map.of(),

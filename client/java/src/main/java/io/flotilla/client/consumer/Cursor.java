@@ -236,7 +236,7 @@ final class Cursor {
     private ReadProgress requireProgress() {
         ReadProgress current = progress;
         if (current == null) {
-            throw new IllegalStateException(partition + " is read before it is known where to begin: " + start);
+            throw new IllegalStateException(partition + " is read before its start position is known: " + start);
         }
         return current;
     }

@@ -104,7 +104,7 @@ public final class CoordinatorCalls {
             LogException cause = last;
             return new Refused(
                     ErrorCode.TIMEOUT,
-                    method.getBareMethodName() + " got no answer within "
+                    method.getBareMethodName() + " got no response within "
                             + TimeUnit.NANOSECONDS.toMillis(timeoutNanos) + " ms from the coordinator of groups"
                             + (cause == null ? "" : "; last: " + cause.getMessage()),
                     Map.of(),

@@ -269,17 +269,17 @@ final class Membership {
     @GuardedBy("this")
     private void loseIfExpired() {
         if (!closed && session.isExpired(clock.nanos(), sessionTimeoutNanos)) {
-            lose("no coordinator has answered for the session timeout");
+            lose("no coordinator has responded within the session timeout");
         }
     }
 
     @GuardedBy("this")
     private void onSilence(CoordinatorStream current) {
-        LOG.info("coordinator went silent group={} broker={}", settings.group(), current.broker);
+        LOG.info("coordinator stopped responding group={} broker={}", settings.group(), current.broker);
         dropStream();
         channels.reconnect(current.broker);
         coordinatorLocator.failed(
-                current.broker, Failure.of(ErrorCode.TIMEOUT, "broker " + current.broker + " went silent"));
+                current.broker, Failure.of(ErrorCode.TIMEOUT, "broker " + current.broker + " stopped responding"));
         reconnect(false);
     }
 
@@ -363,7 +363,11 @@ final class Membership {
         sessionTimeoutNanos = nanosOf(opened.getSessionTimeout());
         commitPartitionsMax =
                 opened.getMaxCommitPartitions() > 0 ? opened.getMaxCommitPartitions() : CommitRequests.PARTITIONS_MAX;
-        LOG.debug("in the group group={} member={} coordinator={}", settings.group(), session.memberId(), from.broker);
+        LOG.debug(
+                "joined the group group={} member={} coordinator={}",
+                settings.group(),
+                session.memberId(),
+                from.broker);
         // Changes that were made while the stream was opening are not in its first message.
         from.requests().ifPresent(open -> {
             open.subscribe(subscription);
@@ -397,7 +401,7 @@ final class Membership {
         if (from != stream) {
             return;
         }
-        LOG.debug("told to go away group={} broker={} reason={}", settings.group(), from.broker, goAway.getReason());
+        LOG.debug("received GoAway group={} broker={} reason={}", settings.group(), from.broker, goAway.getReason());
         CompletableFuture<Void> leaving = left;
         if (leaving != null) { // the pending leave is complete
             dropStream();
@@ -405,7 +409,7 @@ final class Membership {
             return;
         }
         if (goAway.getReason() == GoAwayReason.GO_AWAY_REASON_REPLACED) {
-            lose("another stream has taken its place");
+            lose("another stream has replaced it");
             return;
         }
         dropStream();

@@ -201,7 +201,7 @@ public final class OffsetFetcher {
             for (int i = 0; i < queries.size(); i++) {
                 TopicPartition partition = queries.get(i).partition();
                 if (i >= response.getAnswersCount()) {
-                    onError(partition, leader, Failure.of(ErrorCode.INTERNAL, leader + " left out an answer"));
+                    onError(partition, leader, Failure.of(ErrorCode.INTERNAL, leader + " omitted a result"));
                     continue;
                 }
                 OffsetAnswer offsetResult = response.getAnswers(i);

@@ -176,7 +176,7 @@ final class PartitionSender {
     /** If the topic was deleted and recreated, redirects the pending batches to the new one. */
     private void followTopic() {
         if (context.metadata().topic(partition.topic()).filter(topic::follow).isPresent()) {
-            LOG.info("topic was made anew partition={} topicId={}", partition, topic.topicId());
+            LOG.info("topic was recreated partition={} topicId={}", partition, topic.topicId());
             queue.resendToNewTopic();
         }
     }

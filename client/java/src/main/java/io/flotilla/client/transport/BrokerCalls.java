@@ -176,7 +176,7 @@ public final class BrokerCalls {
                     name()
                             + (loop.isClosed()
                                     ? " was cut off by closing the client after "
-                                    : " got no answer in time after ")
+                                    : " got no response in time after ")
                             + attempts + " attempts at " + brokers.candidates()
                             + (cause == null ? "" : "; last: " + cause.cause().getMessage()),
                     Map.of(Refused.ATTEMPTS, Integer.toString(attempts)),
@@ -221,7 +221,7 @@ public final class BrokerCalls {
         @Override
         public void onCompleted() {
             future.completeExceptionally(new FailedCall(Failure.of(
-                    ErrorCode.BROKER_NOT_AVAILABLE, "broker " + broker + " ended a call without an answer")));
+                    ErrorCode.BROKER_NOT_AVAILABLE, "broker " + broker + " ended a call without a response")));
         }
     }
 }

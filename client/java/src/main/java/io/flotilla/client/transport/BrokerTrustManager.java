@@ -56,8 +56,7 @@ final class BrokerTrustManager extends X509ExtendedTrustManager {
             return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
         } catch (GeneralSecurityException | IOException broken) {
             throw new IllegalArgumentException(
-                    "this JVM cannot load authorities (" + broken.getMessage() + "); check javax.net.ssl.trustStore",
-                    broken);
+                    "this JVM cannot load CAs (" + broken.getMessage() + "); check javax.net.ssl.trustStore", broken);
         }
     }
 
@@ -92,7 +91,7 @@ final class BrokerTrustManager extends X509ExtendedTrustManager {
         Instant from = chain[0].getNotBefore().toInstant();
         Instant until = chain[0].getNotAfter().toInstant();
         if (now.isBefore(from) || now.isAfter(until)) {
-            return "holds from " + from + " until " + until + ", and this machine's clock says " + now
+            return "is valid from " + from + " until " + until + ", and this machine's clock says " + now
                     + "; renew it with 'flotilla cert create', or set the clock";
         }
         try {
@@ -117,7 +116,7 @@ final class BrokerTrustManager extends X509ExtendedTrustManager {
     private String trusted(X509ExtendedTrustManager current) {
         Stream<String> names =
                 Arrays.stream(current.getAcceptedIssuers()).map(ca -> "'" + ca.getSubjectX500Principal() + "'");
-        return caFile.map(file -> abbreviate(names) + " of " + file).orElse("the system's authorities");
+        return caFile.map(file -> abbreviate(names) + " of " + file).orElse("the system's CAs");
     }
 
     private static List<String> hostsOf(X509Certificate certificate) throws CertificateException {
@@ -166,6 +165,6 @@ final class BrokerTrustManager extends X509ExtendedTrustManager {
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-        throw new CertificateException("a client takes no connections");
+        throw new CertificateException("a client accepts no connections");
     }
 }

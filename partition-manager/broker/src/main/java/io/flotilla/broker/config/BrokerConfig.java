@@ -168,7 +168,7 @@ public record BrokerConfig(
         if (self.isEmpty()
                 && seeds.seeds().stream().anyMatch(seed -> seed.grpc().equals(grpc))) {
             throw new ConfigException(
-                    "cluster.seeds names this broker's address " + grpc + " under another node id than " + nodeId,
+                    "cluster.seeds names this broker's address " + grpc + " under a node id other than " + nodeId,
                     "correct node.id or cluster.seeds");
         }
     }
@@ -270,7 +270,8 @@ public record BrokerConfig(
         }
         if (shown.all().stream().anyMatch(HostPort::isWildcard)) {
             throw settings.invalid(
-                    BrokerKeys.ADVERTISED_LISTENERS, "others cannot reach 'every address'; name this machine");
+                    BrokerKeys.ADVERTISED_LISTENERS,
+                    "a wildcard address cannot be advertised; use this machine's name");
         }
         Listeners bound = listeners(settings);
         return settings.parsed(BrokerKeys.ADVERTISED_LISTENERS, text -> shown.advertisedFor(bound));

@@ -103,7 +103,7 @@ public final class CommandForwarder {
                     ? wrapper.getCause()
                     : failure;
             if (!(cause instanceof LogException refusal) || !refusal.code().retriable()) {
-                outcome.completeExceptionally(cause == null ? new IllegalStateException("no answer") : cause);
+                outcome.completeExceptionally(cause == null ? new IllegalStateException("no response") : cause);
             } else if (System.nanoTime() - deadlineNanos > 0) {
                 outcome.completeExceptionally(exhausted(refusal));
             } else {
@@ -124,9 +124,8 @@ public final class CommandForwarder {
         private Refused exhausted(LogException last) {
             return new Refused(
                     ErrorCode.NO_QUORUM,
-                    "no leader of the cluster's metadata answered within " + DEADLINE.toSeconds()
-                            + " s, asked of brokers "
-                            + quorum.get().voters() + "; last: " + last.getMessage()
+                    "no leader of the cluster's metadata responded within " + DEADLINE.toSeconds()
+                            + " s, tried brokers " + quorum.get().voters() + "; last error: " + last.getMessage()
                             + "; a majority of them must run and reach each other",
                     Map.of(),
                     last);

@@ -175,7 +175,7 @@ public final class ReplicaRepairs<K> implements AutoCloseable {
                 .computeIfAbsent(id, first -> new LogThrottle(now))
                 .onFailure(failure.toString(), now)
                 .ifPresent(waiting -> log.error(
-                        "a replica is not repaired yet, it is tried again partition={} waitingSeconds={}: {}",
+                        "a replica is not repaired yet, retrying partition={} waitingSeconds={}: {}",
                         id,
                         waiting.toSeconds(),
                         failure.toString(),
@@ -211,15 +211,15 @@ public final class ReplicaRepairs<K> implements AutoCloseable {
         ReopenAttempts tries = reopenings.getOrDefault(id, ReopenAttempts.NONE).triedAt(nanoTime.getAsLong());
         reopenings.put(id, tries);
         log.warn(
-                "opening a stopped replica again partition={} try={} of {}: {}",
+                "reopening a stopped replica partition={} try={} of {}: {}",
                 id,
                 tries.tries(),
                 ReopenAttempts.TRIES_MAX,
                 replica.failure().map(Throwable::toString).orElse(""));
         if (tries.isExhausted()) {
             log.error(
-                    "a replica that stops again and again is opened for the last time; if it stops once more, look for the"
-                            + " cause and restart the broker partition={}",
+                    "reopening a repeatedly failing replica for the last time; if it stops again,"
+                            + " fix the cause and restart the broker partition={}",
                     id);
         }
         replica.reopen();
@@ -236,7 +236,7 @@ public final class ReplicaRepairs<K> implements AutoCloseable {
         // The Raft log must continue from the fetched checkpoint, which must include all that was durable here.
         long minIndex = Math.max(durablePosition(replica).index(), logStart(replica, host) - 1);
         log.error(
-                "fetching a damaged replica anew partition={} minIndex={}: {}",
+                "refetching a damaged replica partition={} minIndex={}: {}",
                 id,
                 minIndex,
                 replica.failure().map(Throwable::toString).orElse(""));
@@ -269,7 +269,7 @@ public final class ReplicaRepairs<K> implements AutoCloseable {
             replica.reloadSettings();
             log.warn("repaired replica partition={}", replica.id());
         } catch (Throwable failure) {
-            log.error("a replica was fetched anew, but does not open partition={}", replica.id(), failure);
+            log.error("a replica was refetched, but cannot be opened partition={}", replica.id(), failure);
         }
     }
 
@@ -277,7 +277,7 @@ public final class ReplicaRepairs<K> implements AutoCloseable {
         K id = replica.id();
         if (rejoining.put(id, Stage.LEAVING) == null || !throttles.containsKey(id)) {
             log.error(
-                    "a damaged member leaves its group to join it anew partition={}: {}",
+                    "a damaged member is leaving its group to rejoin it partition={}: {}",
                     id,
                     replica.failure().map(Throwable::toString).orElse(""));
         }
@@ -290,7 +290,7 @@ public final class ReplicaRepairs<K> implements AutoCloseable {
             if (Damage.of(Optional.of(failure)) != Damage.FILES || !canFetch.getAsBoolean()) {
                 throw failure;
             }
-            log.error("fetching a damaged replica anew, out of its group partition={}: {}", id, failure.toString());
+            log.error("refetching a damaged replica that has left its group partition={}: {}", id, failure.toString());
             return replica.fetch(LogPosition.NONE.index());
         }
         becomeVoter(replica, host);

@@ -148,7 +148,7 @@ class DifferingReplicasTest {
         scrub(node -> node == odd);
 
         assertThat(cluster.broker(odd).partition().failure()).hasValueSatisfying(cause -> assertThat(cause)
-                .hasMessageContainingAll("RecordsDigest", "most of the other replicas"));
+                .hasMessageContainingAll("RecordsDigest", "most other replicas"));
         cluster.awaitRepaired(odd);
         assertThat(recordsOf(odd)).isEqualTo(recordsOf(other()));
     }

@@ -129,7 +129,7 @@ public final class WireTls {
                     .getPeerCertificates();
             return (X509Certificate) shown[0];
         } catch (SSLPeerUnverifiedException none) {
-            throw new BadFrameException(RejectionCounter.Reason.WRONG_CERTIFICATE, "it showed no certificate", none);
+            throw new BadFrameException(RejectionCounter.Reason.WRONG_CERTIFICATE, "it presented no certificate", none);
         }
     }
 }

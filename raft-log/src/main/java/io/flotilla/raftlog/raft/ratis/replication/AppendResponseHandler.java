@@ -56,7 +56,7 @@ final class AppendResponseHandler {
         }
         Timestamp sentAt = sent != null ? sent.sentAt() : heartbeatSentAt;
         if (reply.getResult() == AppendResult.NOT_LEADER) {
-            LOG.info("{} is told of term {}", appender, reply.getTerm());
+            LOG.info("{} learned of term {}", appender, reply.getTerm());
             appender.stepDownIfStale(reply.getTerm());
             return;
         }
@@ -67,7 +67,7 @@ final class AppendResponseHandler {
         switch (reply.getResult()) {
             case SUCCESS -> onSuccess(reply);
             case INCONSISTENCY -> onRejection(sent, reply);
-            default -> LOG.warn("{} cannot make sense of {}", appender, reply.getResult());
+            default -> LOG.warn("{} received the unexpected result {}", appender, reply.getResult());
         }
         appender.getLeaderState().onAppendEntriesReply(appender, reply);
         heartbeats.onCounted(call);
@@ -156,7 +156,7 @@ final class AppendResponseHandler {
                 .oldest()
                 .filter(oldest -> oldest.sentAt().elapsedTimeMs() > context.requestTimeoutMillis())
                 .ifPresent(oldest -> {
-                    LOG.warn("{} got no answer to entries from {}", appender, oldest.firstIndex());
+                    LOG.warn("{} got no response to entries from {}", appender, oldest.firstIndex());
                     listing.remove();
                     resendAll();
                     pause();

@@ -154,7 +154,7 @@ public final class GroupDirectories {
                 Files.move(groupDirectory, to, StandardCopyOption.ATOMIC_MOVE);
                 DurableFiles.syncDirectory(target);
                 DurableFiles.syncDirectory(Objects.requireNonNull(groupDirectory.getParent()));
-                LOG.warn("Raft files that are not to be opened any more went to {} group={}", to, group);
+                LOG.warn("moved Raft files that must not be opened again to {} group={}", to, group);
             }
         }
     }
@@ -185,9 +185,9 @@ public final class GroupDirectories {
         for (Path gone : left) {
             try {
                 DurableFiles.deleteDirectory(gone);
-                LOG.info("deleted what a crash left of a removed group folder={}", gone);
+                LOG.info("deleted the leftover files of a removed group directory={}", gone);
             } catch (IOException failure) { // it only wastes space
-                LOG.error("what is left of a removed group cannot be deleted folder={}", gone, failure);
+                LOG.error("cannot delete the leftover files of a removed group directory={}", gone, failure);
             }
         }
     }
