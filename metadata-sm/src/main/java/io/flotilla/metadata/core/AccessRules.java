@@ -48,7 +48,7 @@ final class AccessRules implements AccessChange.Cases<AccessDelta> {
                 ? Optional.empty()
                 : Optional.of(new Rejected(
                         ErrorCode.UNSUPPORTED_VERSION,
-                        "users, access rules and quotas need " + Feature.ACCESS_CONTROL.requirementAt(featureLevel),
+                        "users, ACLs and quotas need " + Feature.ACCESS_CONTROL.requirementAt(featureLevel),
                         Map.of("feature_level", Integer.toString(featureLevel))));
     }
 
