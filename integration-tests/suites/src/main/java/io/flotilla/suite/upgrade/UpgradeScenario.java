@@ -5,20 +5,27 @@ import io.flotilla.chaos.backend.local.LocalSettings;
 import io.flotilla.chaos.history.PartitionName;
 import io.flotilla.chaos.run.ScenarioContext;
 import io.flotilla.chaos.workload.BulkProducer;
+import io.flotilla.chaos.workload.Recorder;
 import io.flotilla.chaos.workload.Topic;
+import io.flotilla.chaos.workload.Workload;
+import io.flotilla.chaos.workload.WorkloadContext;
 import io.flotilla.chaos.workload.WorkloadSettings;
+import io.flotilla.chaos.workload.transaction.TransactionWorkload;
+import io.flotilla.cluster.Awaiting;
 import io.flotilla.cluster.CatchUpWatcher;
 import io.flotilla.cluster.ProcessCluster;
 import io.flotilla.suite.scenario.LosslessScenario;
 import io.flotilla.suite.scenario.ProgressLog;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 
 /**
  * Upgrades one broker after a graceful stop and two after a crash. While the releases are mixed, a broker of each is away
- * until it has to fetch files from the other.
+ * until it has to fetch files from the other. If the earlier release has transactions, they run throughout. The
+ * coordinator is of the earlier release after the first upgrade, and of this one after the outage of broker 3.
  */
 final class UpgradeScenario extends LosslessScenario {
     private static final Topic TOPIC = new Topic("upgrade", 3, 3, Map.of("segment.bytes", "16777216"));
@@ -36,15 +43,19 @@ final class UpgradeScenario extends LosslessScenario {
     /** The number of acknowledgements that shows that the cluster is serving. */
     private static final int PROGRESS_RECORDS = 300;
 
+    private static final int PROGRESS_TRANSACTIONS = 40;
+
     /** Both releases log this. */
     private static final String FETCHED = "fetched a replica";
 
     private final String releaseClassPath;
+    private final boolean withTransactions;
     private final ProgressLog progressLog = new ProgressLog("upgrade");
     private long acknowledged;
 
-    UpgradeScenario(String releaseClassPath) {
+    UpgradeScenario(String releaseClassPath, boolean withTransactions) {
         this.releaseClassPath = releaseClassPath;
+        this.withTransactions = withTransactions;
     }
 
     @Override
@@ -69,6 +80,15 @@ final class UpgradeScenario extends LosslessScenario {
     @Override
     public WorkloadSettings workloadSettings(long seed) {
         return steady(seed, 200, 2, 64 << 10);
+    }
+
+    @Override
+    public List<Workload> start(WorkloadContext context) {
+        List<Workload> started = new ArrayList<>(super.start(context));
+        if (withTransactions) {
+            started.add(TransactionWorkload.start(context, 3));
+        }
+        return started;
     }
 
     @Override
@@ -122,7 +142,28 @@ final class UpgradeScenario extends LosslessScenario {
         BulkProducer.append(context.workloadContext(), BUSY, BURST_BYTES);
         context.awaitAcknowledged(PROGRESS_RECORDS, TIMEOUT);
         CatchUpWatcher.await(cluster, TOPIC.name(), TIMEOUT);
+        if (withTransactions) {
+            awaitTransactions(context, cluster);
+        }
         progressLog.print(event + ", " + context.acknowledged() + " records acknowledged");
+    }
+
+    /** Waits for commits while every broker leads some of their partitions, so that each exchanges calls with the coordinator. */
+    private static void awaitTransactions(ScenarioContext context, ProcessCluster cluster) {
+        for (String topic : TransactionWorkload.TOPICS) {
+            Awaiting.until(
+                    TIMEOUT,
+                    "a leader of " + topic + " on every broker",
+                    () -> cluster.leaders().of(topic).values().containsAll(cluster.brokerIds()),
+                    () -> cluster.leaders().of(topic).toString());
+        }
+        Recorder recorder = context.workloadContext().recorder();
+        long wanted = recorder.count("transaction ok") + PROGRESS_TRANSACTIONS;
+        Awaiting.until(
+                TIMEOUT,
+                wanted + " committed transactions",
+                () -> recorder.count("transaction ok") >= wanted,
+                () -> recorder.counts().toString());
     }
 
     long acknowledged() {

@@ -17,16 +17,21 @@ import picocli.CommandLine.Option;
         description = "Upgrades a cluster of an earlier release broker by broker under load. No acknowledged record"
                 + " may be lost, and all replicas must be identical. Needs a clone with the release's commit,"
                 + " which it builds once.")
-@Listing(duration = "2 min", needs = "2 cores, 3 GiB")
+@Listing(duration = "4 min", needs = "2 cores, 3 GiB")
 public final class UpgradeSuite extends Suite {
     /** The releases from which a rolling upgrade is supported. */
     enum Release {
-        V0_2_0("fe8bd5e");
+        V0_2_0("fe8bd5e"),
+        V0_3_0("a8a76fc0");
 
         private final String commit;
 
         Release(String commit) {
             this.commit = commit;
+        }
+
+        boolean hasTransactions() {
+            return this != V0_2_0;
         }
 
         @Override
@@ -52,7 +57,8 @@ public final class UpgradeSuite extends Suite {
     protected Verdict run() throws IOException {
         long acknowledged = 0;
         for (Release release : releases) {
-            UpgradeScenario scenario = new UpgradeScenario(Checkout.releaseClassPath(release.commit));
+            UpgradeScenario scenario =
+                    new UpgradeScenario(Checkout.releaseClassPath(release.commit), release.hasTransactions());
             ScenarioResult result = runner.run(name() + "-" + release, seed, scenario);
             acknowledged += scenario.acknowledged();
             if (!result.passed()) {
