@@ -2,7 +2,7 @@ package io.flotilla.stored;
 
 import static io.flotilla.stored.StoredTransactions.OFFLINE;
 import static io.flotilla.stored.StoredTransactions.REPLICATED;
-import static io.flotilla.stored.StoredTransactions.valueOf;
+import static io.flotilla.stored.StoredTransactions.valueFor;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -81,7 +81,7 @@ final class StoredCrashAssertions {
         List<Path> found = new ArrayList<>();
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                if (Files.readString(file, ISO_8859_1).contains(valueOf(key))) {
+                if (Files.readString(file, ISO_8859_1).contains(valueFor(key))) {
                     found.add(file);
                 }
             }
@@ -126,7 +126,7 @@ final class StoredCrashAssertions {
                 .map(record -> new String(Objects.requireNonNull(record.key()), UTF_8))
                 .containsExactly(keys);
         for (int i = 0; i < keys.length; i++) {
-            assertThat(records.get(i).value()).isEqualTo(valueOf(keys[i]).getBytes(UTF_8));
+            assertThat(records.get(i).value()).isEqualTo(valueFor(keys[i]).getBytes(UTF_8));
         }
     }
 

@@ -84,7 +84,7 @@ final class StoredTransactions {
     }
 
     /** Returns the value of a key's record, which is not a part of any other record. */
-    static String valueOf(String key) {
+    static String valueFor(String key) {
         return "<value of " + key + ">" + ".".repeat(key.endsWith("sideloaded") ? SIDELOADED_BYTES : 0);
     }
 
@@ -113,7 +113,7 @@ final class StoredTransactions {
 
     private static void send(KafkaProducer<String, byte[]> producer, TopicPartition partition, String key)
             throws InterruptedException, ExecutionException {
-        producer.send(new ProducerRecord<>(partition.topic(), key, valueOf(key).getBytes(StandardCharsets.UTF_8)))
+        producer.send(new ProducerRecord<>(partition.topic(), key, valueFor(key).getBytes(StandardCharsets.UTF_8)))
                 .get();
     }
 }
