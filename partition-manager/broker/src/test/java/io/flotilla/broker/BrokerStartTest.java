@@ -295,7 +295,7 @@ class BrokerStartTest {
 
     /** Returns an address that refuses connections. */
     private String absentSeed() throws IOException {
-        notListening.bind(new InetSocketAddress("127.0.0.1", 0));
+        notListening.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         return "127.0.0.1:" + notListening.getLocalPort();
     }
 }

@@ -38,7 +38,6 @@ import io.flotilla.thirdparty.kafka.common.message.OffsetFetchRequestData;
 import io.flotilla.thirdparty.kafka.common.message.SyncGroupRequestData;
 import io.grpc.BindableService;
 import java.time.Clock;
-import java.util.Optional;
 
 /** Consumer groups: the coordinator, the measurement of lag, their metrics and their requests. */
 final class GroupWiring {
@@ -53,7 +52,7 @@ final class GroupWiring {
         GroupCoordinator coordinator = joined.own(GroupCoordinator.start(
                 joined.role.groups(), broker.config.groups(), joined.clock, broker.threads.timer()));
         lag = joined.own(new GroupLag(coordinator, joined.replicaClient::readHighWatermarks, Clock.systemUTC()));
-        groups = new CoordinatorLookup(joined.metadata, Optional.of(coordinator), Optional.of(lag));
+        groups = new CoordinatorLookup(coordinator);
         broker.observability.addCollector(
                 new GroupMetricsCollector(coordinator, lag, broker.config.metricsGroupsMax())::collect);
     }
@@ -63,7 +62,8 @@ final class GroupWiring {
     }
 
     BindableService grpcService() {
-        return new GroupEndpoint(groups, Clock.systemUTC(), broker.errors, broker.streams, broker.threads.requests());
+        return new GroupEndpoint(
+                groups, lag, Clock.systemUTC(), broker.errors, broker.streams, broker.threads.requests());
     }
 
     /** Returns the handler of OffsetCommit, which transactions use too. */

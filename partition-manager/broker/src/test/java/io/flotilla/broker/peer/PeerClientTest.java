@@ -33,7 +33,7 @@ final class PeerClientTest {
                         Runnable::run,
                         BrokerNetwork.PLAIN,
                         (channel, address) -> channel.usePlaintext())) {
-            notListening.bind(new InetSocketAddress("127.0.0.1", 0));
+            notListening.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             HostPort absent = new HostPort("127.0.0.1", notListening.getLocalPort());
 
             assertThat(OtherServer.isBehind(failureOfCall(links, other))).isTrue();

@@ -3,6 +3,7 @@ package io.flotilla.broker.grpc.group;
 import io.flotilla.broker.concurrent.OpenStreams;
 import io.flotilla.broker.group.CoordinatorLookup;
 import io.flotilla.broker.group.GroupCoordinator;
+import io.flotilla.broker.group.GroupLag;
 import io.flotilla.broker.group.GroupView;
 import io.flotilla.broker.grpc.auth.CallAuthorizer;
 import io.flotilla.broker.grpc.wire.ErrorResponses;
@@ -58,6 +59,7 @@ import java.util.concurrent.Executor;
 /** Implements {@code flotilla.v1.GroupService}. */
 public final class GroupEndpoint extends GroupServiceImplBase {
     private final CoordinatorLookup access;
+    private final GroupLag groupLag;
     private final Clock clock;
     private final ErrorResponses errors;
     private final OpenStreams streams;
@@ -65,8 +67,14 @@ public final class GroupEndpoint extends GroupServiceImplBase {
     private final UnaryResponder responder;
 
     public GroupEndpoint(
-            CoordinatorLookup access, Clock clock, ErrorResponses errors, OpenStreams streams, Executor executor) {
+            CoordinatorLookup access,
+            GroupLag groupLag,
+            Clock clock,
+            ErrorResponses errors,
+            OpenStreams streams,
+            Executor executor) {
         this.access = access;
+        this.groupLag = groupLag;
         this.clock = clock;
         this.errors = errors;
         this.streams = streams;
@@ -204,11 +212,11 @@ public final class GroupEndpoint extends GroupServiceImplBase {
                         || authorizer.mayDescribe(Resource.group(group.name())))
                 .toList();
         CompletableFuture<Map<String, Long>> lags = request.getWithLag()
-                ? access.lags(visible.stream().map(GroupView::stored).toList())
+                ? groupLag.totals(visible.stream().map(GroupView::stored).toList())
                 : CompletableFuture.completedFuture(Map.of());
-        Optional<RecentLags> recent = access.recentLag()
-                .filter(measured -> request.getWithRecentLag())
-                .map(measured -> new RecentLags(measured, image, authorizer));
+        Optional<RecentLags> recent = request.getWithRecentLag()
+                ? Optional.of(new RecentLags(groupLag, image, authorizer))
+                : Optional.empty();
         return lags.thenApply(byGroup -> ListGroupsResponse.newBuilder()
                 .addAllGroups(visible.stream()
                         .map(group -> GroupDescriptions.summary(group, Optional.ofNullable(byGroup.get(group.name()))))
@@ -237,7 +245,7 @@ public final class GroupEndpoint extends GroupServiceImplBase {
                         coordinator.transactions(),
                         coordinator.clock().millis(),
                         authorizer);
-                return access.lag(group.stored()).thenApply(lags -> DescribeGroupResponse.newBuilder()
+                return groupLag.of(group.stored()).thenApply(lags -> DescribeGroupResponse.newBuilder()
                         .setDescription(GroupDescriptionFilter.of(
                                 GroupDescriptions.describe(
                                         group, coordinator.image(), coordinator, lags, lag -> lag.openTransaction()

@@ -63,7 +63,6 @@ class ClassicGroupsTest {
     }
 
     @Test
-    @SuppressWarnings("NullAway") // CoordinatorLookup uses the broker's metadata only if it has no coordinator
     void shouldRejectNewGroupsBeyondTheLimit() {
         int timeoutMillis = Math.toIntExact(HOUR.toMillis());
         Map<String, OpaqueBytes> protocols = Map.of("range", OpaqueBytes.NONE);
@@ -72,8 +71,7 @@ class ClassicGroupsTest {
         GroupSettings settings = new GroupSettings(HOUR, HOUR, HOUR, HOUR, HOUR, HOUR, 1);
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
         try (GroupCoordinator coordinator = GroupCoordinator.start(new EmptyStore(), settings, () -> 0, timer);
-                ClassicGroups groups = ClassicGroups.start(
-                        new CoordinatorLookup(null, Optional.of(coordinator), Optional.empty()), timer)) {
+                ClassicGroups groups = ClassicGroups.start(new CoordinatorLookup(coordinator), timer)) {
 
             Map<Errors, Long> responses = IntStream.range(0, 10 * GroupLimits.GROUPS_MAX)
                     .mapToObj(i -> groups.join("group-" + i, first).join())

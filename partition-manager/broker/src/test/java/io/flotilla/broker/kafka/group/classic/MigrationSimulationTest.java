@@ -92,14 +92,13 @@ class MigrationSimulationTest {
         int upgrades;
         int downgrades;
 
-        @SuppressWarnings("NullAway") // CoordinatorLookup uses the broker's metadata only if it has no coordinator
         Cluster(MigrationPolicy policy, int featureLevel) {
             image = MetadataImage.of("c", 1, 0, List.of(), List.of(TOPIC)).withFeatureLevel(featureLevel);
             Duration hour = Duration.ofHours(1);
             KafkaGroupSettings kafka = new KafkaGroupSettings(Duration.ZERO, false, false, 100, 100, policy, 0, hour);
             GroupSettings settings = new GroupSettings(hour, hour, hour, hour, hour, hour, 1, kafka);
             coordinator = GroupCoordinator.start(this, settings, () -> 0, timer);
-            access = new CoordinatorLookup(null, Optional.of(coordinator), Optional.empty());
+            access = new CoordinatorLookup(coordinator);
             classic = ClassicGroups.start(access, timer);
         }
 

@@ -68,14 +68,12 @@ class ConsumerGroupMembersTest {
     }
 
     @Test
-    @SuppressWarnings("NullAway") // CoordinatorLookup uses the broker's metadata only if it has no coordinator
     void shouldForgetRemovedMembersAndKeepTheCurrentOne() {
         Duration hour = Duration.ofMillis(HOUR_MILLIS);
         GroupSettings settings = new GroupSettings(hour, hour, hour, hour, hour, hour, 1);
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
         try (GroupCoordinator coordinator = GroupCoordinator.start(new LocalStore(), settings, () -> 0, timer)) {
-            ConsumerGroupMembers members =
-                    new ConsumerGroupMembers(new CoordinatorLookup(null, Optional.of(coordinator), Optional.empty()));
+            ConsumerGroupMembers members = new ConsumerGroupMembers(new CoordinatorLookup(coordinator));
             join(members, "current");
 
             for (int number = 0; number < 10 * REMEMBERED; number++) {
