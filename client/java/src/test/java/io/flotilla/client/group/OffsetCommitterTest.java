@@ -113,7 +113,8 @@ class OffsetCommitterTest {
 
         commits.subList(0, 1_001).forEach(CompletableFuture::join);
         assertThat(commits.subList(1_001, commits.size())).allMatch(CompletableFuture::isCompletedExceptionally);
-        assertThatThrownBy(commits.get(1_001)::join).hasMessageContaining("1000 commits of group billing wait");
+        assertThatThrownBy(commits.get(1_001)::join)
+                .hasMessageContaining("1000 commits of group billing are already waiting");
         assertThat(received.get(received.size() - 1).getOffsets(0).getOffset()).isEqualTo(1_000);
     }
 

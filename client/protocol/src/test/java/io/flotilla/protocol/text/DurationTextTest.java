@@ -48,11 +48,11 @@ class DurationTextTest {
         "'1,5h', has a comma",
         "5 parsecs, the unit 'parsecs'",
         "1h2h, the same unit twice",
-        "-5s, no length of time",
-        "PT-5S, no length of time",
-        "soon, no length of time",
-        "1:30, no length of time",
-        "'', no length of time",
+        "-5s, not a duration",
+        "PT-5S, not a duration",
+        "soon, not a duration",
+        "1:30, not a duration",
+        "'', not a duration",
         "99999999999999999999, too long",
         "9999999999999999d, too long"
     })

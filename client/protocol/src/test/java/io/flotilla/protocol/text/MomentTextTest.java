@@ -52,8 +52,8 @@ class MomentTextTest {
         "10:00, write 2026-12-23 10:00 for today",
         "1h, write '1h ago'",
         "10M ago, minutes or months",
-        "christmas, no time; write 2026-12-22",
-        "'', no time"
+        "christmas, not a time; write 2026-12-22",
+        "'', not a time"
     })
     void shouldSayWhatIsUnclear(String text, String problem) {
         assertThatThrownBy(() -> MomentText.parse(text, NOW))

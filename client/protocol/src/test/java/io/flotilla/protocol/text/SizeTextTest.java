@@ -36,13 +36,13 @@ class SizeTextTest {
     @CsvSource({
         "128m, could mean 128MiB (134217728 bytes) or 128MB (128000000 bytes); write the one you mean",
         "1G, could mean 1GiB (1073741824 bytes) or 1GB (1000000000 bytes)",
-        "1.5, no size",
+        "1.5, not a size",
         "'1,000', has a comma",
-        "10min, no size",
+        "10min, not a size",
         "1GiB 5MB, more than one size",
-        "-5MB, no size",
-        "big, no size",
-        "'', no size",
+        "-5MB, not a size",
+        "big, not a size",
+        "'', not a size",
         "99999999999999999999, too large",
         "9999999PB, too large"
     })

@@ -48,7 +48,7 @@ public final class SdkSuite extends Suite {
                 String.format(
                         Locale.ROOT,
                         "brokers=%d starts=%d firstMillis=%d medianMillis=%d maxMillis=%d threads=%d/%d files=%d/%d"
-                                + " ports=%d/%d directories=%d leaks=%d",
+                                + " ports=%d/%d folders=%d leaks=%d",
                         brokers,
                         starts,
                         result.firstMillis(),

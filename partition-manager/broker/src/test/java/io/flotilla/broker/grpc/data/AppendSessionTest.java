@@ -357,7 +357,7 @@ class AppendSessionTest {
                         "5:opened",
                         "6:end INVALID_REQUEST");
         open(5, "a");
-        assertThat(said()).as("open already").containsExactly("5:end INVALID_REQUEST");
+        assertThat(said()).as("already open").containsExactly("5:end INVALID_REQUEST");
         send(1, 10);
         a.appended(0);
         assertThat(said()).containsExactly("1:ack 10");
