@@ -1,8 +1,9 @@
 package io.flotilla.broker.embedded;
 
+import static io.flotilla.broker.embedded.ClusterCalls.appendToLeader;
+import static io.flotilla.broker.embedded.ClusterCalls.valuesAtLeader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.flotilla.broker.Broker;
 import io.flotilla.broker.config.BrokerConfig;
@@ -15,7 +16,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class EmbeddedClusterTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
 
     private final Path directory;
 
@@ -157,37 +156,5 @@ class EmbeddedClusterTest {
         return client.cluster()
                 .describeCluster(DescribeClusterRequest.getDefaultInstance())
                 .getClusterId();
-    }
-
-    private static void appendToLeader(EmbeddedCluster cluster, TopicPartition partition, String value) {
-        await().atMost(PATIENCE).ignoreExceptions().until(() -> {
-            try (WireClient client = leaderOf(cluster, partition)) {
-                client.append(partition, value);
-                return true;
-            }
-        });
-    }
-
-    private static List<String> valuesAtLeader(EmbeddedCluster cluster, TopicPartition partition) {
-        return await().atMost(PATIENCE)
-                .ignoreExceptions()
-                .until(
-                        () -> {
-                            try (WireClient client = leaderOf(cluster, partition)) {
-                                return client.values(partition, 0);
-                            }
-                        },
-                        values -> !values.isEmpty());
-    }
-
-    /** A client of the broker that the first one believes to lead. */
-    private static WireClient leaderOf(EmbeddedCluster cluster, TopicPartition partition) {
-        try (WireClient any = new WireClient(cluster.brokers().get(0))) {
-            int leader = any.leaderOf(partition.getTopic());
-            return new WireClient(cluster.brokers().stream()
-                    .filter(broker -> broker.nodeId() == leader)
-                    .findFirst()
-                    .orElseThrow());
-        }
     }
 }

@@ -1,5 +1,7 @@
 package io.flotilla.broker.embedded;
 
+import static io.flotilla.broker.embedded.ClusterCalls.appendToLeader;
+import static io.flotilla.broker.embedded.ClusterCalls.valuesAtLeader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -82,7 +84,7 @@ class SelfRepairTest {
             cluster.stop(DAMAGED); // its last checkpoints prove what its logs must hold
             Path metadata = metadataGroup();
             loss.happenTo(metadata, broker(DAMAGED).resolve("raft/wal"));
-            append(cluster, partition, "while it is away");
+            appendToLeader(cluster, partition, "while it is away");
 
             cluster.restart(DAMAGED);
             await().atMost(PATIENCE).until(() -> cameBack(metadata));
@@ -129,7 +131,7 @@ class SelfRepairTest {
         try (WireClient any = new WireClient(cluster.brokers().get(0))) {
             partition = any.createTopic("orders", 3);
         }
-        append(cluster, partition, "before");
+        appendToLeader(cluster, partition, "before");
         return partition;
     }
 
@@ -150,11 +152,11 @@ class SelfRepairTest {
     /** Without broker 1 nothing is committed unless the one that was damaged votes and acknowledges. */
     private void assertThatTwoAreAMajority(EmbeddedCluster cluster, TopicPartition partition) throws IOException {
         cluster.stop(1);
-        append(cluster, partition, "with two");
+        appendToLeader(cluster, partition, "with two");
         try (WireClient any = new WireClient(cluster.brokers().get(0))) {
             any.createTopic("more", 3);
         }
-        assertThat(values(cluster, partition)).startsWith("before").endsWith("with two");
+        assertThat(valuesAtLeader(cluster, partition)).startsWith("before").endsWith("with two");
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(segments(DAMAGED)).isNotEmpty().containsExactlyEntriesOf(segments(3)));
     }
@@ -216,37 +218,6 @@ class SelfRepairTest {
     private static void overwrite(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             channel.write(ByteBuffer.allocate((int) channel.size()), 0);
-        }
-    }
-
-    private static void append(EmbeddedCluster cluster, TopicPartition partition, String value) {
-        await().atMost(PATIENCE).ignoreExceptions().until(() -> {
-            try (WireClient client = leaderOf(cluster, partition)) {
-                client.append(partition, value);
-                return true;
-            }
-        });
-    }
-
-    private static List<String> values(EmbeddedCluster cluster, TopicPartition partition) {
-        return await().atMost(PATIENCE)
-                .ignoreExceptions()
-                .until(
-                        () -> {
-                            try (WireClient client = leaderOf(cluster, partition)) {
-                                return client.values(partition, 0);
-                            }
-                        },
-                        values -> !values.isEmpty());
-    }
-
-    private static WireClient leaderOf(EmbeddedCluster cluster, TopicPartition partition) {
-        try (WireClient any = new WireClient(cluster.brokers().get(0))) {
-            int leader = any.leaderOf(partition.getTopic());
-            return new WireClient(cluster.brokers().stream()
-                    .filter(broker -> broker.nodeId() == leader)
-                    .findFirst()
-                    .orElseThrow());
         }
     }
 }

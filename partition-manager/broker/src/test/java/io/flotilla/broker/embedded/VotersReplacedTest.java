@@ -1,5 +1,6 @@
 package io.flotilla.broker.embedded;
 
+import static io.flotilla.broker.embedded.ClusterCalls.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -95,13 +96,6 @@ class VotersReplacedTest {
             awaitVoters(broker(cluster, away), staying);
             commit(cluster);
         }
-    }
-
-    private static Broker broker(EmbeddedCluster cluster, int id) {
-        return cluster.brokers().stream()
-                .filter(broker -> broker.nodeId() == id)
-                .findFirst()
-                .orElseThrow();
     }
 
     private static DescribeClusterResponse describe(Broker broker) {

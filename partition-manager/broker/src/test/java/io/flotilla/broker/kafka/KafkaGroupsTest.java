@@ -1,5 +1,7 @@
 package io.flotilla.broker.kafka;
 
+import static io.flotilla.broker.embedded.ClusterCalls.coordinator;
+import static io.flotilla.broker.embedded.ClusterCalls.createTopic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,8 +10,6 @@ import io.flotilla.broker.embedded.EmbeddedCluster;
 import io.flotilla.broker.embedded.EmbeddedSettings;
 import io.flotilla.broker.grpc.WireClient;
 import io.flotilla.protocol.v1.CommittedOffset;
-import io.flotilla.protocol.v1.CreateTopicRequest;
-import io.flotilla.protocol.v1.DescribeClusterRequest;
 import io.flotilla.protocol.v1.DescribeGroupRequest;
 import io.flotilla.protocol.v1.FetchOffsetsRequest;
 import io.flotilla.protocol.v1.GroupDescription;
@@ -67,31 +67,6 @@ class KafkaGroupsTest {
         cluster.close();
     }
 
-    private static void createTopic(String name, int partitions) {
-        try (WireClient any = new WireClient(cluster.brokers().get(0))) {
-            any.topics()
-                    .createTopic(CreateTopicRequest.newBuilder()
-                            .setName(name)
-                            .setPartitionCount(partitions)
-                            .setReplicationFactor(3)
-                            .build());
-        }
-        await().atMost(PATIENCE)
-                .until(() -> cluster.leaderOf(name, partitions - 1).isPresent());
-    }
-
-    private static Broker coordinator() {
-        try (WireClient any = new WireClient(cluster.brokers().get(0))) {
-            int leader = any.cluster()
-                    .describeCluster(DescribeClusterRequest.getDefaultInstance())
-                    .getMetadataLeaderBrokerId();
-            return cluster.brokers().stream()
-                    .filter(broker -> broker.nodeId() == leader)
-                    .findFirst()
-                    .orElseThrow();
-        }
-    }
-
     private static Consumer<String, String> consumer(String group, Map<String, Object> more) {
         Map<String, Object> settings = new HashMap<>(more);
         settings.put("bootstrap.servers", cluster.bootstrapServers());
@@ -103,7 +78,7 @@ class KafkaGroupsTest {
 
     @Test
     void shouldShareOffsetsWithTheOtherProtocol() {
-        createTopic("assigned", 2);
+        createTopic(cluster, "assigned", 2);
         TopicPartition partition = new TopicPartition("assigned", 1);
         try (Consumer<String, String> first = consumer("assigning", Map.of())) {
             first.assign(List.of(partition));
@@ -114,7 +89,7 @@ class KafkaGroupsTest {
         }
 
         try (Consumer<String, String> next = consumer("assigning", Map.of());
-                WireClient other = new WireClient(coordinator())) {
+                WireClient other = new WireClient(coordinator(cluster))) {
             next.assign(List.of(partition, new TopicPartition("assigned", 0)));
 
             assertThat(next.committed(Set.copyOf(next.assignment())))
@@ -133,8 +108,8 @@ class KafkaGroupsTest {
 
     @Test
     void shouldCommitAndTellOffsetsInEveryVersionThatNamesTopics() throws IOException {
-        createTopic("versions", 1);
-        try (WireKafka client = new WireKafka(coordinator().kafka().orElseThrow())) {
+        createTopic(cluster, "versions", 1);
+        try (WireKafka client = new WireKafka(coordinator(cluster).kafka().orElseThrow())) {
             for (int version = 2; version <= 9; version++) {
                 OffsetCommitResponseData committed = client.ask(
                         new OffsetCommitRequestData()
@@ -175,7 +150,7 @@ class KafkaGroupsTest {
 
     @Test
     void shouldNameOneCoordinatorToEverybody() throws IOException {
-        int coordinator = coordinator().nodeId();
+        int coordinator = coordinator(cluster).nodeId();
         for (Broker broker : cluster.brokers()) {
             try (WireKafka client = new WireKafka(broker.kafka().orElseThrow())) {
                 for (int version = 0; version <= 5; version++) {
@@ -198,7 +173,7 @@ class KafkaGroupsTest {
 
     @Test
     void shouldListAGroupOnceThoughAllBrokersAreAsked() throws Exception {
-        createTopic("listed", 1);
+        createTopic(cluster, "listed", 1);
         TopicPartition partition = new TopicPartition("listed", 0);
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
             admin.alterConsumerGroupOffsets("listing", Map.of(partition, new OffsetAndMetadata(3)))
@@ -247,11 +222,11 @@ class KafkaGroupsTest {
 
     @Test
     void shouldShareATopicAmongConsumersThatComeLeaveAndDie() throws Exception {
-        createTopic("shared", 4);
+        createTopic(cluster, "shared", 4);
         PollingConsumer a = member("sharing", "shared", Map.of());
         PollingConsumer b = member("sharing", "shared", Map.of());
         awaitShared(4, a, b);
-        try (WireClient other = new WireClient(coordinator())) {
+        try (WireClient other = new WireClient(coordinator(cluster))) {
             GroupDescription group = other.groups()
                     .describeGroup(DescribeGroupRequest.newBuilder()
                             .setGroup("sharing")
@@ -279,7 +254,7 @@ class KafkaGroupsTest {
 
     @Test
     void shouldTakeOnlyWhatMovesFromCooperativeConsumers() {
-        createTopic("cooperative", 4);
+        createTopic(cluster, "cooperative", 4);
         Map<String, Object> sticky = Map.of("partition.assignment.strategy", CooperativeStickyAssignor.class.getName());
         try (PollingConsumer a = member("cooperating", "cooperative", sticky)) {
             awaitShared(4, a);
@@ -293,13 +268,13 @@ class KafkaGroupsTest {
 
     @Test
     void shouldGoOnWithTheSameGenerationWhenTheCoordinatorDies() throws Exception {
-        createTopic("surviving", 2);
+        createTopic(cluster, "surviving", 2);
         try (PollingConsumer a = member("survivors", "surviving", Map.of());
                 PollingConsumer b = member("survivors", "surviving", Map.of())) {
             awaitShared(2, a, b);
             int generation = a.generation();
 
-            int dead = coordinator().nodeId();
+            int dead = coordinator(cluster).nodeId();
             cluster.kill(dead);
             try {
                 produce("surviving", 2, "v");

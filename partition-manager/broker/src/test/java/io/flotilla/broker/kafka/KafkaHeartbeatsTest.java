@@ -1,5 +1,7 @@
 package io.flotilla.broker.kafka;
 
+import static io.flotilla.broker.embedded.ClusterCalls.coordinator;
+import static io.flotilla.broker.embedded.ClusterCalls.createTopic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,8 +10,6 @@ import io.flotilla.broker.embedded.EmbeddedCluster;
 import io.flotilla.broker.embedded.EmbeddedSettings;
 import io.flotilla.broker.grpc.WireClient;
 import io.flotilla.protocol.address.HostPort;
-import io.flotilla.protocol.v1.CreateTopicRequest;
-import io.flotilla.protocol.v1.DescribeClusterRequest;
 import io.flotilla.protocol.v1.DescribeGroupRequest;
 import io.flotilla.protocol.v1.GroupDescription;
 import io.flotilla.protocol.v1.GroupState;
@@ -65,31 +65,6 @@ class KafkaHeartbeatsTest {
     @AfterAll
     static void stop() {
         cluster.close();
-    }
-
-    private static void createTopic(String name, int partitions) {
-        try (WireClient any = new WireClient(cluster.brokers().get(0))) {
-            any.topics()
-                    .createTopic(CreateTopicRequest.newBuilder()
-                            .setName(name)
-                            .setPartitionCount(partitions)
-                            .setReplicationFactor(3)
-                            .build());
-        }
-        await().atMost(PATIENCE)
-                .until(() -> cluster.leaderOf(name, partitions - 1).isPresent());
-    }
-
-    private static Broker coordinator() {
-        try (WireClient any = new WireClient(cluster.brokers().get(0))) {
-            int leader = any.cluster()
-                    .describeCluster(DescribeClusterRequest.getDefaultInstance())
-                    .getMetadataLeaderBrokerId();
-            return cluster.brokers().stream()
-                    .filter(broker -> broker.nodeId() == leader)
-                    .findFirst()
-                    .orElseThrow();
-        }
     }
 
     private static HostPort kafka(Broker broker) {
@@ -148,7 +123,7 @@ class KafkaHeartbeatsTest {
     }
 
     private static GroupDescription describe(String group) {
-        try (WireClient other = new WireClient(coordinator())) {
+        try (WireClient other = new WireClient(coordinator(cluster))) {
             return other.groups()
                     .describeGroup(
                             DescribeGroupRequest.newBuilder().setGroup(group).build())
@@ -158,7 +133,7 @@ class KafkaHeartbeatsTest {
 
     @Test
     void shouldShareATopicAmongConsumersThatComeLeaveAndDie() throws Exception {
-        createTopic("shared", 4);
+        createTopic(cluster, "shared", 4);
         PollingConsumer a = member("sharing", "shared");
         awaitShared(4, a);
         PollingConsumer b = member("sharing", "shared");
@@ -177,7 +152,7 @@ class KafkaHeartbeatsTest {
         a.close();
         awaitShared(4, b);
         WireConsumer silent = new WireConsumer("sharing", "silent", "shared");
-        assertThat(silent.send(kafka(coordinator()), silent.joining())).isEqualTo(Errors.NONE);
+        assertThat(silent.send(kafka(coordinator(cluster)), silent.joining())).isEqualTo(Errors.NONE);
         awaitShared(2, b);
         awaitShared(4, b); // nothing more was heard of the other
 
@@ -188,7 +163,7 @@ class KafkaHeartbeatsTest {
 
     @Test
     void shouldGoOnWhereTheGroupHasCommitted() throws Exception {
-        createTopic("resumed", 1);
+        createTopic(cluster, "resumed", 1);
         produce("resumed", 1, "a");
         try (Consumer<String, String> first = consumer("resuming", Map.of())) {
             first.subscribe(List.of("resumed"));
@@ -210,7 +185,7 @@ class KafkaHeartbeatsTest {
 
     @Test
     void shouldKeepTheShareOfAStaticMemberThatComesBack() throws Exception {
-        createTopic("static", 2);
+        createTopic(cluster, "static", 2);
         Map<String, Object> named = Map.of("group.instance.id", "one");
         PollingConsumer one = new PollingConsumer(consumer("statics", named), "static");
         try (PollingConsumer two = member("statics", "static")) {
@@ -230,15 +205,15 @@ class KafkaHeartbeatsTest {
 
     @Test
     void shouldReadTopicsThatMatchAPatternAlsoThoseThatComeLater() throws Exception {
-        createTopic("logs-a", 1);
-        createTopic("other", 1);
+        createTopic(cluster, "logs-a", 1);
+        createTopic(cluster, "other", 1);
         produce("logs-a", 1, "a");
         produce("other", 1, "x");
         try (Consumer<String, String> consumer = consumer("matching", Map.of())) {
             consumer.subscribe(new SubscriptionPattern("logs-.*"));
             assertThat(read(consumer, 1)).containsExactly("a0");
 
-            createTopic("logs-b", 1);
+            createTopic(cluster, "logs-b", 1);
             produce("logs-b", 1, "b");
 
             assertThat(read(consumer, 1)).containsExactly("b0");
@@ -249,14 +224,14 @@ class KafkaHeartbeatsTest {
 
     @Test
     void shouldKeepEverybodysPlaceWhenTheCoordinatorDies() throws Exception {
-        createTopic("surviving", 2);
+        createTopic(cluster, "surviving", 2);
         WireConsumer giving = new WireConsumer("givers", "giving", "surviving");
         WireConsumer waiting = new WireConsumer("givers", "waiting", "surviving");
         try (PollingConsumer a = member("survivors", "surviving");
                 PollingConsumer b = member("survivors", "surviving")) {
             awaitShared(2, a, b);
             List<Integer> givenUp = a.revoked();
-            Broker dead = coordinator();
+            Broker dead = coordinator(cluster);
             giving.send(kafka(dead), giving.joining());
             List<TopicPartitions> both = giving.told();
             giving.send(kafka(dead), giving.going().setTopicPartitions(both));
@@ -268,8 +243,9 @@ class KafkaHeartbeatsTest {
             try {
                 await().atMost(PATIENCE)
                         .ignoreExceptions() // as long as nobody knows the next one
-                        .until(() -> waiting.send(kafka(coordinator()), waiting.everything(List.of())) == Errors.NONE);
-                HostPort next = kafka(coordinator());
+                        .until(() -> waiting.send(kafka(coordinator(cluster)), waiting.everything(List.of()))
+                                == Errors.NONE);
+                HostPort next = kafka(coordinator(cluster));
                 assertThat(giving.send(next, giving.going())).isEqualTo(Errors.NOT_COORDINATOR);
                 assertThat(giving.send(next, giving.everything(both))).isEqualTo(Errors.NONE);
                 waiting.send(next, waiting.going());
@@ -290,8 +266,8 @@ class KafkaHeartbeatsTest {
 
     @Test
     void shouldSayInKafkasWordsWhatIsWrong() throws Exception {
-        createTopic("wire", 1);
-        HostPort broker = kafka(coordinator());
+        createTopic(cluster, "wire", 1);
+        HostPort broker = kafka(coordinator(cluster));
         WireConsumer member = new WireConsumer("wired", "m", "wire");
         WireConsumer other = new WireConsumer("wired", "n", "wire");
         assertThat(member.send(broker, member.joining().setInstanceId("i"))).isEqualTo(Errors.NONE);
