@@ -17,7 +17,6 @@ import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.NotLeader;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.record.TransactionMarker;
-import io.flotilla.raftlog.background.BackgroundTask;
 import io.flotilla.raftlog.background.LogThrottle;
 import io.flotilla.raftlog.clock.SteadyClock;
 import io.flotilla.raftlog.feature.Feature;
@@ -31,13 +30,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,11 +42,11 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Threading: every method may be called by any thread and returns at once.
  */
-public final class TransactionCoordinator implements AutoCloseable {
+public final class TransactionCoordinator {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionCoordinator.class);
 
     /** How often timeouts are checked and markers are sent again. */
-    private static final Duration TICK = Duration.ofMillis(100);
+    public static final Duration TICK = Duration.ofMillis(100);
 
     private static final Duration EXPIRY_INTERVAL_MAX = Duration.ofMinutes(1);
     private static final int EXPIRED_PER_CHECK_MAX = 20_000;
@@ -70,11 +65,10 @@ public final class TransactionCoordinator implements AutoCloseable {
     private final LongAdder aborts = new LongAdder();
     private final LongAdder timeouts = new LongAdder();
     private final LogThrottle limitWarnings = new LogThrottle(System.nanoTime());
-    private @Nullable ScheduledFuture<?> ticking;
     private long expiredAtMillis;
 
     /**
-     * Creates a coordinator whose owner calls {@link #tick}.
+     * Creates a coordinator whose owner calls {@link #tick} every {@link #TICK}.
      *
      * @param brokers calls {@link MarkerWriter#write} on the broker with an id
      */
@@ -92,15 +86,6 @@ public final class TransactionCoordinator implements AutoCloseable {
         this.commands = new Batcher<>(this::proposeAll, TransactionCoordinator::bytesOf, executor);
         this.markers = new MarkerSender(store::image, brokers, executor);
         this.completions = new Completions(markers, commands::submit);
-    }
-
-    /** Calls {@link #tick} until the coordinator is closed. */
-    public void start(ScheduledExecutorService timer) {
-        ticking = timer.scheduleWithFixedDelay(
-                new BackgroundTask("coordinating transactions", this::tick),
-                TICK.toMillis(),
-                TICK.toMillis(),
-                TimeUnit.MILLISECONDS);
     }
 
     public boolean isCoordinator() {
@@ -353,13 +338,5 @@ public final class TransactionCoordinator implements AutoCloseable {
 
     public Counts counts() {
         return new Counts(commits.sum(), aborts.sum(), timeouts.sum());
-    }
-
-    @Override
-    public void close() {
-        ScheduledFuture<?> running = ticking;
-        if (running != null) {
-            running.cancel(false);
-        }
     }
 }

@@ -44,6 +44,7 @@ import io.flotilla.raftlog.raft.PeerId;
 import io.flotilla.raftlog.raft.RaftHost;
 import io.flotilla.raftlog.raft.ReplicatedGroup;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
@@ -144,6 +145,14 @@ public final class JoinedBroker implements Stage {
         return broker.components.own(component);
     }
 
+    /** Runs a short task on the broker's timer until the components that were opened later have been closed. */
+    void repeat(BackgroundTask task, Duration interval) {
+        long millis = interval.toMillis();
+        ScheduledFuture<?> scheduled =
+                broker.threads.timer().scheduleWithFixedDelay(task, millis, millis, TimeUnit.MILLISECONDS);
+        own(() -> scheduled.cancel(false));
+    }
+
     /** The state machines get this lookup before the host exists, but use it only when the host runs them. */
     private Optional<ReplicatedGroup> memberOf(GroupId group) {
         return host.group(group);
@@ -151,11 +160,7 @@ public final class JoinedBroker implements Stage {
 
     private ClusterClock openClock() throws IOException {
         ClockFile file = own(ClockFile.open(broker.directory.path()));
-        long millis = ClockFile.INTERVAL.toMillis();
-        BackgroundTask save = new BackgroundTask("saving the cluster time", file::save);
-        ScheduledFuture<?> saving =
-                broker.threads.timer().scheduleWithFixedDelay(save, millis, millis, TimeUnit.MILLISECONDS);
-        own(() -> saving.cancel(false));
+        repeat(new BackgroundTask("saving the cluster time", file::save), ClockFile.INTERVAL);
         return file.clock();
     }
 

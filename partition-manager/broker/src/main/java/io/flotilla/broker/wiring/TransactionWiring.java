@@ -14,6 +14,7 @@ import io.flotilla.broker.transaction.MarkerWriter;
 import io.flotilla.broker.transaction.TransactionCoordinator;
 import io.flotilla.broker.transaction.TransactionPeers;
 import io.flotilla.broker.transaction.TransactionRouter;
+import io.flotilla.raftlog.background.BackgroundTask;
 import io.grpc.BindableService;
 import java.time.Clock;
 
@@ -29,14 +30,14 @@ final class TransactionWiring {
         int self = broker.config.nodeId();
         TransactionPeers peers = new RemoteTransactions(broker.peerClient, joined.metadata::image);
         MarkerWriter writer = new MarkerWriter(joined.partitions::find, Clock.systemUTC());
-        TransactionCoordinator coordinator = joined.own(new TransactionCoordinator(
+        TransactionCoordinator coordinator = new TransactionCoordinator(
                 joined.role.groups(),
                 broker.config.transactions(),
                 joined.clock,
                 new ProducerIds(joined.metadata)::next,
                 (brokerId, markers) -> brokerId == self ? writer.write(markers) : peers.writeMarkers(brokerId, markers),
-                broker.threads.requests()));
-        coordinator.start(broker.threads.timer());
+                broker.threads.requests());
+        joined.repeat(new BackgroundTask("coordinating transactions", coordinator::tick), TransactionCoordinator.TICK);
         new TransactionService(coordinator, writer).addTo(joined.peerServer);
         router = new TransactionRouter(
                 self, () -> joined.metadata.quorum().leader(), coordinator, peers, broker.threads.requests());

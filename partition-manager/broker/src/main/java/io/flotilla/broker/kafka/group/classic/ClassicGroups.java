@@ -57,20 +57,20 @@ public final class ClassicGroups implements ClassicGroupReports, AutoCloseable {
     /** The upgrades in flight, at most one for each group. Their futures do not fail. */
     private final Map<String, CompletableFuture<Void>> upgrades = new ConcurrentHashMap<>();
 
-    private @Nullable ScheduledFuture<?> ticking;
+    private final ScheduledFuture<?> ticking;
 
-    private ClassicGroups(CoordinatorLookup access) {
+    private ClassicGroups(CoordinatorLookup access, ScheduledExecutorService timer) {
         this.access = access;
         this.table = new ClassicGroupTable(access);
+        long millis = TICK.toMillis();
+        BackgroundTask tick = new BackgroundTask("maintaining classic groups", table::tick);
+        this.ticking = timer.scheduleWithFixedDelay(tick, millis, millis, TimeUnit.MILLISECONDS);
     }
 
     /** The caller owns the groups. */
     public static ClassicGroups start(CoordinatorLookup access, ScheduledExecutorService timer) {
-        ClassicGroups groups = new ClassicGroups(access);
+        ClassicGroups groups = new ClassicGroups(access, timer);
         access.include(groups, groups::upgrade);
-        long millis = TICK.toMillis();
-        BackgroundTask tick = new BackgroundTask("maintaining classic groups", groups.table::tick);
-        groups.ticking = timer.scheduleWithFixedDelay(tick, millis, millis, TimeUnit.MILLISECONDS);
         return groups;
     }
 
@@ -275,9 +275,6 @@ public final class ClassicGroups implements ClassicGroupReports, AutoCloseable {
     /** Stops the timer. Pending requests get no response. */
     @Override
     public void close() {
-        ScheduledFuture<?> task = ticking;
-        if (task != null) {
-            task.cancel(false);
-        }
+        ticking.cancel(false);
     }
 }
