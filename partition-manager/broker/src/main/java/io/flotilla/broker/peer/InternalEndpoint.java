@@ -77,15 +77,10 @@ public final class InternalEndpoint implements BindableService {
     }
 
     static Refused notAvailable(MethodDescriptor<?, ?> method) {
-        String reason =
-                switch (String.valueOf(method.getBareMethodName())) {
-                    case "FollowMetadata", "ProposeMetadata", "ReadMetadataSnapshot", "DescribeQuorum", "Heartbeat" ->
-                        "holds no metadata, or not yet; ask another";
-                    case "DescribeVoters" -> "knows no metadata yet";
-                    case "ChangePeer" -> "has not started Raft yet";
-                    default -> "has not opened its replicas yet";
-                };
-        return new Refused(ErrorCode.BROKER_NOT_AVAILABLE, "this broker " + reason);
+        return new Refused(
+                ErrorCode.BROKER_NOT_AVAILABLE,
+                "this broker cannot serve " + method.getBareMethodName()
+                        + " because it is starting or is not a metadata voter; retry, or ask another broker");
     }
 
     <R> void respond(StreamObserver<R> call, CompletableFuture<R> result) {
