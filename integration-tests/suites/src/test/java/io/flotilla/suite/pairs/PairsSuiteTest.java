@@ -21,6 +21,7 @@ class PairsSuiteTest {
         StringWriter errors = new StringWriter();
 
         int exitCode = Suite.commandLine(PairsSuite.class)
+                .setOut(new PrintWriter(errors))
                 .setErr(new PrintWriter(errors))
                 .execute(option);
 
