@@ -139,7 +139,7 @@ class FaultHooksTest {
             try (FlotillaClient onlyPaused = FlotillaClient.connect(
                     ClientSettings.of(address(paused)).withRequestTimeout(Duration.ofSeconds(1)))) {
                 assertThatThrownBy(() -> onlyPaused.admin().describeCluster())
-                        .hasMessageContaining("no answer in time")
+                        .hasMessageContaining("no response in time")
                         .isInstanceOf(LogException.class);
             }
             awaitLeaderOtherThan(paused);
