@@ -55,7 +55,8 @@ record CommandRunner(Path directory) {
         } finally {
             process.destroyForcibly();
         }
-        return ended(words, process.exitValue(), exitCode, Files.readString(printed));
+        // Files.readString would reject the binary frames that openssl s_client prints if they arrive in time.
+        return ended(words, process.exitValue(), exitCode, new String(Files.readAllBytes(printed), UTF_8));
     }
 
     private static List<String> words(String line, Object... values) {
