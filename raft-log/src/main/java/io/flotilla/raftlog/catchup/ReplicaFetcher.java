@@ -148,7 +148,7 @@ public final class ReplicaFetcher implements AutoCloseable {
             }
             long delay = settings.backoff().pauseMillis(attempts);
             log.warn(
-                    "fetching a replica failed, next attempt in {} ms group={}: {}",
+                    "could not fetch a replica, next attempt in {} ms group={}: {}",
                     delay,
                     request.group(),
                     failure.toString());
