@@ -16,8 +16,8 @@ import java.util.TreeSet;
 
 /**
  * One network namespace per broker, connected by a bridge that this JVM can reach too. A broker can be cut off as if
- * its switch had failed: its packets are dropped silently. Requires root, {@code ip} from iproute2 and {@code nsenter}
- * from util-linux.
+ * its switch had failed: its packets are dropped silently. Requires root, {@code ip} from iproute2 and {@code nsenter} and
+ * {@code setsid} from util-linux.
  *
  * <p>The caller closes the networks after the brokers have exited; otherwise a shutdown hook removes them. Names are
  * derived from this JVM's process id and a slot number. The subnet is the first unused /24 in {@code 198.18.0.0/15},
@@ -121,6 +121,7 @@ public final class BrokerNetworks implements Placement, AutoCloseable {
     }
 
     private void makeBridge() throws IOException {
+        UnreachableRoutes.keepUntilExit(subnet + "0/24");
         undoLog.record("bridge", bridge(), List.of("ip", "link", "del", bridge()));
         ip("link", "add", bridge(), "type", "bridge");
         ip("addr", "add", ownHost() + "/24", "dev", bridge());

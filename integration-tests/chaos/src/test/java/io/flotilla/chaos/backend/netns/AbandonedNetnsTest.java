@@ -2,11 +2,13 @@ package io.flotilla.chaos.backend.netns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.awaitility.Awaitility.await;
 
 import io.flotilla.chaos.fault.FaultId;
 import io.flotilla.chaos.fault.FaultSpec;
 import io.flotilla.chaos.fault.Target;
 import io.flotilla.chaos.fault.journal.Cleanup;
+import io.flotilla.cluster.BrokerNetworks;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -53,6 +55,23 @@ class AbandonedNetnsTest {
         assertThat(mountsBelow(directory)).isEmpty();
         assertThat(directory.resolve("disk-1.image")).doesNotExist();
         assertThat(Cleanup.run(directory)).isEmpty();
+        await().until(() -> !routesTo("root", "198.18.0.0/15").contains("metric " + harness.pid()));
+    }
+
+    @Test
+    void shouldKeepClientsThatOutliveTheNetworksOffTheDefaultRoute() throws IOException {
+        assumeThat(NetnsBackend.unsupportedReason()).isEmpty();
+        String broker;
+        try (BrokerNetworks networks = BrokerNetworks.create(1)) {
+            broker = networks.host(1);
+            assertThat(networks.isReachable(1)).isTrue();
+        }
+
+        assertThat(routesTo("match", broker)).contains("unreachable");
+    }
+
+    private static String routesTo(String selector, String prefix) {
+        return ExternalCommand.run("", List.of("ip", "route", "list", selector, prefix));
     }
 
     /** Namespaces and links whose names tell that this process has made them. */
