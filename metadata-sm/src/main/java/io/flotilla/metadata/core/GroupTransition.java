@@ -24,7 +24,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -71,15 +70,9 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
             return rejected(refusal.get());
         }
         ConsumerGroup group = entry.group();
-        return changed(
-                entry,
-                GroupRebalancer.join(
-                        group,
-                        topicsOf(group, command.topics()),
-                        command.member(),
-                        command.topics(),
-                        command.atMillis()),
-                command.atMillis());
+        GroupChange change = GroupRebalancer.join(
+                group, topicsOf(group, command.topics()), command.member(), command.topics(), command.atMillis());
+        return withinCapacity(entry.name(), changed(entry, change, command.atMillis()));
     }
 
     @Override
@@ -103,13 +96,19 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
         }
         ConsumerGroup group = entry.group();
         SubscribedTopics topics = topicsOf(group, join.topics());
-        return changed(
-                entry,
-                join.member().isClassic()
-                        ? GroupRebalancer.joinClassic(
-                                group, topics, join.member(), join.topics(), command.owned(), atMillis)
-                        : GroupRebalancer.join(group, topics, join.member(), join.topics(), atMillis),
-                atMillis);
+        GroupChange change = join.member().isClassic()
+                ? GroupRebalancer.joinClassic(group, topics, join.member(), join.topics(), command.owned(), atMillis)
+                : GroupRebalancer.join(group, topics, join.member(), join.topics(), atMillis);
+        return withinCapacity(entry.name(), changed(entry, change, atMillis));
+    }
+
+    /** Replaces an accepted change of a group with a rejection if there is no space for it. */
+    private Applied withinCapacity(String group, Applied applied) {
+        return applied.changedGroups()
+                .flatMap(after -> after.group(group))
+                .flatMap(validator::validateCapacity)
+                .map(this::rejected)
+                .orElse(applied);
     }
 
     @Override
@@ -130,14 +129,16 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
         GroupEntry entry = before.group(generation.name())
                 .orElseGet(() -> GroupEntry.empty(generation.name(), command.atMillis()));
         Optional<Rejected> refusal = validator.validateGeneration(entry, generation);
+        if (refusal.isPresent()) {
+            return rejected(refusal.get());
+        }
         // The same generation again has only replaced a static member.
         boolean replaced =
                 generation.group().epoch() == entry.group().epoch() && image.supports(Feature.KAFKA_GROUP_RULES);
-        return refusal.isPresent()
-                ? rejected(refusal.get())
-                : accepted(
-                        rebalanced(before, entry.withGeneration(generation, command.reason(), command.atMillis())),
-                        new GroupResult.Changed(replaced ? 0 : 1, 0));
+        Applied stored = accepted(
+                rebalanced(before, entry.withGeneration(generation, command.reason(), command.atMillis())),
+                new GroupResult.Changed(replaced ? 0 : 1, 0));
+        return generation.hasMembers() ? withinCapacity(entry.name(), stored) : stored;
     }
 
     /** Stores a group whose history may have grown. */
@@ -152,7 +153,7 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
         if (refusal.isPresent()) {
             return rejected(refusal.get());
         }
-        return onMember(
+        Applied subscribed = onMember(
                 command.group(),
                 command.memberId(),
                 command.atMillis(),
@@ -162,6 +163,7 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
                         command.memberId(),
                         command.topics(),
                         command.atMillis()));
+        return withinCapacity(command.group(), subscribed);
     }
 
     @Override
@@ -247,39 +249,30 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
         for (GroupCommand.Commit commit : command.commits()) {
             GroupEntry entry =
                     after.group(commit.group()).orElseGet(() -> GroupEntry.empty(commit.group(), command.atMillis()));
-            Optional<Rejected> refusal = new GroupValidator(after, image.featureLevel()).validateCommit(entry, commit);
-            if (refusal.isPresent()) {
-                results.add(
-                        new GroupResult.CommitResult(Optional.of(refusal.get().code()), List.of()));
-                continue;
-            }
+
             List<Integer> fenced = new ArrayList<>();
             Map<PartitionId, CommittedOffset> committed = new HashMap<>();
-            OptionalLong retentionMillis = commit.kafka().stream()
-                    .mapToLong(GroupCommand.KafkaCommit::retentionMillis)
-                    .findFirst();
+
             boolean allFenced = commit.kafka().isPresent()
                     && !commit.positions().stream()
                             .allMatch(position -> mayCommit(entry, commit, position.partition()));
             for (int i = 0; i < commit.positions().size(); i++) {
                 GroupCommand.Position position = commit.positions().get(i);
                 if (!allFenced && mayCommit(entry, commit, position.partition())) {
-                    committed.put(
-                            position.partition(),
-                            new CommittedOffset(
-                                    position.offset(),
-                                    position.leaderEpoch(),
-                                    position.metadata(),
-                                    command.atMillis(),
-                                    retentionMillis));
+                    committed.put(position.partition(), commit.offsetOf(position, command.atMillis()));
                 } else {
                     fenced.add(i);
                 }
             }
-            if (!committed.isEmpty()) {
-                after = after.with(entry.withOffsets(committed));
+            GroupEntry changed = entry.withOffsets(committed);
+            GroupValidator current = new GroupValidator(after, image.featureLevel());
+            Optional<Rejected> refusal =
+                    current.validateCommit(entry, commit).or(() -> current.validateCapacity(changed));
+            if (refusal.isEmpty() && !committed.isEmpty()) {
+                after = after.with(changed);
             }
-            results.add(new GroupResult.CommitResult(Optional.empty(), fenced));
+            results.add(
+                    new GroupResult.CommitResult(refusal.map(Rejected::code), refusal.isEmpty() ? fenced : List.of()));
         }
         return accepted(after, new GroupResult.Committed(results));
     }
@@ -317,7 +310,8 @@ final class GroupTransition implements GroupCommand.Cases<Applied> {
             previous.add(earlier == null ? -1 : earlier.offset());
             set.put(partition, new CommittedOffset(offset, CommittedOffset.UNKNOWN_EPOCH, "", command.atMillis()));
         });
-        return accepted(before.with(entry.withOffsets(set)), new GroupResult.Reset(previous));
+        return withinCapacity(
+                entry.name(), accepted(before.with(entry.withOffsets(set)), new GroupResult.Reset(previous)));
     }
 
     @Override

@@ -19,11 +19,13 @@ final class GroupValidator {
     private final Groups groups;
     private final GroupCapacity capacity;
     private final boolean takesKafkaNames;
+    private final boolean limitsOnlyGrowth;
 
     GroupValidator(Groups groups, int featureLevel) {
         this.groups = groups;
         this.takesKafkaNames = Feature.KAFKA_GROUP_RULES.isEnabledAt(featureLevel);
         this.capacity = GroupCapacity.at(featureLevel);
+        this.limitsOnlyGrowth = Feature.GROUP_GROWTH_LIMIT.isEnabledAt(featureLevel);
     }
 
     static Rejected unknownGroup(String group) {
@@ -96,8 +98,7 @@ final class GroupValidator {
         return validateMembership(entry, command, GroupLimits.MEMBERS_MAX)
                 .or(() -> validateTopics(command.topics()))
                 .or(() -> validateName("group", command.group(), GroupLimits.NAME_LENGTH_MAX))
-                .or(() -> validateName("member id", command.member().id(), GroupLimits.MEMBER_ID_LENGTH_MAX))
-                .or(() -> validateCapacity(entry));
+                .or(() -> validateName("member id", command.member().id(), GroupLimits.MEMBER_ID_LENGTH_MAX));
     }
 
     Optional<Rejected> validateJoin(GroupEntry entry, GroupCommand.KafkaJoin command) {
@@ -133,10 +134,10 @@ final class GroupValidator {
                 .flatMap(entry -> entry.group().member(command.memberId()))
                 .flatMap(member -> member.info().kafka())
                 .isPresent();
-        return ofKafka ? rejection(capacity.reached(groups)) : validateTopics(command.topics());
+        return ofKafka ? Optional.empty() : validateTopics(command.topics());
     }
 
-    private Optional<Rejected> validateTopics(Set<String> topics) {
+    private static Optional<Rejected> validateTopics(Set<String> topics) {
         if (topics.size() > GroupLimits.SUBSCRIPTION_TOPICS_MAX) {
             return Rejections.refused(
                     "a subscription to " + topics.size() + " topics is above the limit of "
@@ -146,8 +147,7 @@ final class GroupValidator {
         return topics.stream()
                 .map(topic -> validateName("topic", topic, Limits.TOPIC_NAME_LENGTH_MAX))
                 .flatMap(Optional::stream)
-                .findFirst()
-                .or(() -> rejection(capacity.reached(groups)));
+                .findFirst();
     }
 
     private static Optional<Rejected> validateName(String what, String name, int lengthMax) {
@@ -175,6 +175,7 @@ final class GroupValidator {
 
     /** Validates a commit, whoever sends it. */
     Optional<Rejected> validateOffsets(GroupEntry entry, GroupCommand.Commit commit) {
+
         if (commit.kafka().isPresent()) { // the listener has checked the metadata against its setting
             return validateKafkaGroup(entry);
         }
@@ -198,27 +199,31 @@ final class GroupValidator {
     /** A group that exists may have a name that only a Kafka client can give. */
     private Optional<Rejected> validateGroup(GroupEntry entry) {
         return takesKafkaNames && groups.group(entry.name()).isPresent()
-                ? validateCapacity(entry)
-                : validateName("group", entry.name(), GroupLimits.NAME_LENGTH_MAX)
-                        .or(() -> validateCapacity(entry));
+                ? Optional.empty()
+                : validateName("group", entry.name(), GroupLimits.NAME_LENGTH_MAX);
     }
 
     /** Malformed UTF-8 grows when it is decoded, and a name that no response can hold would break every listing. */
-    private Optional<Rejected> validateKafkaGroup(GroupEntry entry) {
+    private static Optional<Rejected> validateKafkaGroup(GroupEntry entry) {
         int bytes = EncodedSize.utf8Length(entry.name());
         return bytes > GroupLimits.KAFKA_NAME_BYTES_MAX
                 ? Rejections.refused(
                         "the name of the group has " + bytes + " bytes; shorten it to "
                                 + GroupLimits.KAFKA_NAME_BYTES_MAX,
                         Map.of("max_bytes", Integer.toString(GroupLimits.KAFKA_NAME_BYTES_MAX)))
-                : validateCapacity(entry);
+                : Optional.empty();
     }
 
-    private Optional<Rejected> validateCapacity(GroupEntry entry) {
-        return rejection(capacity.reachedFor(groups, entry.name()));
+    /** Validates the result of a command that can create a group or make it larger. */
+    Optional<Rejected> validateCapacity(GroupEntry changed) {
+        return capacity.reachedFor(groups, changed.name())
+                .filter(reached -> !limitsOnlyGrowth || grows(changed))
+                .flatMap(reached -> Rejections.conflict(reached.message(), reached.details()));
     }
 
-    private static Optional<Rejected> rejection(Optional<GroupCapacity.Reached> limit) {
-        return limit.flatMap(reached -> Rejections.conflict(reached.message(), reached.details()));
+    private boolean grows(GroupEntry changed) {
+        return groups.group(changed.name())
+                .map(stored -> EncodedSize.withoutHistory(changed) > EncodedSize.withoutHistory(stored))
+                .orElse(true);
     }
 }

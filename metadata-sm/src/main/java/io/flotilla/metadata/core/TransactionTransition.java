@@ -57,6 +57,7 @@ final class TransactionTransition implements TransactionRules.Offsets {
                 ? validator.validateOffsets(entry, commit)
                 : validator.validateCommit(entry, commit);
         return rejection
+                .or(() -> validator.validateCapacity(entry.withOffsets(commit.offsetsAt(atMillis))))
                 .map(rejected -> new TransactionResult.Refusal(rejected.code(), rejected.message()))
                 .or(
                         () -> commit.positions().stream()

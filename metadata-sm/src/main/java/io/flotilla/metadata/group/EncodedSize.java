@@ -16,14 +16,21 @@ public final class EncodedSize {
     private EncodedSize() {}
 
     public static long of(GroupEntry entry) {
+        long bytes = withoutHistory(entry);
+        for (ConsumerGroup.Rebalance past : entry.group().rebalances()) {
+            bytes += REBALANCE_BYTES + field(past.reason());
+        }
+        return bytes;
+    }
+
+    /** Returns the size without the group's past rebalances, which have a limit of their own. */
+    public static long withoutHistory(GroupEntry entry) {
         long bytes = GROUP_BYTES + field(entry.name());
         for (CommittedOffset offset : entry.offsets().values()) {
             bytes += OFFSET_BYTES + field(offset.metadata());
             bytes += offset.retentionMillis().isPresent() ? RETENTION_BYTES : 0;
         }
-        for (ConsumerGroup.Rebalance rebalance : entry.group().rebalances()) {
-            bytes += REBALANCE_BYTES + field(rebalance.reason());
-        }
+
         for (GroupMember member : entry.group().members().values()) {
             bytes += of(member);
             bytes += (long) TARGET_PARTITION_BYTES

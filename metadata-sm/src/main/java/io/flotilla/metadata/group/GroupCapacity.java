@@ -39,18 +39,13 @@ public enum GroupCapacity {
     /** Returns the limit that keeps this group from being created or from growing, if there is one. */
     public Optional<Reached> reachedFor(Groups groups, String name) {
         if (groups.group(name).isPresent()) {
-            return reached(groups);
+            return reached(groups, bytesMax);
         }
         return groups.size() < groupsMax
                 ? reached(groups, newGroupBytesMax)
                 : Optional.of(new Reached(
                         "there are " + groups.size() + " consumer groups, which is the limit; delete some",
                         Map.of("groups_max", Integer.toString(groupsMax))));
-    }
-
-    /** Returns the limit that keeps every group from growing, if there is one. */
-    public Optional<Reached> reached(Groups groups) {
-        return reached(groups, bytesMax);
     }
 
     private Optional<Reached> reached(Groups groups, long limitBytes) {

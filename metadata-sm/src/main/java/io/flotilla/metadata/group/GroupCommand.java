@@ -2,9 +2,11 @@ package io.flotilla.metadata.group;
 
 import io.flotilla.raftlog.partition.PartitionId;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -224,6 +226,21 @@ public sealed interface GroupCommand {
         /** Creates a commit under the rules of the gRPC API. */
         public Commit(String group, Optional<Committer> member, List<Position> positions) {
             this(group, member, positions, Optional.empty());
+        }
+
+        /** Returns what is stored for one of the positions. */
+        public CommittedOffset offsetOf(Position position, long atMillis) {
+            OptionalLong retentionMillis =
+                    kafka.isPresent() ? OptionalLong.of(kafka.get().retentionMillis()) : OptionalLong.empty();
+            return new CommittedOffset(
+                    position.offset(), position.leaderEpoch(), position.metadata(), atMillis, retentionMillis);
+        }
+
+        /** Returns what is stored for all positions. The last one of a partition counts. */
+        public Map<PartitionId, CommittedOffset> offsetsAt(long atMillis) {
+            Map<PartitionId, CommittedOffset> offsets = new HashMap<>();
+            positions.forEach(position -> offsets.put(position.partition(), offsetOf(position, atMillis)));
+            return offsets;
         }
     }
 

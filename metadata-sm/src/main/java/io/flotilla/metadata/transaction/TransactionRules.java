@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -151,19 +150,7 @@ public final class TransactionRules implements TransactionCommand.Cases<Transact
             }
             Map<PartitionId, CommittedOffset> staged =
                     new HashMap<>(before.offsets().getOrDefault(commit.group(), Map.of()));
-            OptionalLong retentionMillis = commit.kafka().stream()
-                    .mapToLong(GroupCommand.KafkaCommit::retentionMillis)
-                    .findFirst();
-            for (GroupCommand.Position position : commit.positions()) {
-                staged.put(
-                        position.partition(),
-                        new CommittedOffset(
-                                position.offset(),
-                                position.leaderEpoch(),
-                                position.metadata(),
-                                atMillis,
-                                retentionMillis));
-            }
+            staged.putAll(commit.offsetsAt(atMillis));
             Map<String, Map<PartitionId, CommittedOffset>> offsets = new HashMap<>(before.offsets());
             offsets.put(commit.group(), Map.copyOf(staged));
             return grow(before, before.withOffsets(offsets));

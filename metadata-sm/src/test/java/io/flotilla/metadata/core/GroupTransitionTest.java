@@ -285,7 +285,7 @@ class GroupTransitionTest {
                 GroupCommand.ResetOffsets.of("g", Map.of(partition("u", 0), 7L), NOW + 1_000), GroupResult.Reset.class);
     }
 
-    private static GroupCommand.StoreGeneration settle(int epoch, String... members) {
+    static GroupCommand.StoreGeneration settle(int epoch, String... members) {
         TreeMap<String, GroupMember> all = new TreeMap<>();
         for (String member : members) {
             all.put(

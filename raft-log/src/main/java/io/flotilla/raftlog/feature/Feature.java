@@ -60,7 +60,10 @@ public enum Feature {
     /** The segment size of a partition can change. */
     SEGMENT_RESIZING(5),
     /** The metadata holds transactions, and partitions hold their markers. */
-    TRANSACTIONS(5);
+    TRANSACTIONS(5),
+
+    /** At the size limit of the groups, only the changes that make a group larger are rejected. */
+    GROUP_GROWTH_LIMIT(6);
 
     private final int level;
 

@@ -13,6 +13,7 @@ import io.flotilla.broker.kafka.group.GroupErrors;
 import io.flotilla.metadata.group.EncodedSize;
 import io.flotilla.metadata.group.GroupCapacity;
 import io.flotilla.metadata.group.GroupCommand;
+import io.flotilla.metadata.group.GroupEntry;
 import io.flotilla.metadata.group.GroupLimits;
 import io.flotilla.metadata.group.GroupResult;
 import io.flotilla.metadata.group.OpaqueBytes;
@@ -99,6 +100,9 @@ public final class ClassicGroups implements ClassicGroupReports, AutoCloseable {
                 > GroupLimits.KAFKA_NAME_BYTES_MAX) {
             return Errors.INVALID_GROUP_ID;
         }
+        if (coordinator.image().supports(Feature.GROUP_GROWTH_LIMIT) && isStoredMember(coordinator, group, request)) {
+            return Errors.NONE; // the capacity is checked when its generation is stored
+        }
         GroupCapacity capacity = GroupCapacity.at(coordinator.image().featureLevel());
         boolean crowded =
                 table.inspect(coordinator, known -> known.size() >= capacity.groupsMax() && !known.containsKey(group));
@@ -107,6 +111,16 @@ public final class ClassicGroups implements ClassicGroupReports, AutoCloseable {
                 : capacity.reachedFor(coordinator.groups(), group).map(GroupCapacity.Reached::message);
         limit.ifPresent(reason -> coordinator.log(group, new RebalanceEvent.MemberRejected(reason)));
         return limit.isPresent() ? Errors.GROUP_MAX_SIZE_REACHED : Errors.NONE;
+    }
+
+    private static boolean isStoredMember(GroupCoordinator coordinator, String group, JoinRequest request) {
+        return coordinator
+                .groups()
+                .group(group)
+                .map(GroupEntry::group)
+                .flatMap(stored -> stored.member(request.memberId())
+                        .or(() -> request.instanceId().flatMap(stored::instance)))
+                .isPresent();
     }
 
     /** As in Kafka, an id starts with the instance id or the client id, by which operators recognize the member. */
