@@ -10,7 +10,7 @@
  * flotilla chaos (cli finds ChaosCommandProvider on the class path)
  *     command -> ChaosRun -+- plan      PlanGenerator (a pure function of the seed), Scenario, FaultModel
  *                          +- backend   LocalBackend (on loopback with LinkProxies, on own disks, in namespaces), RemoteBackend
- *                          +- fault     N1 to N28: arm, verify, disarm; Journal, Cleanup; the preloaded shim (C)
+ *                          +- fault     each kind: arm, verify, disarm; Journal, Cleanup; the preloaded shim (C)
  *                          +- workload  over a small client port -> port.grpc -> Java SDK, or port.kafka -> Kafka's clients
  *                          +- run       observers of leaders, logs, processes; last reads of leaders and replicas
  *                                 | Events

@@ -6,6 +6,7 @@ import io.flotilla.runner.Listing;
 import io.flotilla.runner.Suite;
 import io.flotilla.simulation.storage.CrashStatesSuite;
 import io.flotilla.simulation.year.YearSuite;
+import io.flotilla.suite.availability.AvailabilitySuite;
 import io.flotilla.suite.benchmark.ManyPartitionsSuite;
 import io.flotilla.suite.benchmark.MetadataScaleSuite;
 import io.flotilla.suite.bitrot.BitRotSuite;
@@ -61,6 +62,7 @@ public final class Suites {
             VoterPowerLossSuite.class,
             PairsSuite.class,
             FailoverSuite.class,
+            AvailabilitySuite.class,
             SimSuite.class,
             CrashStatesSuite.class,
             YearSuite.class,

@@ -1,5 +1,8 @@
 package io.flotilla.chaos.check;
 
+import io.flotilla.chaos.check.availability.AvailabilityCheck;
+import io.flotilla.chaos.check.availability.HonestHealthCheck;
+import io.flotilla.chaos.check.availability.Outages;
 import io.flotilla.chaos.check.cluster.ElectionSafetyCheck;
 import io.flotilla.chaos.check.cluster.LeakCheck;
 import io.flotilla.chaos.check.cluster.LivenessCheck;
@@ -69,6 +72,7 @@ public final class Checker {
         var retention = new RetentionCheck(partitionHistories, faultTimeline, settings, violations);
         this.sendCheck = new SendCheck(partitionHistories, producers, retention, liveness, vacuity, violations);
         this.recreation = new RecreationCheck(producers, faultTimeline, settings, violations);
+        var outages = new Outages();
         this.checks = List.of(
                 vacuity,
                 recreation,
@@ -82,8 +86,11 @@ public final class Checker {
                 transactions,
                 new RegisterCheck(settings, violations),
                 new LeakCheck(faultTimeline, settings, violations),
-                new ProcessCheck(violations),
+                new ProcessCheck(faultTimeline, violations),
                 new ElectionSafetyCheck(violations),
+                outages,
+                new AvailabilityCheck(outages, faultTimeline, violations),
+                new HonestHealthCheck(outages, violations),
                 new DigestCheck(partitionHistories, violations));
     }
 
@@ -115,6 +122,7 @@ public final class Checker {
         vacuity.count(counters);
         transactions.count(counters);
         counters.put("lines", summary.lines());
+        counters.put(HonestHealthCheck.COUNTER, violations.checkedCount(CheckId.C25));
         counters.put("partitions", (long) partitionHistories.all().size());
         counters.put("sends without an end", (long) sendCheck.openCount());
         return new CheckReport(results(ViolationExplainer.of(history, violations, faultTimeline)), counters);

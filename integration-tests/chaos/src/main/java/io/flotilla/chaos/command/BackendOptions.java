@@ -66,7 +66,8 @@ final class BackendOptions {
             paramLabel = "KINDS",
             split = ",",
             converter = FaultKind.Converter.class,
-            description = "The kinds of faults to choose from, N1 to N28 (default: all that the backend supports).")
+            description = "The kinds of faults to choose from, N1 to N32 (default: all that the backend supports,"
+                    + " but without --hold only those up to N28).")
     private List<FaultKind> named = new ArrayList<>();
 
     Kind kind() {
@@ -95,9 +96,9 @@ final class BackendOptions {
         return heapMib;
     }
 
-    /** The kinds asked for, or all. */
+    /** The kinds asked for, or all that are not opt-in. */
     Set<FaultId> faults() {
-        return named.isEmpty() ? EnumSet.allOf(FaultId.class) : formsOf(named);
+        return named.isEmpty() ? FaultId.defaults() : formsOf(named);
     }
 
     /** Returns the kinds that the user named but the backend supports in no form. */
@@ -122,7 +123,7 @@ final class BackendOptions {
                         .filter(id -> id.code().equalsIgnoreCase(text.strip()))
                         .collect(Collectors.toUnmodifiableSet());
                 if (forms.isEmpty()) {
-                    throw new TypeConversionException("'" + text + "' is not a kind of fault; they are N1 to N28");
+                    throw new TypeConversionException("'" + text + "' is not a kind of fault; they are N1 to N32");
                 }
                 return new FaultKind(forms);
             }

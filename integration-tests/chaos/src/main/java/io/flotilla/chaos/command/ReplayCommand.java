@@ -2,6 +2,7 @@ package io.flotilla.chaos.command;
 
 import io.flotilla.chaos.backend.Backend;
 import io.flotilla.chaos.fault.FaultId;
+import io.flotilla.chaos.plan.HeldPlan;
 import io.flotilla.chaos.plan.Plan;
 import io.flotilla.chaos.plan.Scenario;
 import io.flotilla.chaos.run.RunSettings;
@@ -91,6 +92,6 @@ final class ReplayCommand implements Callable<Integer>, Task {
                 .filter(scenario -> scenario.name().equals(plan.name()))
                 .findFirst()
                 .map(Scenario::overrides)
-                .orElse(Map.of());
+                .orElse(HeldPlan.isHeld(plan) ? HeldPlan.BROKER_SETTINGS : Map.of());
     }
 }

@@ -2,8 +2,10 @@ package io.flotilla.chaos.command;
 
 import io.flotilla.chaos.backend.Backend;
 import io.flotilla.chaos.fault.FaultId;
+import io.flotilla.chaos.plan.HeldPlan;
 import io.flotilla.chaos.plan.Plan;
 import io.flotilla.chaos.plan.PlanGenerator;
+import io.flotilla.chaos.plan.PlannedFault;
 import io.flotilla.chaos.plan.Scenario;
 import io.flotilla.chaos.run.RunSettings;
 import io.flotilla.cli.Terminal;
@@ -12,6 +14,7 @@ import io.flotilla.cli.failure.ExitCode;
 import io.flotilla.cli.failure.Task;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +41,7 @@ import picocli.CommandLine.Spec;
             "  flotilla chaos run --time 5m",
             "  flotilla chaos run --brokers 5 --seed 42 --faults N1,N3,N4 --time 1h",
             "  flotilla chaos run --scenarios B7,B11",
+            "  flotilla chaos run --hold 2m --faults N3,N25,N30",
             "  sudo flotilla chaos run --backend netns --faults N17,N13 --time 10m"
         })
 final class RunCommand implements Callable<Integer>, Task {
@@ -67,6 +71,14 @@ final class RunCommand implements Callable<Integer>, Task {
     private WaitTime time;
 
     @Option(
+            names = "--hold",
+            paramLabel = "TIME",
+            converter = WaitTime.Converter.class,
+            description = "Inject each kind of fault in turn and hold it this long. Checks that clients are served"
+                    + " meanwhile (C24), and that the health commands report it if they are not (C25).")
+    private @Nullable WaitTime hold;
+
+    @Option(
             names = "--directory",
             paramLabel = "DIR",
             description = "The directory of the run, which must be empty or new (default: chaos-SEED).")
@@ -94,8 +106,36 @@ final class RunCommand implements Callable<Integer>, Task {
     public Integer call() throws IOException {
         long chosen = seed == null ? System.nanoTime() & Integer.MAX_VALUE : seed;
         Path path = directory == null ? Path.of("chaos-" + chosen) : directory;
+        if (hold != null) {
+            requireHoldable();
+            return runHeld(new RunDirectory(path).created(task()), chosen, hold.duration());
+        }
         RunDirectory runDirectory = new RunDirectory(path).created(task());
         return scenarios.isEmpty() ? runRandom(runDirectory, chosen) : runScenarios(runDirectory, chosen);
+    }
+
+    private void requireHoldable() {
+        if (!scenarios.isEmpty() || spec.commandLine().getParseResult().hasMatchedOption("--time")) {
+            throw new ParameterException(
+                    spec.commandLine(), "--hold injects each kind of --faults once; leave out --time and --scenarios");
+        }
+        if (where.kind() == BackendOptions.Kind.REMOTE || where.brokers() < 3) {
+            throw new ParameterException(
+                    spec.commandLine(), "--hold needs 3 or more brokers, and the backend local or netns");
+        }
+    }
+
+    private int runHeld(RunDirectory runDirectory, long chosen, Duration length) throws IOException {
+        Set<FaultId> kinds = where.allowed().isEmpty() ? EnumSet.allOf(FaultId.class) : where.allowed();
+        try (Backend backend = Backends.open(
+                where, runDirectory.path(), kinds, HeldPlan.BROKER_SETTINGS, what.workloadsOr(Set.of()))) {
+            requirePossible(where.unsupported(backend.faults()), backend.faults());
+            List<PlannedFault> faults = backend.faults().stream()
+                    .flatMap(kind -> HeldPlan.faults(chosen, kind, length).stream())
+                    .toList();
+            Plan plan = HeldPlan.of(chosen, where.brokers(), faults);
+            return new CheckedRun(terminal, runDirectory).run(backend, what.applyTo(RunSettings.held(plan)));
+        }
     }
 
     private int runRandom(RunDirectory runDirectory, long chosen) throws IOException {

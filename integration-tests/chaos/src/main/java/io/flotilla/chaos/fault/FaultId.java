@@ -1,5 +1,8 @@
 package io.flotilla.chaos.fault;
 
+import java.util.EnumSet;
+import java.util.Set;
+
 /** The kinds of faults. */
 public enum FaultId {
     KILL("N1", "SIGKILL, and a start after a while"),
@@ -30,7 +33,11 @@ public enum FaultId {
     METADATA_LOSS("N25", "the metadata group has no majority"),
     SCARCE_RESOURCES("N26", "CPU, memory or file descriptors are scarce"),
     CLIENT_FAULT("N27", "clients die, linger as zombies, flood, and send garbage"),
-    FAILPOINT("N28", "a failpoint in the broker's code fails, waits or halts");
+    FAILPOINT("N28", "a failpoint in the broker's code fails, waits or halts"),
+    FROZEN_DISK("N29", "the file system is frozen, so that every write waits"),
+    STUCK_THREAD("N30", "one thread of a pool never finishes its task"),
+    FULL_HEAP("N31", "the heap is almost full"),
+    DEAD_LISTENER("N32", "one listener is closed while the process runs");
 
     private final String code;
     private final String description;
@@ -40,9 +47,19 @@ public enum FaultId {
         this.description = meaning;
     }
 
-    /** Returns the code, {@code N1} to {@code N28}. Two forms of one fault share a code if no backend supports both. */
+    /** Returns the code, such as {@code N1}. Two forms of one fault share a code if no backend supports both. */
     public String code() {
         return code;
+    }
+
+    /** Returns the kinds that are not {@linkplain #isOptIn opt-in}. */
+    public static Set<FaultId> defaults() {
+        return EnumSet.range(KILL, FAILPOINT);
+    }
+
+    /** Returns whether a random plan has this fault only on request, and then alone in its episode. */
+    public boolean isOptIn() {
+        return !defaults().contains(this);
     }
 
     /** What happens, in a few words. */

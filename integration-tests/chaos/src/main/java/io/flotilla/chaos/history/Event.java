@@ -198,6 +198,17 @@ public sealed interface Event {
      */
     record ClientStuck(long nanos, int process, String thread, long seconds) implements Event {}
 
+    /**
+     * An attempt of a probe has ended.
+     *
+     * @param startNanos when the first attempt after the probe's last success began
+     * @param probe the client library and the request, such as {@code kafka append probed-3}
+     */
+    record Probed(long nanos, long startNanos, String probe, Outcome outcome, String error) implements Event {}
+
+    /** A command that reports the cluster's health has ended. The exit code 0 means that it found no problem. */
+    record HealthChecked(long nanos, long startNanos, String command, int exitCode, String output) implements Event {}
+
     /** A sample of a broker's metric for one partition. */
     record MetricRead(long nanos, long startNanos, int node, String metric, PartitionName partition, double value)
             implements Event {}

@@ -11,6 +11,7 @@ import io.flotilla.chaos.history.Event.CommittedRead;
 import io.flotilla.chaos.history.Event.FaultStep;
 import io.flotilla.chaos.history.Event.FinalBounds;
 import io.flotilla.chaos.history.Event.FinalRead;
+import io.flotilla.chaos.history.Event.HealthChecked;
 import io.flotilla.chaos.history.Event.KeyChosen;
 import io.flotilla.chaos.history.Event.LeaderSeen;
 import io.flotilla.chaos.history.Event.LogComplaint;
@@ -20,6 +21,7 @@ import io.flotilla.chaos.history.Event.NodeStarted;
 import io.flotilla.chaos.history.Event.PhaseBegan;
 import io.flotilla.chaos.history.Event.Polled;
 import io.flotilla.chaos.history.Event.PositionSet;
+import io.flotilla.chaos.history.Event.Probed;
 import io.flotilla.chaos.history.Event.ProducerOpened;
 import io.flotilla.chaos.history.Event.ResourcesRead;
 import io.flotilla.chaos.history.Event.Revoked;
@@ -191,6 +193,12 @@ final class EventCodec {
         } else if (event instanceof ResourcesRead e) {
             out.begin("resources", e.nanos()).number('n', e.node()).number('U', e.descriptors());
             out.number('W', e.threads()).number('H', e.heapBytes()).number('O', e.diskBytes());
+        } else if (event instanceof Probed e) {
+            out.begin("probe", e.nanos()).number('s', e.startNanos()).text('C', e.probe());
+            outcome(e.outcome(), e.error(), out);
+        } else if (event instanceof HealthChecked e) {
+            out.begin("health", e.nanos()).number('s', e.startNanos()).text('C', e.command());
+            out.number('X', e.exitCode()).text('a', e.output());
         } else if (event instanceof ClientStuck e) {
             out.begin("stuck", e.nanos())
                     .number('p', e.process())
@@ -268,6 +276,8 @@ final class EventCodec {
             case "complaint" -> new LogComplaint(t, node(), f.text('a'));
             case "resources" ->
                 new ResourcesRead(t, node(), f.number('U'), f.number('W'), f.number('H'), f.number('O'));
+            case "probe" -> new Probed(t, f.number('s'), f.text('C'), outcome(), error());
+            case "health" -> new HealthChecked(t, f.number('s'), f.text('C'), f.smallNumber('X'), f.text('a'));
             case "stuck" -> new ClientStuck(t, process(), f.text('a'), f.number('s'));
             default -> throw new IllegalArgumentException("there is no kind of line '" + kind + "'");
         };

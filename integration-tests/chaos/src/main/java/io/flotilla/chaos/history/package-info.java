@@ -50,6 +50,8 @@
  * <tr><td>complaint</td><td>LogComplaint</td><td>n, a the line</td></tr>
  * <tr><td>resources</td><td>ResourcesRead</td><td>n, U descriptors, W threads, H heap bytes, O disk bytes</td></tr>
  * <tr><td>stuck</td><td>ClientStuck</td><td>p, a thread, s seconds</td></tr>
+ * <tr><td>probe</td><td>Probed</td><td>s, C probe, r, x</td></tr>
+ * <tr><td>health</td><td>HealthChecked</td><td>s, C command, X exit code, a output</td></tr>
  * <tr><td>metric</td><td>MetricRead</td><td>s, n, M metric, k, Z value</td></tr>
  * </table>
  */

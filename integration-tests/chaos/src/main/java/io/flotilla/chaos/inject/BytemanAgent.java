@@ -31,6 +31,9 @@ final class BytemanAgent {
         }
         StringBuilder agent = new StringBuilder("-javaagent:").append(jar()).append('=');
         List<String> options = new ArrayList<>();
+        if (scripts.contains(JvmFault.SCRIPT)) { // it has rules for classes of the JDK
+            options.add("boot:" + jar());
+        }
         for (String script : scripts) {
             options.add("script:" + extract(script, absolute));
         }

@@ -1,5 +1,6 @@
 package io.flotilla.chaos.plan;
 
+import io.flotilla.chaos.fault.BrokerPool;
 import io.flotilla.chaos.fault.FaultId;
 import io.flotilla.chaos.fault.FaultSpec;
 import io.flotilla.chaos.fault.Target;
@@ -51,7 +52,7 @@ final class FaultGenerator {
                 : new Target(Role.ANY, 2 + random.nextInt(brokers - 2));
     }
 
-    private static SortedMap<String, String> parameters(FaultId id, int brokers, SplittableRandom random) {
+    static SortedMap<String, String> parameters(FaultId id, int brokers, SplittableRandom random) {
         SortedMap<String, String> chosen = new TreeMap<>();
         switch (id) {
             case PAUSE -> chosen.put("mode", one(random, "once", "once", "once", "strobe"));
@@ -75,6 +76,9 @@ final class FaultGenerator {
             }
             case BIT_ROT -> chosen.put("state", one(random, "stopped", "stopped", "running"));
             case FAILPOINT -> chosen.put("action", one(random, "halt", "halt", "exception", "sleep"));
+            case STUCK_THREAD -> chosen.put("pool", one(random, BrokerPool.names()));
+            case FULL_HEAP -> chosen.put("leave.mib", one(random, "4", "8", "16"));
+            case DEAD_LISTENER -> chosen.put("listener", one(random, "GRPC", "KAFKA", "INTERNAL", "HTTP"));
             case TORN_WRITE -> chosen.put("unit", one(random, "1", "512", "4096"));
             case CLOCK -> {
                 chosen.put("mode", one(random, "jump", "jump", "strobe", "rate"));

@@ -80,6 +80,8 @@ public final class PlanGenerator {
     /** Whether two kinds would interfere in one episode. A failpoint, for one, needs a working broker. */
     private static boolean clash(FaultId one, FaultId other) {
         return one == other
+                || one.isOptIn()
+                || other.isOptIn()
                 || one == FaultId.FAILPOINT
                 || other == FaultId.FAILPOINT
                 || (one == FaultId.ROLLING_RESTART && endsBrokers(other))

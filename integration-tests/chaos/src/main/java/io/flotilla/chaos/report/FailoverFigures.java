@@ -38,7 +38,7 @@ public record FailoverFigures(
                 Comparator.comparingInt(FaultKey::episode).thenComparing(FaultKey::fault, FaultBars.BY_CODE));
     }
 
-    /** Kind by kind, in the order of {@code N1} to {@code N28}. */
+    /** Kind by kind, in the order of their codes. */
     static List<FailoverFigures> byKind(List<Failover> found) {
         return of(found, failover -> new FaultKey(0, failover.fault()), BY_FAULT_THEN_EPISODE);
     }

@@ -15,7 +15,7 @@ final class FaultBars {
     /** Faults beyond it are counted and not drawn. */
     private static final int BARS_MAX = 20_000;
 
-    /** The order of N1 to N28. */
+    /** The order of the faults' codes. */
     static final Comparator<String> BY_CODE =
             Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
 

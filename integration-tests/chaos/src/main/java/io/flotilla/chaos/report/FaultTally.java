@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * @param nanos      that they lasted together
  */
 record FaultTally(String fault, long armed, long verified, long unverified, long nanos) {
-    /** Of all faults of a run, in the order of {@code N1} to {@code N28}. */
+    /** Of all faults of a run, in the order of their codes. */
     static List<FaultTally> of(List<FaultBar> bars) {
         SortedMap<String, FaultTally> kinds = new TreeMap<>(FaultBars.BY_CODE);
         for (FaultBar bar : bars) {

@@ -113,7 +113,15 @@ final class TimelineChart {
         for (FaultId id : FaultId.values()) {
             if (id.code().equals(code) || id.name().equals(code)) {
                 return switch (id) {
-                    case KILL, TERMINATE, PAUSE, ROLLING_RESTART, METADATA_LOSS, SCARCE_RESOURCES -> "process";
+                    case KILL,
+                            TERMINATE,
+                            PAUSE,
+                            ROLLING_RESTART,
+                            METADATA_LOSS,
+                            SCARCE_RESOURCES,
+                            STUCK_THREAD,
+                            FULL_HEAP,
+                            DEAD_LISTENER -> "process";
                     case PARTITION,
                             PARTITION_ONE_WAY,
                             PARTIAL_PARTITION,
@@ -130,6 +138,7 @@ final class TimelineChart {
                             TORN_WRITE,
                             POWER_LOSS,
                             READ_ONLY_DISK,
+                            FROZEN_DISK,
                             BIT_ROT,
                             WIPE -> "disk";
                     case CLOCK, MEMBERSHIP, TRANSFER_STORM, CLIENT_FAULT, FAILPOINT -> "other";

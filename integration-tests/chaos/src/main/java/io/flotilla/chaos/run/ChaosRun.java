@@ -5,6 +5,7 @@ import io.flotilla.chaos.fault.FaultException;
 import io.flotilla.chaos.history.Event;
 import io.flotilla.chaos.history.HistoryReader;
 import io.flotilla.chaos.history.RunClock;
+import io.flotilla.chaos.plan.HeldPlan;
 import io.flotilla.chaos.port.ClientFactory;
 import io.flotilla.chaos.port.ClientKind;
 import io.flotilla.chaos.port.grpc.GrpcClientFactory;
@@ -36,6 +37,7 @@ public final class ChaosRun {
 
     private static final Logger LOG = LoggerFactory.getLogger(ChaosRun.class);
     private static final long LEADERS_MILLIS = 300;
+    private static final long HELD_LEADERS_MILLIS = 1_500;
     private static final long LOGS_MILLIS = 100;
     private static final long PROCESSES_MILLIS = 200;
     private static final long RESOURCES_MILLIS = 10_000;
@@ -109,9 +111,7 @@ public final class ChaosRun {
     private ClientFactory ports() {
         return switch (settings.client()) {
             case FLOTILLA -> new GrpcClientFactory();
-            // Half of all seeds each.
-            case KAFKA ->
-                settings.workload().seed() % 2 == 0 ? new KafkaClientFactory() : KafkaClientFactory.consumer();
+            case KAFKA -> KafkaClientFactory.ofSeed(settings.workload().seed());
         };
     }
 
@@ -154,7 +154,10 @@ public final class ChaosRun {
                             || used.stream().map(Topic::name).anyMatch(name::equals));
             LogObserver logs = new LogObserver(recorder, backend, raftGroupNames::of);
             ResourceObserver resources = new ResourceObserver(recorder, backend);
-            observers.start("observe-leaders", LEADERS_MILLIS, leaders);
+            observers.start(
+                    "observe-leaders",
+                    HeldPlan.isHeld(settings.plan()) ? HELD_LEADERS_MILLIS : LEADERS_MILLIS,
+                    leaders);
             observers.start("observe-logs", LOGS_MILLIS, () -> {
                 synchronized (raftGroupNames) {
                     logs.poll();

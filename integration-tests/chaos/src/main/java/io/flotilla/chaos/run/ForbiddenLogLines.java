@@ -9,7 +9,8 @@ final class ForbiddenLogLines {
             "Exception in thread",
             "ended with an internal error",
             "ended by an error of its own", // the wording of brokers up to 0.3.0
-            "java.lang.OutOfMemoryError",
+            ProcessCheck.OUT_OF_MEMORY,
+            ProcessCheck.WATCHDOG_EXIT,
             "A fatal error has been detected by the Java Runtime Environment",
             "hs_err_pid",
             "gap between entries",

@@ -1,5 +1,6 @@
 package io.flotilla.chaos.run;
 
+import io.flotilla.chaos.plan.HeldPlan;
 import io.flotilla.chaos.plan.Plan;
 import io.flotilla.chaos.plan.PlanFile;
 import io.flotilla.chaos.plan.Scenario;
@@ -89,6 +90,19 @@ public record RunSettings(
                 Duration.ofMinutes(3));
     }
 
+    /** A light load for a {@link HeldPlan}, so that even a slow link or disk can carry it. */
+    public static RunSettings held(Plan plan) {
+        return new RunSettings(
+                plan.name(),
+                plan,
+                WorkloadSettings.light(plan.seed()),
+                ClientKind.FLOTILLA,
+                Set.of("W2", "reads"),
+                Duration.ofSeconds(3),
+                false,
+                Duration.ofMinutes(1));
+    }
+
     /** A scenario with all workloads at the rate that suits it. */
     public static RunSettings of(Scenario scenario, Plan plan) {
         RunSettings usual = of(scenario.name(), plan);
@@ -143,7 +157,7 @@ public record RunSettings(
                 kept.load(reader);
             }
         }
-        RunSettings usual = of(kept.getProperty("profile", plan.name()), plan);
+        RunSettings usual = HeldPlan.isHeld(plan) ? held(plan) : of(kept.getProperty("profile", plan.name()), plan);
         WorkloadSettings amounts = usual.workload();
         return new RunSettings(
                 usual.profile(),

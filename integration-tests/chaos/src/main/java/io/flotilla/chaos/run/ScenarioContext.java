@@ -4,6 +4,7 @@ import io.flotilla.chaos.backend.Backend;
 import io.flotilla.chaos.fault.FaultContext;
 import io.flotilla.chaos.history.Event;
 import io.flotilla.chaos.plan.Episode;
+import io.flotilla.chaos.plan.HeldPlan;
 import io.flotilla.chaos.plan.Plan;
 import io.flotilla.chaos.plan.PlannedFault;
 import io.flotilla.chaos.workload.Topic;
@@ -63,8 +64,12 @@ public final class ScenarioContext {
         using.accept(topic);
     }
 
-    /** Runs the episodes of a plan, each at its time. */
+    /** Runs the episodes of a plan, each at its time, or those of a {@link HeldPlan} one after the other. */
     public void runPlan(Plan plan) {
+        if (HeldPlan.isHeld(plan)) {
+            new HeldPlanRunner(this, runner).run(plan);
+            return;
+        }
         long startNanos = System.nanoTime();
         for (Episode episode : plan.episodes()) {
             awaitNanos(startNanos + Duration.ofMillis(episode.startMillis()).toNanos());

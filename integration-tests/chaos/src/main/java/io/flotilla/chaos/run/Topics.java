@@ -6,7 +6,6 @@ import io.flotilla.chaos.port.AdminPort;
 import io.flotilla.chaos.port.CallResult;
 import io.flotilla.chaos.port.ClientPort;
 import io.flotilla.chaos.workload.CompactionWorkload;
-import io.flotilla.chaos.workload.Recorder;
 import io.flotilla.chaos.workload.Topic;
 import io.flotilla.chaos.workload.WorkloadContext;
 import java.time.Duration;
@@ -80,8 +79,16 @@ record Topics(Topic plain, Topic idempotent, Topic grouped, Topic compacted, Top
      * @throws IllegalStateException if that takes too long
      */
     static void create(WorkloadContext context, Topic topic) {
+        createUnchecked(context, topic);
+        context.recorder()
+                .write(nanos -> new Event.TopicUsed(
+                        nanos, topic.name(), topic.partitions(), topic.replicas(), new TreeMap<>(topic.settings())));
+    }
+
+    /** The same for a topic whose records the checker does not see. */
+    static void createUnchecked(WorkloadContext context, Topic topic) {
         long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
-        Recorder recorder = context.recorder();
+
         try (ClientPort client = context.connect()) {
             AdminPort admin = client.admin();
             String last = "";
@@ -94,12 +101,6 @@ record Topics(Topic plain, Topic idempotent, Topic grouped, Topic compacted, Top
                     last = callResult.error();
                 } else if (topic.partitionNames().stream()
                         .allMatch(partition -> admin.logEnd(partition).isOk())) {
-                    recorder.write(nanos -> new Event.TopicUsed(
-                            nanos,
-                            topic.name(),
-                            topic.partitions(),
-                            topic.replicas(),
-                            new TreeMap<>(topic.settings())));
                     return;
                 }
                 LockSupport.parkNanos(BETWEEN_ATTEMPTS.toNanos());

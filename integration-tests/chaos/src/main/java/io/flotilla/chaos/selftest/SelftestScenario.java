@@ -4,6 +4,7 @@ import io.flotilla.chaos.fault.FaultId;
 import io.flotilla.chaos.fault.FaultSpec;
 import io.flotilla.chaos.fault.Target;
 import io.flotilla.chaos.plan.Episode;
+import io.flotilla.chaos.plan.HeldPlan;
 import io.flotilla.chaos.plan.Plan;
 import io.flotilla.chaos.plan.PlannedFault;
 import io.flotilla.chaos.port.ClientKind;
@@ -35,6 +36,7 @@ import lombok.With;
  *     that long if it may die, and otherwise briefly
  * @param mayDie whether the bug shows as a cluster that no longer serves
  * @param requiresDisks whether each broker needs its own file system, whose power can be cut
+ * @param held whether the faults are those of a {@link HeldPlan}, with its probes and its light load
  * @param client the client library of the workloads
  */
 @With(AccessLevel.PRIVATE)
@@ -49,6 +51,7 @@ record SelftestScenario(
         Duration recoveryTimeout,
         boolean mayDie,
         boolean requiresDisks,
+        boolean held,
         ClientKind client) {
     private static final long SETTLE_MILLIS = 1_500;
     private static final Duration HEALED = Duration.ofSeconds(3);
@@ -114,6 +117,7 @@ record SelftestScenario(
                 Duration.ofSeconds(30),
                 false,
                 false,
+                false,
                 ClientKind.FLOTILLA);
     }
 
@@ -155,6 +159,10 @@ record SelftestScenario(
         return withRequiresDisks(true);
     }
 
+    SelftestScenario holding() {
+        return with(HeldPlan.BROKER_SETTINGS).withHeld(true);
+    }
+
     SelftestScenario through(ClientKind other) {
         return withClient(other);
     }
@@ -182,6 +190,9 @@ record SelftestScenario(
 
     /** Returns the run's settings for a seed. */
     RunSettings settings(String name, long seed) {
+        if (held) {
+            return RunSettings.held(plan(HeldPlan.NAME, seed));
+        }
         WorkloadSettings usual = WorkloadSettings.defaults(seed);
         WorkloadSettings small = new WorkloadSettings(
                 seed,

@@ -95,7 +95,7 @@ final class TrialRunner {
 
     private CheckReport runAndCheck() throws IOException {
         List<String> flags = new ArrayList<>(SHORT_LIVED);
-        Failpoints failpoints = new Failpoints(directory);
+        Failpoints failpoints = new Failpoints(directory, scenario.faultIds());
         boolean usesFailpoints = scenario.faultIds().contains(FaultId.FAILPOINT);
         if (injected) {
             flags.addAll(usesFailpoints ? failpoints.jvmFlags(Optional.of(bug)) : bug.jvmFlags(directory));

@@ -22,6 +22,11 @@ public record WorkloadContext(
         return ports.connect(bootstrap, settings.callTimeout());
     }
 
+    /** Returns the same context for another client library. */
+    public WorkloadContext through(ClientFactory otherPorts, String otherBootstrap) {
+        return new WorkloadContext(recorder, values, otherPorts, otherBootstrap, threads, settings);
+    }
+
     /** Returns random numbers for one purpose, independent of how many other purposes use. */
     public SplittableRandom random(String purpose) {
         return new SplittableRandom(settings.seed() * 31 + purpose.hashCode());

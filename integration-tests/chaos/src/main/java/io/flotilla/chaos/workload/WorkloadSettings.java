@@ -58,6 +58,23 @@ public record WorkloadSettings(
                 Duration.ofSeconds(20));
     }
 
+    /** 3 partitions, 20 small records a second from one producer, bounds each 2 s. */
+    public static WorkloadSettings light(long seed) {
+        WorkloadSettings usual = defaults(seed);
+        return new WorkloadSettings(
+                seed,
+                3,
+                20,
+                1,
+                10,
+                100,
+                usual.members,
+                usual.churnInterval,
+                Duration.ofSeconds(2),
+                usual.callTimeout,
+                usual.deliveryTimeout);
+    }
+
     /** Returns the settings of each producer of a workload that has the given share of the rate. */
     SendSettings sending(double share) {
         return new SendSettings(recordsPerSecond * share / producers, runMax, KEYS, payloadBytesMax, IN_FLIGHT_MAX);

@@ -45,15 +45,15 @@ class BackendOptionsTest {
     void shouldTakeAllFaultsAndMissNoneIfNoneIsNamed() {
         BackendOptions options = parse();
 
-        assertThat(options.faults()).isEqualTo(EnumSet.allOf(FaultId.class));
+        assertThat(options.faults()).isEqualTo(EnumSet.range(FaultId.KILL, FaultId.FAILPOINT));
         assertThat(options.unsupported(EnumSet.noneOf(FaultId.class))).isEmpty();
     }
 
     @Test
     void shouldRefuseWhatIsNoNumberOfAFault() {
-        assertThatThrownBy(() -> parse("--faults", "N29"))
+        assertThatThrownBy(() -> parse("--faults", "N99"))
                 .isInstanceOf(ParameterException.class)
-                .hasMessageContaining("N1 to N28");
+                .hasMessageContaining("N1 to N32");
     }
 
     @ParameterizedTest

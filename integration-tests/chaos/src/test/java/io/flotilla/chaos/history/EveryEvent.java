@@ -52,7 +52,9 @@ final class EveryEvent {
                 new Event.TransactionInvoked(39, 7, 3, true),
                 new Event.TransactionCompleted(40, 7, Outcome.FAIL, true, "fenced"),
                 new Event.TransactionsRead(
-                        41, new PartitionName("copies", 1), true, false, new Records().add(5, 7, 2, 1_000)));
+                        41, new PartitionName("copies", 1), true, false, new Records().add(5, 7, 2, 1_000)),
+                new Event.Probed(43, 42, "kafka commit", Outcome.INFO, "TIMEOUT"),
+                new Event.HealthChecked(45, 44, "doctor", 9, "no_quorum"));
     }
 
     private static SortedMap<String, String> map(String... pairs) {

@@ -23,7 +23,9 @@ final class BytemanRulesTest {
     private Path directory;
 
     static Stream<String> scripts() {
-        return Stream.concat(Stream.of(InjectedBug.values()).map(InjectedBug::script), Stream.of(Failpoints.SCRIPT));
+        return Stream.concat(
+                Stream.of(InjectedBug.values()).map(InjectedBug::script),
+                Stream.of(Failpoints.SCRIPT, JvmFault.SCRIPT));
     }
 
     @ParameterizedTest

@@ -97,7 +97,8 @@ public final class ScenarioRunner {
                     HEALED,
                     scenario.restartsAtEnd(),
                     FINAL_TIMEOUT);
-            RunSummary summary = ChaosRun.run(settings, backend, directory, new FailureRecordingScenario(scenario));
+            RunSummary summary = ChaosRun.run(
+                    scenario.runSettings(settings), backend, directory, new FailureRecordingScenario(scenario));
             List<String> problems = new ArrayList<>(summary.remarks());
             // The checker does not see a fault that could not be injected or had no target.
             problems.addAll(summary.unverified());

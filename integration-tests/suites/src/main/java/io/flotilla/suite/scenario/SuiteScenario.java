@@ -5,6 +5,7 @@ import io.flotilla.chaos.backend.local.LocalSettings;
 import io.flotilla.chaos.check.core.CheckerSettings;
 import io.flotilla.chaos.port.ClientKind;
 import io.flotilla.chaos.run.ChaosScenario;
+import io.flotilla.chaos.run.RunSettings;
 import io.flotilla.chaos.workload.AppendWorkload;
 import io.flotilla.chaos.workload.ReadWorkload;
 import io.flotilla.chaos.workload.Topic;
@@ -47,6 +48,11 @@ public interface SuiteScenario extends ChaosScenario {
             started.add(ReadWorkload.tail(workloadContext, topic.partitionNames()));
         }
         return started;
+    }
+
+    /** Returns the settings of the run, given those that follow from the other methods. */
+    default RunSettings runSettings(RunSettings usual) {
+        return usual;
     }
 
     /** Returns which client library the workloads use. */

@@ -27,6 +27,7 @@ public final class Disks implements AutoCloseable {
     public void register(FaultRegistry registry, FaultContext faultContext) {
         registry.put(FaultId.FULL_DISK, (spec, seed) -> new FullDisk(faultContext, this, spec, seed));
         registry.put(FaultId.POWER_LOSS, (spec, seed) -> new PowerLoss(faultContext, this, spec, seed));
+        registry.put(FaultId.FROZEN_DISK, (spec, seed) -> new FrozenDisk(faultContext, this, spec, seed));
         if (kind == LoopDisk.Kind.EXT4) {
             registry.put(FaultId.READ_ONLY_DISK, (spec, seed) -> new ReadOnlyDisk(faultContext, this, spec, seed));
         } else {

@@ -1,5 +1,6 @@
 package io.flotilla.chaos.backend.disk;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.flotilla.cluster.SystemCommand;
 import io.flotilla.cluster.UndoLog;
 import java.io.IOException;
@@ -51,6 +52,9 @@ public final class LoopDisk implements AutoCloseable {
     private final Thread detacher = new Thread(this::detach, "detach-disk");
     private boolean mounted;
     private int canaries;
+
+    @GuardedBy("this")
+    private boolean frozen;
 
     private LoopDisk(Path image, Path mountPoint) {
         this.image = image;
@@ -118,6 +122,7 @@ public final class LoopDisk implements AutoCloseable {
     }
 
     private void unmount() throws IOException {
+        thaw();
         for (int attempt = 1; ; attempt++) { // a killed process may hold files for a moment longer
             try {
                 SystemCommand.run("umount", mountPoint.toString());
@@ -188,6 +193,29 @@ public final class LoopDisk implements AutoCloseable {
         SystemCommand.run("mount", "-o", "remount,abort", mountPoint.toString());
     }
 
+    /**
+     * Makes every write wait until {@link #thaw}. A process that waits there cannot be killed, so thaw the disk first.
+     *
+     * @throws IOException if the disk is not mounted, since that would freeze the file system that has its mount point
+     */
+    public synchronized void freeze() throws IOException {
+        SystemCommand.run("mountpoint", mountPoint.toString());
+        SystemCommand.run("fsfreeze", "--freeze", mountPoint.toString());
+        frozen = true;
+    }
+
+    /** Lets writes continue. Does nothing unless the disk is frozen. */
+    public synchronized void thaw() throws IOException {
+        if (frozen) {
+            SystemCommand.run(thawCommand().toArray(String[]::new));
+            frozen = false;
+        }
+    }
+
+    List<String> thawCommand() {
+        return List.of("sh", "-c", "mountpoint \"$0\" && fsfreeze --unfreeze \"$0\"", mountPoint.toString());
+    }
+
     /** Whether the disk refuses writes, as one without power does. */
     public boolean isOff() {
         Path probe = mountPoint.resolve(PROBE);
@@ -219,9 +247,10 @@ public final class LoopDisk implements AutoCloseable {
         }
     }
 
-    private void detach() {
+    private synchronized void detach() {
         if (mounted) {
             try {
+                thaw();
                 SystemCommand.run("umount", "-l", mountPoint.toString());
             } catch (IOException failure) {
                 System.err.println("cannot detach " + mountPoint + ": " + failure.getMessage());

@@ -1,4 +1,4 @@
-/** A file system for each broker, which can lose power, fill up or turn read-only. It needs root. */
+/** A file system for each broker, which can lose power, fill up, freeze or turn read-only. It needs root. */
 @NullMarked
 package io.flotilla.chaos.backend.disk;
 

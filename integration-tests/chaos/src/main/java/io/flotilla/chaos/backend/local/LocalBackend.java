@@ -146,9 +146,9 @@ public final class LocalBackend implements Backend {
 
     /** Returns none if the brokers already have Byteman rules, since a JVM has only one agent. */
     private static Optional<Failpoints> failpoints(LocalSettings settings) {
-        boolean possible = settings.enabled().contains(FaultId.FAILPOINT)
+        boolean possible = settings.enabled().stream().anyMatch(Failpoints::provides)
                 && settings.jvmFlags().stream().noneMatch(flag -> flag.startsWith("-javaagent:"));
-        return possible ? Optional.of(new Failpoints(settings.directory())) : Optional.empty();
+        return possible ? Optional.of(new Failpoints(settings.directory(), settings.enabled())) : Optional.empty();
     }
 
     /** Kills the brokers. An earlier exit is no error here, since {@link #unexpectedExits} reports it. */

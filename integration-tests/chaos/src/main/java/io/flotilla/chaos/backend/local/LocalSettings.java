@@ -3,8 +3,6 @@ package io.flotilla.chaos.backend.local;
 import io.flotilla.chaos.fault.FaultId;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,9 +27,6 @@ public record LocalSettings(
         List<String> jvmFlags,
         Set<FaultId> enabled,
         Duration readyTimeout) {
-    /** All kinds. */
-    public static final Set<FaultId> ALL = Collections.unmodifiableSet(EnumSet.allOf(FaultId.class));
-
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(30);
 
     public LocalSettings {
@@ -46,10 +41,10 @@ public record LocalSettings(
         }
     }
 
-    /** Prepared for all kinds of faults, whose brokers have half a minute to come back. */
+    /** Prepared for the default kinds of faults, whose brokers have half a minute to come back. */
     public LocalSettings(
             int brokers, Path directory, int heapMib, Map<String, String> overrides, List<String> jvmFlags) {
-        this(brokers, directory, heapMib, overrides, jvmFlags, ALL, READY_TIMEOUT);
+        this(brokers, directory, heapMib, overrides, jvmFlags, FaultId.defaults(), READY_TIMEOUT);
     }
 
     /** The same, prepared for exactly these faults. */

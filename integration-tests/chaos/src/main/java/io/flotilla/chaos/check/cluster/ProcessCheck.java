@@ -2,7 +2,9 @@ package io.flotilla.chaos.check.cluster;
 
 import io.flotilla.chaos.check.core.Check;
 import io.flotilla.chaos.check.core.CheckId;
+import io.flotilla.chaos.check.core.FaultTimeline;
 import io.flotilla.chaos.check.core.Violations;
+import io.flotilla.chaos.fault.FaultId;
 import io.flotilla.chaos.history.Event;
 import io.flotilla.chaos.history.Event.FaultStep;
 import io.flotilla.chaos.history.Event.LogComplaint;
@@ -16,11 +18,24 @@ import java.util.Set;
 /**
  * Checks that brokers exit only when a fault explains it, and log no forbidden line (C21). After bit rot a broker may
  * log RocksDB's report of a corrupt index while it rebuilds the index. It may report a damaged entry of its write-ahead log
- * only after a fault that damages files; a crash or a power loss is none.
+ * only after a fault that damages files; a crash or a power loss is none. Its watchdog may stop it only while a
+ * fault breaks a part of its JVM.
  */
 public final class ProcessCheck implements Check {
     /** A part of the message about a damaged entry that was not committed. */
     public static final String DAMAGED_ENTRY = "This member may have acknowledged it, so it must rejoin";
+
+    /** A part of the message with which the watchdog ends a broker. */
+    public static final String WATCHDOG_EXIT = "the watchdog stops the broker";
+
+    public static final String OUT_OF_MEMORY = "java.lang.OutOfMemoryError";
+
+    /** The faults that explain a line only while they are active on its broker, by a part of that line. */
+    private static final Map<String, Set<FaultId>> EXPLANATIONS_WHILE_ACTIVE = Map.of(
+            WATCHDOG_EXIT,
+            Set.of(FaultId.STUCK_THREAD, FaultId.FULL_HEAP, FaultId.DEAD_LISTENER),
+            OUT_OF_MEMORY,
+            Set.of(FaultId.FULL_HEAP));
 
     private static final String BIT_ROT = "BIT_ROT";
 
@@ -35,12 +50,14 @@ public final class ProcessCheck implements Check {
 
     private record EpisodeFault(int episode, String fault) {}
 
+    private final FaultTimeline faultTimeline;
     private final Violations violations;
     private final Map<EpisodeFault, Long> beganNanos = new HashMap<>();
     private final Map<Report, Long> explainedFromNanos = new HashMap<>();
     private final Map<Report, LogComplaint> firstReports = new LinkedHashMap<>();
 
-    public ProcessCheck(Violations violations) {
+    public ProcessCheck(FaultTimeline faultTimeline, Violations violations) {
+        this.faultTimeline = faultTimeline;
         this.violations = violations;
     }
 
@@ -62,7 +79,7 @@ public final class ProcessCheck implements Check {
                     explain(text, step);
                 }
             });
-        } else if (event instanceof LogComplaint complaint) {
+        } else if (event instanceof LogComplaint complaint && !isExplainedByActiveFault(complaint)) {
             EXPLANATIONS.keySet().stream()
                     .filter(complaint.line()::contains)
                     .findAny()
@@ -70,6 +87,13 @@ public final class ProcessCheck implements Check {
                             text -> firstReports.putIfAbsent(new Report(text, complaint.node()), complaint),
                             () -> report(complaint));
         }
+    }
+
+    private boolean isExplainedByActiveFault(LogComplaint complaint) {
+        return EXPLANATIONS_WHILE_ACTIVE.entrySet().stream()
+                .filter(explanation -> complaint.line().contains(explanation.getKey()))
+                .flatMap(explanation -> explanation.getValue().stream())
+                .anyMatch(fault -> faultTimeline.isActiveOn(fault, complaint.node()));
     }
 
     private void explain(String text, FaultStep step) {

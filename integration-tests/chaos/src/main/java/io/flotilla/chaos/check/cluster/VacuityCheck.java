@@ -71,6 +71,8 @@ public final class VacuityCheck implements Check {
             otherOk += completed.outcome() == Outcome.OK ? 1 : 0;
         } else if (event instanceof Event.TransactionCompleted completed) {
             otherOk += completed.outcome() == Outcome.OK ? 1 : 0;
+        } else if (event instanceof Event.Probed probed) {
+            otherOk += probed.outcome() == Outcome.OK ? 1 : 0;
         } else if (event instanceof LeaderSeen seen) {
             LeaderSeen before = leaders.get(seen.partition());
             if (before == null || seen.term() > before.term()) {

@@ -24,7 +24,9 @@ public enum CheckId {
     C20("leak", "a broker's resource usage grows from episode to episode"),
     C21("process", "a broker exited unexpectedly, or logged a forbidden line"),
     C22("vacuity", "the run proves nothing: too little done, or a fault without effect"),
-    C23("single leader", "two leaders in a term, or two votes of one broker in a term");
+    C23("single leader", "two leaders in a term, or two votes of one broker in a term"),
+    C24("availability", "a request is not served for 30 s although at most one broker is broken"),
+    C25("honest health", "a health command finds no problem although clients have been failing for 30 s");
 
     private final String title;
     private final String violation;

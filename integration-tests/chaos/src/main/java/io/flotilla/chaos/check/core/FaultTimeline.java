@@ -116,6 +116,12 @@ public final class FaultTimeline {
         return open.values().stream().anyMatch(acting -> acting.element().is(id));
     }
 
+    public boolean isActiveOn(FaultId id, int node) {
+        return open.values().stream()
+                .flatMap(ArrayDeque::stream)
+                .anyMatch(fault -> fault.is(id) && fault.armed.nodes().contains(node));
+    }
+
     /** Describes the faults that were active at a time, or else the last one before it. */
     public String describeAt(long nanos) {
         var acting = new ArrayList<String>();

@@ -9,6 +9,8 @@ import static io.flotilla.chaos.check.core.CheckId.C20;
 import static io.flotilla.chaos.check.core.CheckId.C21;
 import static io.flotilla.chaos.check.core.CheckId.C22;
 import static io.flotilla.chaos.check.core.CheckId.C23;
+import static io.flotilla.chaos.check.core.CheckId.C24;
+import static io.flotilla.chaos.check.core.CheckId.C25;
 import static io.flotilla.chaos.check.core.CheckId.C9;
 import static io.flotilla.chaos.check.mutation.SyntheticHistory.SHARED;
 
@@ -72,7 +74,20 @@ final class RunMutations {
                 Mutation.of("kills changed no leader", RunMutations::noLeaderChange, C22),
                 Mutation.of("nearly nothing succeeded", RunMutations::nothingSucceeded, C22),
                 Mutation.of("two leaders in a term", RunMutations::twoLeaders, C23),
-                Mutation.of("two votes in a term", RunMutations::twoVotes, C23));
+                Mutation.of("two votes in a term", RunMutations::twoVotes, C23),
+                Mutation.of("a probe is not served", RunMutations::outage, C24),
+                Mutation.of("the doctor misses an outage", RunMutations::unreportedOutage, C24, C25));
+    }
+
+    private static void outage(MutableHistory history) {
+        long end = history.phase("healed") - SECOND;
+        history.add(new Event.Probed(end, end - 40 * SECOND, "kafka commit", Outcome.OK, ""));
+    }
+
+    private static void unreportedOutage(MutableHistory history) {
+        outage(history);
+        long end = history.phase("healed") - 2 * SECOND;
+        history.add(new Event.HealthChecked(end, end - SECOND, "doctor", 0, ""));
     }
 
     private static CommitInvoked lastCommit(MutableHistory history) {

@@ -19,7 +19,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Undoes what a killed harness has left, according to its journal. Processes go first, since they may use the rest;
+ * Undoes what a killed harness has left, according to its journal. Frozen file systems are thawed first.
+ * Processes go next, since they may use the rest;
  * then everything else, newest first. A process is touched only if both its id and its start time match the journal.
  */
 public final class Cleanup {
@@ -55,7 +56,9 @@ public final class Cleanup {
         try (Journal journal = Journal.open(directory)) {
             var cleanup = new Cleanup(journal);
             left.stream()
-                    .sorted(Comparator.comparing((JournalEntry entry) -> !isProcess(entry))
+                    .sorted(Comparator.comparing(
+                                    (JournalEntry entry) -> !entry.kind().equals(Journal.FROZEN))
+                            .thenComparing(entry -> !isProcess(entry))
                             .thenComparing(JournalEntry::number, Comparator.reverseOrder()))
                     .forEach(cleanup::undo);
             return List.copyOf(cleanup.report);

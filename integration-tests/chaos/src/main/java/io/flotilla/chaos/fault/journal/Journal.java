@@ -37,6 +37,9 @@ public final class Journal implements AutoCloseable {
     /** A file that has an effect as long as it is there. It is deleted. */
     public static final String CONTROL_FILE = "control-file";
 
+    /** A frozen file system, with the command that thaws it. The processes that write to it cannot exit before that. */
+    public static final String FROZEN = "frozen";
+
     /** The harness: arguments as of {@link #PROCESS}. As long as it lives nobody else cleans up. */
     static final String HARNESS = "harness";
 

@@ -20,7 +20,7 @@ final class Leftovers {
             case "bridge", "cable" ->
                 isMissing(NETWORK_DEVICES.resolve(entry.arguments().get(0)));
             case "cgroup" -> isMissing(Path.of(entry.arguments().get(0)));
-            case "mount" -> !isMounted(Path.of(entry.arguments().get(0)));
+            case "mount", Journal.FROZEN -> !isMounted(Path.of(entry.arguments().get(0)));
             default -> false;
         };
     }

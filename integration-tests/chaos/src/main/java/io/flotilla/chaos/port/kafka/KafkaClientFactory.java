@@ -28,6 +28,11 @@ public final class KafkaClientFactory implements ClientFactory {
         return new KafkaClientFactory(GroupProtocol.CONSUMER, Map.of());
     }
 
+    /** Uses the classic group protocol for even seeds, and the new one for odd seeds. */
+    public static KafkaClientFactory ofSeed(long seed) {
+        return seed % 2 == 0 ? new KafkaClientFactory() : consumer();
+    }
+
     /** Returns the same with these settings of TLS and logins, by Kafka's names. */
     public KafkaClientFactory withSecurity(Map<String, String> settings) {
         return new KafkaClientFactory(groups, settings);

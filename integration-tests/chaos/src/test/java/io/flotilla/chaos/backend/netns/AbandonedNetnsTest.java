@@ -1,14 +1,21 @@
 package io.flotilla.chaos.backend.netns;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
+import io.flotilla.chaos.backend.disk.LoopDisk;
+import io.flotilla.chaos.backend.local.LocalBackend;
+import io.flotilla.chaos.backend.local.LocalSettings;
+import io.flotilla.chaos.fault.Fault;
 import io.flotilla.chaos.fault.FaultId;
 import io.flotilla.chaos.fault.FaultSpec;
 import io.flotilla.chaos.fault.Target;
 import io.flotilla.chaos.fault.journal.Cleanup;
+import io.flotilla.client.NewTopic;
 import io.flotilla.cluster.BrokerNetworks;
+import io.flotilla.protocol.error.LogException;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -18,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -95,10 +103,16 @@ class AbandonedNetnsTest {
         private Harness() {}
 
         public static void main(String[] arguments) throws Exception {
-            var settings = new NetnsSettings(1, Path.of(arguments[0]), 128, Map.of(), List.of());
-            NetnsBackend.open(settings)
-                    .fault(new FaultSpec(FaultId.PAUSE, Target.of(Target.Role.ALL), new TreeMap<>()), 1)
-                    .arm();
+            var settings = new LocalSettings(1, Path.of(arguments[0]), 128, Map.of(), List.of())
+                    .enabling(Set.of(FaultId.FROZEN_DISK));
+            LocalBackend backend = NetnsBackend.open(new NetnsSettings(settings, LoopDisk.Kind.EXT4));
+            Fault frozen =
+                    backend.fault(new FaultSpec(FaultId.FROZEN_DISK, Target.of(Target.Role.ALL), new TreeMap<>()), 1);
+            frozen.arm();
+            frozen.verify();
+            // The broker cannot be killed while this write waits for its disk.
+            assertThatThrownBy(() -> backend.site().roles().client().admin().createTopic(NewTopic.of("orders", 1, 1)))
+                    .isInstanceOf(LogException.class);
             System.out.println(ARMED);
             Thread.currentThread().join();
         }

@@ -48,8 +48,8 @@ final class HistoryMutationsTest {
 
         assertThat(report.verdict()).as(report.toText()).isEqualTo(Status.VALID);
         assertThat(report.results().values())
-                .filteredOn(result ->
-                        result.id() != CheckId.C13 && result.id() != CheckId.C14) // only mutations add their topics
+                .filteredOn(result -> !EnumSet.of(CheckId.C13, CheckId.C14, CheckId.C24, CheckId.C25)
+                        .contains(result.id())) // only mutations add their events
                 .noneMatch(result -> result.status() == Status.SKIPPED);
     }
 

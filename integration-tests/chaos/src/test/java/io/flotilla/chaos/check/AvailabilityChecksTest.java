@@ -1,0 +1,100 @@
+package io.flotilla.chaos.check;
+
+import static io.flotilla.chaos.check.HistoryBuilder.at;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.flotilla.chaos.check.cluster.ProcessCheck;
+import io.flotilla.chaos.check.core.CheckId;
+import io.flotilla.chaos.check.core.CheckResult.Status;
+import io.flotilla.chaos.fault.FaultId;
+import io.flotilla.chaos.history.Event;
+import io.flotilla.chaos.history.Outcome;
+import java.util.List;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class AvailabilityChecksTest {
+    private final HistoryBuilder history = new HistoryBuilder();
+
+    @ParameterizedTest
+    @CsvSource({
+        "FROZEN_DISK,     1, 100, 129, VALID",
+        "FROZEN_DISK,     1, 100, 131, INVALID",
+        "FROZEN_DISK,     1, 160, 191, INVALID",
+        "FROZEN_DISK,     1, 180, 211, INVALID",
+        "FROZEN_DISK,     2, 100, 229, VALID",
+        "FROZEN_DISK,     2, 100, 231, INVALID",
+        "FROZEN_DISK,     2,  69, 150, INVALID",
+        "ROLLING_RESTART, 3, 100, 131, INVALID"
+    })
+    void shouldLimitOutagesUnlessSeveralBrokersAreBroken(
+            FaultId fault, int brokers, int from, int to, Status expected) {
+        holdFrom100To200(fault, brokers);
+        probe(from, to, Outcome.OK);
+
+        assertThat(statusAt(to + 1, CheckId.C24)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"OK, 139, VALID", "OK, 141, INVALID", "INFO, 129, VALID", "INFO, 131, INVALID"})
+    void shouldFindAProbeThatIsNeverServedAgain(Outcome last, int end, Status expected) {
+        probe(100, 110, last);
+
+        assertThat(statusAt(end, CheckId.C24)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"131, 135, 9, VALID", "131, 135, 0, INVALID", "129, 135, 0, SKIPPED", "195, 205, 0, SKIPPED"})
+    void shouldRequireAProblemFromCommandsThatRunWithinALongOutage(int from, int to, int exitCode, Status expected) {
+        doctor(90, 91, 0);
+        holdFrom100To200(FaultId.METADATA_LOSS, 2);
+        probe(100, 201, Outcome.OK);
+        doctor(from, to, exitCode);
+
+        assertThat(statusAt(210, CheckId.C25)).isEqualTo(expected);
+    }
+
+    @Test
+    void shouldNotTrustACommandThatAlwaysReportsAProblem() {
+        doctor(90, 91, 8);
+        probe(100, 201, Outcome.OK);
+        doctor(140, 141, 8);
+
+        assertThat(statusAt(210, CheckId.C25)).isEqualTo(Status.UNKNOWN);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "STUCK_THREAD, 1, 120, VALID",
+        "STUCK_THREAD, 2, 120, INVALID",
+        "STUCK_THREAD, 1, 201, INVALID",
+        "FULL_DISK, 1, 120, INVALID"
+    })
+    void shouldLetTheWatchdogStopOnlyABrokerWhoseJvmIsBroken(FaultId fault, int node, int time, Status expected) {
+        holdFrom100To200(fault, 1);
+        history.add(new Event.LogComplaint(at(time), node, ProcessCheck.WATCHDOG_EXIT));
+        history.add(new Event.NodeExited(at(time), node, 10, true));
+
+        assertThat(statusAt(210, CheckId.C21)).isEqualTo(expected);
+    }
+
+    private void holdFrom100To200(FaultId fault, int brokers) {
+        List<Integer> nodes = List.of(1, 2, 3).subList(0, brokers);
+        history.add(new Event.FaultStep(at(100), 1, fault.name(), "armed", nodes, new TreeMap<>(), ""));
+        history.fault(200, 1, fault.name(), "disarmed");
+    }
+
+    private void probe(int from, int to, Outcome outcome) {
+        history.add(new Event.Probed(at(to), at(from), "kafka commit", outcome, ""));
+    }
+
+    private void doctor(int from, int to, int exitCode) {
+        history.add(new Event.HealthChecked(at(to), at(from), "doctor", exitCode, ""));
+    }
+
+    private Status statusAt(int end, CheckId check) {
+        return history.phase(end, "healed").check().of(check).status();
+    }
+}
