@@ -11,6 +11,22 @@ groups:
         annotations:
           summary: "Broker {{ $labels.instance }} has not responded for 2 minutes."
 
+      - alert: FlotillaBrokerCannotServe
+        expr: flotilla_alarm{kind=~"disk_stalled|thread_stuck|heap_exhausted|listener_down"} == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Broker {{ $labels.instance }} has reported {{ $labels.kind }} for a minute."
+
+      - alert: FlotillaBrokerDegraded
+        expr: flotilla_alarm{kind!~"disk_stalled|thread_stuck|heap_exhausted|listener_down"} == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Broker {{ $labels.instance }} has reported {{ $labels.kind }} for 5 minutes."
+
       - alert: FlotillaPartitionsLeaderless
         expr: flotilla_partitions_leaderless > 0
         for: 1m

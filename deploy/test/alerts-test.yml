@@ -31,6 +31,26 @@ tests:
           - exp_labels: {severity: warning, instance: broker-2}
             exp_annotations: {summary: "Broker broker-2 cannot use its certificate files, and would not start again."}
 
+  - name: a stalled disk is critical, and a slow one is a warning
+    interval: 1m
+    input_series:
+      - series: flotilla_alarm{instance="broker-1",kind="disk_stalled"}
+        values: 0 1+0x7
+      - series: flotilla_alarm{instance="broker-2",kind="disk_slow"}
+        values: 0 1+0x7
+    alert_rule_test:
+      - {alertname: FlotillaBrokerCannotServe, eval_time: 1m, exp_alerts: []}
+      - alertname: FlotillaBrokerCannotServe
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: broker-1, kind: disk_stalled}
+            exp_annotations: {summary: Broker broker-1 has reported disk_stalled for a minute.}
+      - alertname: FlotillaBrokerDegraded
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: broker-2, kind: disk_slow}
+            exp_annotations: {summary: Broker broker-2 has reported disk_slow for 5 minutes.}
+
   - name: offline partitions alert after a minute, and an election does not
     interval: 1m
     input_series:

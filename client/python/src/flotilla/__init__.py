@@ -23,6 +23,7 @@ from flotilla.client import FlotillaClient
 from flotilla.consumer import Consumer
 from flotilla.consumer_loop import ConsumerLoop, RecordHandler
 from flotilla.descriptions import (
+    BrokerAlarm,
     BrokerAvailability,
     BrokerDescription,
     BrokerStatus,
@@ -84,6 +85,7 @@ from flotilla.types import (
 __all__ = [
     "Admin",
     "BrokerAddress",
+    "BrokerAlarm",
     "BrokerAvailability",
     "BrokerDescription",
     "BrokerStatus",

@@ -169,6 +169,16 @@ class ReplicaDescription:
 
 
 @dataclass(frozen=True)
+class BrokerAlarm:
+    """A problem that a broker has detected in itself, such as ``disk_stalled``. Later releases may add kinds."""
+
+    kind: str
+    message: str
+    critical: bool
+    """Whether the broker cannot serve clients. It may then omit its replicas."""
+
+
+@dataclass(frozen=True)
 class BrokerStatus:
     """A broker as it sees itself."""
 
@@ -176,6 +186,7 @@ class BrokerStatus:
     cluster_id: str
     version: str
     replicas: tuple[ReplicaDescription, ...]
+    alarms: tuple[BrokerAlarm, ...] = ()
 
 
 class OperationState(Enum):

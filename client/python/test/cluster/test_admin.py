@@ -79,6 +79,7 @@ def test_the_cluster_and_its_brokers(client: FlotillaClient, new_topic: Callable
     assert [broker.broker_id for broker in cluster.brokers] == [1, 2, 3]
     assert cluster.metadata_voter_broker_ids and cluster.feature_level >= 1
     status = admin.describe_broker(2)
+    assert status.alarms == ()
     assert status.broker_id == 2 and status.cluster_id == cluster.cluster_id
     assert TopicPartition(topic, 0) in [replica.partition for replica in status.replicas]
     assert admin.describe_broker(cluster.brokers[0].address).broker_id == 1

@@ -9,6 +9,7 @@ from google.protobuf.timestamp_pb2 import Timestamp
 
 from flotilla._transport.told import address_told, partition_told
 from flotilla.descriptions import (
+    BrokerAlarm,
     BrokerAvailability,
     BrokerDescription,
     BrokerStatus,
@@ -106,7 +107,11 @@ def broker(wire: cluster.BrokerDescription) -> BrokerDescription:
 
 def broker_status(wire: cluster.DescribeBrokerResponse) -> BrokerStatus:
     return BrokerStatus(
-        wire.broker_id, wire.cluster_id, wire.version, tuple(_replica(each) for each in wire.replicas)
+        wire.broker_id,
+        wire.cluster_id,
+        wire.version,
+        tuple(_replica(each) for each in wire.replicas),
+        tuple(BrokerAlarm(each.kind, each.message, each.critical) for each in wire.alarms),
     )
 
 

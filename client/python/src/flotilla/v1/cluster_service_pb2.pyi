@@ -16,6 +16,16 @@ REPLICA_ROLE_FOLLOWER: ReplicaRole
 REPLICA_ROLE_LEADER: ReplicaRole
 REPLICA_ROLE_UNSPECIFIED: ReplicaRole
 
+class BrokerAlarm(_message.Message):
+    __slots__ = ["critical", "kind", "message"]
+    CRITICAL_FIELD_NUMBER: _ClassVar[int]
+    KIND_FIELD_NUMBER: _ClassVar[int]
+    MESSAGE_FIELD_NUMBER: _ClassVar[int]
+    critical: bool
+    kind: str
+    message: str
+    def __init__(self, kind: _Optional[str] = ..., message: _Optional[str] = ..., critical: bool = ...) -> None: ...
+
 class BrokerDescription(_message.Message):
     __slots__ = ["directory_id", "disk_full", "draining", "endpoint", "fenced_since", "leader_count", "leaving", "rack", "registered_at", "replica_count"]
     DIRECTORY_ID_FIELD_NUMBER: _ClassVar[int]
@@ -103,18 +113,20 @@ class DescribeBrokerRequest(_message.Message):
     def __init__(self, with_statistics: bool = ..., partition: _Optional[_Union[_common_pb2.TopicPartition, _Mapping]] = ...) -> None: ...
 
 class DescribeBrokerResponse(_message.Message):
-    __slots__ = ["broker_id", "cluster_id", "replicas", "statistics", "version"]
+    __slots__ = ["alarms", "broker_id", "cluster_id", "replicas", "statistics", "version"]
+    ALARMS_FIELD_NUMBER: _ClassVar[int]
     BROKER_ID_FIELD_NUMBER: _ClassVar[int]
     CLUSTER_ID_FIELD_NUMBER: _ClassVar[int]
     REPLICAS_FIELD_NUMBER: _ClassVar[int]
     STATISTICS_FIELD_NUMBER: _ClassVar[int]
     VERSION_FIELD_NUMBER: _ClassVar[int]
+    alarms: _containers.RepeatedCompositeFieldContainer[BrokerAlarm]
     broker_id: int
     cluster_id: str
     replicas: _containers.RepeatedCompositeFieldContainer[ReplicaDescription]
     statistics: BrokerStatistics
     version: str
-    def __init__(self, broker_id: _Optional[int] = ..., cluster_id: _Optional[str] = ..., version: _Optional[str] = ..., replicas: _Optional[_Iterable[_Union[ReplicaDescription, _Mapping]]] = ..., statistics: _Optional[_Union[BrokerStatistics, _Mapping]] = ...) -> None: ...
+    def __init__(self, broker_id: _Optional[int] = ..., cluster_id: _Optional[str] = ..., version: _Optional[str] = ..., replicas: _Optional[_Iterable[_Union[ReplicaDescription, _Mapping]]] = ..., statistics: _Optional[_Union[BrokerStatistics, _Mapping]] = ..., alarms: _Optional[_Iterable[_Union[BrokerAlarm, _Mapping]]] = ...) -> None: ...
 
 class DescribeClusterRequest(_message.Message):
     __slots__ = []

@@ -5,6 +5,7 @@ import io.flotilla.cli.output.Column;
 import io.flotilla.cli.output.Table;
 import io.flotilla.cli.output.View;
 import io.flotilla.client.Admin;
+import io.flotilla.client.BrokerAlarm;
 import io.flotilla.client.BrokerAvailability;
 import io.flotilla.client.BrokerDescription;
 import io.flotilla.client.BrokerStatus;
@@ -44,6 +45,9 @@ public final class BrokerViews {
             Column.number("HIGH-WATERMARK", ReplicaDescription::highWatermark),
             Column.number("APPLIED", ReplicaDescription::appliedIndex));
 
+    private static final List<Column<BrokerAlarm>> ALARM_COLUMNS =
+            List.of(Column.text("ALARM", BrokerAlarm::kind), Column.text("MESSAGE", BrokerAlarm::message));
+
     static final View<BrokerStatus> STATUS = new View<>(
             "BrokerStatus",
             status -> Integer.toString(status.brokerId()),
@@ -53,7 +57,10 @@ public final class BrokerViews {
                     Column.text("VERSION", BrokerStatus::version),
                     Column.number("REPLICAS", status -> status.replicas().size()),
                     Column.text("CLUSTER", BrokerStatus::clusterId)),
-            status -> Table.afterBlankLine(REPLICA_COLUMNS, status.replicas()));
+            status -> Stream.concat(
+                            Table.afterBlankLine(ALARM_COLUMNS, status.alarms()).stream(),
+                            Table.afterBlankLine(REPLICA_COLUMNS, status.replicas()).stream())
+                    .toList());
 
     private BrokerViews() {}
 
@@ -127,6 +134,15 @@ public final class BrokerViews {
         fields.put("version", status.version());
         fields.put(
                 "replicas", status.replicas().stream().map(BrokerViews::fields).toList());
+        fields.put("alarms", status.alarms().stream().map(BrokerViews::fields).toList());
+        return fields;
+    }
+
+    private static Map<String, Object> fields(BrokerAlarm alarm) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("kind", alarm.kind());
+        fields.put("message", alarm.message());
+        fields.put("critical", alarm.critical());
         return fields;
     }
 

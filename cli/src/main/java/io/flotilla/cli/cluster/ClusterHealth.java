@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the problems that make a cluster unhealthy. A cluster is healthy when all brokers, including the metadata
- * voters, are in service, every partition has a leader, and all replicas exist and are caught up.
+ * voters, are in service and have no alarm, every partition has a leader, and all replicas exist and are caught up.
  */
 final class ClusterHealth {
     /**
@@ -49,7 +49,17 @@ final class ClusterHealth {
                         .collect(Collectors.toMap(ReplicaDescription::partition, replica -> replica))));
     }
 
-    /** Returns human-readable problems; empty if the cluster is healthy. */
+    /** Returns the first alarm of each broker. They explain the other problems, and are known even if the topics are not. */
+    static List<String> alarms(List<BrokerStatus> statuses) {
+        return statuses.stream()
+                .flatMap(status -> status.alarms().stream()
+                        .limit(1)
+                        .map(alarm ->
+                                "broker " + status.brokerId() + " reports " + alarm.kind() + ": " + alarm.message()))
+                .toList();
+    }
+
+    /** Returns human-readable problems other than the {@link #alarms}. */
     List<String> problems() {
         List<String> problems = new ArrayList<>();
         cluster.brokers().forEach(broker -> add(problems, broker));

@@ -58,10 +58,13 @@ final class ClusterShow extends ClusterCommand {
                 requested != null ? requested : hasOption("--timeout") ? settings.requestTimeout() : DEFAULT_WAIT;
         HealthWaiter waiter = new HealthWaiter(terminal().err(), atMost);
         wait = waiter;
-        return waiter.connect(to, settings.withRequestTimeout(within(settings.requestTimeout(), atMost)));
+        return waiter.connect(
+                to,
+                settings.withAttemptTimeout(within(settings.attemptTimeout(), atMost.dividedBy(2)))
+                        .withRequestTimeout(within(settings.requestTimeout(), atMost)));
     }
 
-    /** Caps the request timeout, so that one request does not take much longer than the whole wait. */
+    /** Caps a timeout, so that one request does not take much longer than the whole wait. */
     private static Duration within(Duration requestTimeout, Duration atMost) {
         Duration longest = atMost.compareTo(REQUEST_MIN) < 0 ? REQUEST_MIN : atMost;
         return requestTimeout.compareTo(longest) < 0 ? requestTimeout : longest;

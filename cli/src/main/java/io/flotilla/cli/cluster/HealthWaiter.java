@@ -68,8 +68,9 @@ final class HealthWaiter {
             List<String> problems = new ArrayList<>();
             try {
                 ClusterDescription cluster = admin.describeCluster();
-                problems.addAll(new ClusterHealth(cluster, admin.describeTopics(List.of()), statuses(admin, cluster))
-                        .problems());
+                List<BrokerStatus> statuses = statuses(admin, cluster);
+                problems.addAll(ClusterHealth.alarms(statuses));
+                problems.addAll(new ClusterHealth(cluster, admin.describeTopics(List.of()), statuses).problems());
                 if (problems.isEmpty()) {
                     return cluster;
                 }
@@ -85,10 +86,9 @@ final class HealthWaiter {
         }
     }
 
-    /** Returns the status of each broker that responds. */
+    /** Returns the status of each broker that responds. A fenced one may know why it is fenced. */
     private static List<BrokerStatus> statuses(Admin admin, ClusterDescription cluster) {
         return cluster.brokers().stream()
-                .filter(broker -> broker.availability().fencedSince().isEmpty())
                 .flatMap(broker -> status(admin, broker).stream())
                 .toList();
     }

@@ -30,7 +30,8 @@ final class BrokerChecks {
             if (sample.broker(id).isSilent()) {
                 findings.add(down(broker, sample));
             }
-            if (sample.isIsolated(id)) {
+            findings.addAll(AlarmChecks.of(id, sample.alarms(id)));
+            if (sample.isIsolated(id) && !sample.hasCriticalAlarm(id)) {
                 findings.add(isolated(id, sample));
             }
             if (hasFullDisk(broker, sample)) {
@@ -76,7 +77,7 @@ final class BrokerChecks {
     private static Finding down(BrokerDescription broker, ClusterSample sample) {
         String notFenced = sample.metadataLeader().isEmpty()
                 ? "Without a metadata leader, the cluster cannot fence it."
-                : "The cluster has not fenced it yet. If that lasts, only this machine cannot reach it.";
+                : "The cluster has not fenced it yet. If that lasts, only clients cannot reach it, and draining it moves its leaderships.";
         return new Finding(
                 Cause.BROKER_DOWN,
                 Subject.broker(broker.brokerId()),
@@ -99,7 +100,7 @@ final class BrokerChecks {
                 Subject.broker(id),
                 "Broker " + id + " is cut off from the cluster.",
                 List.of(
-                        "It responds to clients, but knows no leader of the metadata.",
+                        "It responds to clients, but has no contact with the leader of the metadata.",
                         "Other brokers follow broker " + sample.metadataLeader().orElseThrow() + "."),
                 "Check the network, the firewall and the certificates between it and the other brokers, on the gRPC and Raft ports.",
                 "flotilla broker show " + id);

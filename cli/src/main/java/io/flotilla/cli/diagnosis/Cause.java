@@ -3,6 +3,10 @@ package io.flotilla.cli.diagnosis;
 /** What a finding is about, from the most fundamental to the least. Scripts rely on the names. */
 public enum Cause {
     CLUSTER_UNREACHABLE(Severity.CRITICAL),
+    DISK_STALLED(Severity.CRITICAL),
+    THREAD_STUCK(Severity.CRITICAL),
+    HEAP_EXHAUSTED(Severity.CRITICAL),
+    LISTENER_DOWN(Severity.CRITICAL),
     METADATA_WITHOUT_LEADER(Severity.CRITICAL),
     MAJORITY_DOWN(Severity.CRITICAL),
     DISK_FULL(Severity.CRITICAL),
@@ -10,6 +14,10 @@ public enum Cause {
     TRANSACTION_HANGING(Severity.CRITICAL),
     BROKER_DOWN(Severity.WARNING),
     BROKER_ISOLATED(Severity.WARNING),
+    DISK_SLOW(Severity.WARNING),
+    BACKGROUND_THREAD_STUCK(Severity.WARNING),
+    REPLICA_DIVERGED(Severity.WARNING),
+    BROKER_ALARM(Severity.WARNING),
     REPLICA_FAILED(Severity.WARNING),
     REPLICA_MISSING(Severity.WARNING),
     FOLLOWER_BEHIND(Severity.WARNING),
@@ -25,7 +33,7 @@ public enum Cause {
 
     /** How urgent a finding is. */
     public enum Severity {
-        /** Records cannot be written or read until an operator acts. */
+        /** Records cannot be written or read, at least on one broker, until an operator acts. */
         CRITICAL,
         WARNING
     }

@@ -1,5 +1,6 @@
 package io.flotilla.cli.diagnosis;
 
+import io.flotilla.client.BrokerAlarm;
 import io.flotilla.client.BrokerDescription;
 import io.flotilla.client.BrokerStatistics;
 import io.flotilla.client.BrokerStatus;
@@ -53,6 +54,16 @@ public record ClusterSample(
         return broker(id).current().flatMap(BrokerStatus::statistics);
     }
 
+    /** Returns the alarms that a broker reported in this round. */
+    public List<BrokerAlarm> alarms(int id) {
+        return broker(id).current().map(BrokerStatus::alarms).orElse(List.of());
+    }
+
+    /** Returns whether a broker reports that it cannot serve, which explains whatever else it lacks. */
+    public boolean hasCriticalAlarm(int id) {
+        return alarms(id).stream().anyMatch(BrokerAlarm::critical);
+    }
+
     /** Returns the metadata leader according to any broker, because one that is cut off knows none. */
     public OptionalInt metadataLeader() {
         List<BrokerStatistics> reports =
@@ -70,8 +81,15 @@ public record ClusterSample(
     /** Returns whether a broker responds to clients, but has no contact with a metadata leader that other brokers know. */
     public boolean isIsolated(int id) {
         return statistics(id)
-                        .filter(report -> report.metadataLeaderBrokerId().isEmpty())
+                        .filter(report -> report.metadataLeaderBrokerId().isEmpty() || isFenced(id))
                         .isPresent()
                 && metadataLeader().isPresent();
+    }
+
+    private boolean isFenced(int id) {
+        return cluster.current().stream()
+                .flatMap(known -> known.brokers().stream())
+                .anyMatch(broker -> broker.brokerId() == id
+                        && broker.availability().fencedSince().isPresent());
     }
 }

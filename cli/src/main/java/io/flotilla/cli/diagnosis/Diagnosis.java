@@ -89,7 +89,9 @@ public final class Diagnosis {
         sample.brokers().forEach((id, broker) -> {
             if (broker.failure().isPresent() && !broker.isSilent()) {
                 gaps.add("Broker " + id + ": " + broker.failureText());
-            } else if (broker.current().isPresent() && sample.statistics(id).isEmpty()) {
+            } else if (broker.current().isPresent()
+                    && sample.statistics(id).isEmpty()
+                    && !sample.hasCriticalAlarm(id)) {
                 gaps.add("Broker " + id
                         + " is older than 0.3.0, and does not report its disk, followers or stalled groups.");
             }

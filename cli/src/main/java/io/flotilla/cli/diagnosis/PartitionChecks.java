@@ -22,8 +22,9 @@ final class PartitionChecks {
     private PartitionChecks(ClusterSample sample, List<PartitionState> partitions) {
 
         this.partitions = partitions;
-        this.isolated =
-                sample.brokers().keySet().stream().filter(sample::isIsolated).collect(Collectors.toSet());
+        this.isolated = sample.brokers().keySet().stream()
+                .filter(id -> sample.isIsolated(id) || sample.hasCriticalAlarm(id))
+                .collect(Collectors.toSet());
     }
 
     static List<Finding> of(ClusterSample sample, List<PartitionState> all) {

@@ -3,6 +3,7 @@ package io.flotilla.cli.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.client.BrokerAddress;
+import io.flotilla.client.BrokerAlarm;
 import io.flotilla.client.BrokerAvailability;
 import io.flotilla.client.BrokerDescription;
 import io.flotilla.client.BrokerStatistics;
@@ -108,6 +109,16 @@ class DiagnosisTest {
                 Map.of(),
                 Observation.none());
         return Diagnosis.of(sample, PartitionState.of(sample), Duration.ofMinutes(1));
+    }
+
+    @Test
+    void shouldExplainABrokerThatReportsOnlyItsAlarms() {
+        List<BrokerAlarm> alarms = List.of(
+                new BrokerAlarm("disk_stalled", "a sync hangs", true), new BrokerAlarm("newer", "something", false));
+        brokers.put(3, Observation.of(new BrokerStatus(3, "c", "0.4.0", List.of(), Optional.empty(), alarms), NOW));
+
+        assertThat(findings()).extracting(Finding::cause).containsExactly(Cause.DISK_STALLED, Cause.BROKER_ALARM);
+        assertThat(findings().get(0).evidence()).containsExactly("It reports: a sync hangs.");
     }
 
     @Test

@@ -37,7 +37,8 @@ public final class BrokerApi {
     private enum Status {
         UP,
         DOWN,
-        ISOLATED
+        ISOLATED,
+        ALARM
     }
 
     private record Disk(long freeBytes, long totalBytes, boolean full) {}
@@ -174,6 +175,9 @@ public final class BrokerApi {
     private static Status statusOf(int id, ClusterSample sample) {
         if (sample.broker(id).isSilent()) {
             return Status.DOWN;
+        }
+        if (!sample.alarms(id).isEmpty()) {
+            return Status.ALARM;
         }
         return sample.isIsolated(id) ? Status.ISOLATED : Status.UP;
     }

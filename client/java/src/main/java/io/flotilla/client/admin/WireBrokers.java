@@ -1,5 +1,6 @@
 package io.flotilla.client.admin;
 
+import io.flotilla.client.BrokerAlarm;
 import io.flotilla.client.BrokerStatistics;
 import io.flotilla.client.BrokerStatus;
 import io.flotilla.client.ReplicaDescription;
@@ -30,7 +31,10 @@ final class WireBrokers {
                         .map(WireBrokers::replica)
                         .sorted(Comparator.comparing(ReplicaDescription::partition))
                         .toList(),
-                wire.hasStatistics() ? Optional.of(statistics(wire.getStatistics())) : Optional.empty());
+                wire.hasStatistics() ? Optional.of(statistics(wire.getStatistics())) : Optional.empty(),
+                wire.getAlarmsList().stream()
+                        .map(alarm -> new BrokerAlarm(alarm.getKind(), alarm.getMessage(), alarm.getCritical()))
+                        .toList());
     }
 
     private static BrokerStatistics statistics(io.flotilla.protocol.v1.BrokerStatistics wire) {

@@ -93,7 +93,8 @@ public final class GrpcListener implements AutoCloseable {
             OpenStreams streams,
             ErrorResponses errors,
             ClientMetrics metrics,
-            ExecutorService executor,
+            ExecutorService requests,
+            ExecutorService status,
             ScheduledExecutorService timer)
             throws IOException {
         HostPort address = config.listeners().grpc();
@@ -103,8 +104,10 @@ public final class GrpcListener implements AutoCloseable {
         this.registry = new DeferredServiceRegistry(errors);
         this.health = new HealthStatusManager();
         health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, ServingStatus.NOT_SERVING);
+        CallExecutors executors = new CallExecutors(requests, status);
         this.server = network.serverAt(socketAddress(address), credentials(security))
-                .executor(executor)
+                .directExecutor() // only to look up the method
+                .callExecutor(executors)
                 .maxInboundMessageSize(REQUEST_BYTES_MAX)
                 .maxInboundMetadataSize(HEADER_BYTES_MAX)
                 .maxConcurrentCallsPerConnection(config.limits().callsPerConnectionMax())
@@ -118,7 +121,7 @@ public final class GrpcListener implements AutoCloseable {
                 .addStreamTracerFactory(GrpcClient.trafficCounter())
                 .intercept(new CallTimingInterceptor(metrics))
                 .intercept(new AuthenticationInterceptor(
-                        security, errors, executor, timer)) // the last one sees a call first
+                        security, errors, executors, timer)) // the last one sees a call first
                 .addService(
                         security.tls().isPresent()
                                 ? RequiredPermissions.betweenBrokers().enforce(internal.bindService(), errors)

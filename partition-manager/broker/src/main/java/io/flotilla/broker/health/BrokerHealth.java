@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The liveness and readiness checks of a broker. Liveness decides whether to restart this broker, and readiness whether a rolling
@@ -13,6 +14,7 @@ import java.util.function.Supplier;
  */
 public final class BrokerHealth {
     private static final String BROKER = "broker";
+    private static final int ALARMS_PER_SOURCE_MAX = 20;
 
     /** The states of a broker, in the order in which it enters them. */
     public enum State {
@@ -24,6 +26,7 @@ public final class BrokerHealth {
 
     private final List<Supplier<List<Problem>>> livenessChecks = new CopyOnWriteArrayList<>();
     private final List<Supplier<List<Problem>>> readinessChecks = new CopyOnWriteArrayList<>();
+    private final List<Supplier<List<Alarm>>> alarmSources = new CopyOnWriteArrayList<>();
     private volatile State state = State.DISCOVERING;
     private volatile List<Problem> fatal = List.of();
 
@@ -37,6 +40,22 @@ public final class BrokerHealth {
         readinessChecks.add(check);
     }
 
+    /** Adds a source of alarms, which must not wait for a lock, the disk or the logger. An alarm lasts while it is returned. */
+    public void addAlarms(Supplier<List<Alarm>> source) {
+        alarmSources.add(source);
+    }
+
+    /** Returns the current alarms, at most {@link #ALARMS_PER_SOURCE_MAX} from each source. Never blocks. */
+    public List<Alarm> alarms() {
+        return alarmSources.stream()
+                .flatMap(source -> source.get().stream().limit(ALARMS_PER_SOURCE_MAX))
+                .toList();
+    }
+
+    public boolean hasAlarm(Alarm.Kind kind) {
+        return alarms().stream().anyMatch(alarm -> alarm.kind() == kind);
+    }
+
     /** Ignores an earlier state, because startup may finish after shutdown has begun. */
     public synchronized void enter(State next) {
         if (next.compareTo(state) > 0) {
@@ -44,19 +63,27 @@ public final class BrokerHealth {
         }
     }
 
+    public boolean isStopping() {
+        return state == State.STOPPING;
+    }
+
     /** Records that the broker cannot continue or could not start. */
     public void failed(Throwable reason) {
         fatal = List.of(new Problem(BROKER, "it cannot continue: " + reason.getMessage()));
     }
 
+    /** Never blocks. */
     public HealthReport alive() {
         List<Problem> problems = new ArrayList<>(fatal);
         if (state != State.STOPPING) {
             problems.addAll(run(livenessChecks));
         }
-        return new HealthReport(problems);
+        List<Problem> warnings = new ArrayList<>();
+        alarms().forEach(alarm -> (alarm.kind().isCritical() ? problems : warnings).add(alarm.toProblem()));
+        return new HealthReport(problems, warnings);
     }
 
+    /** Fails with any alarm. It examines the replicas, and may wait for their locks. */
     public HealthReport ready() {
         HealthReport alive = alive();
         if (!alive.isGood()) {
@@ -67,7 +94,9 @@ public final class BrokerHealth {
                 notServing(
                         "it is searching for its cluster at the seeds; the log shows which brokers it is waiting for");
             case REGISTERING -> notServing("it is not registered with the cluster yet");
-            case SERVING -> new HealthReport(run(readinessChecks));
+            case SERVING ->
+                new HealthReport(Stream.concat(alive.warnings().stream(), run(readinessChecks).stream())
+                        .toList());
             case STOPPING -> notServing("it is stopping");
         };
     }

@@ -7,8 +7,9 @@ import java.util.stream.Collectors;
  * The result of a health check.
  *
  * @param problems empty if the broker is healthy
+ * @param warnings problems that do not fail this check
  */
-public record HealthReport(List<Problem> problems) {
+public record HealthReport(List<Problem> problems, List<Problem> warnings) {
     /** The most problems that {@link #toJson} lists. */
     public static final int PROBLEMS_LISTED_MAX = 100;
 
@@ -18,6 +19,11 @@ public record HealthReport(List<Problem> problems) {
 
     public HealthReport {
         problems = List.copyOf(problems);
+        warnings = List.copyOf(warnings);
+    }
+
+    public HealthReport(List<Problem> problems) {
+        this(problems, List.of());
     }
 
     public boolean isGood() {
@@ -26,6 +32,7 @@ public record HealthReport(List<Problem> problems) {
 
     /**
      * {@code {"status":"ok"}}, or {@code {"status":"not ok","problems":[{"subject":"…","reason":"…"}],"untold":0}}.
+     * Either may end with {@code "warnings"}, in the form of the problems.
      */
     public String toJson() {
         return toJson(PROBLEMS_LISTED_MAX);
@@ -33,16 +40,20 @@ public record HealthReport(List<Problem> problems) {
 
     /** Lists at most this many problems, and counts the others. */
     public String toJson(int listedMax) {
-        if (isGood()) {
-            return "{\"status\":\"ok\"}\n";
-        }
-        String listed = problems.stream()
+        String status = isGood()
+                ? "\"ok\""
+                : "\"not ok\",\"problems\":" + toJson(problems, listedMax) + ",\"untold\":"
+                        + Math.max(0, problems.size() - listedMax);
+        return "{\"status\":" + status + (warnings.isEmpty() ? "" : ",\"warnings\":" + toJson(warnings, listedMax))
+                + "}\n";
+    }
+
+    private static String toJson(List<Problem> problems, int listedMax) {
+        return problems.stream()
                 .limit(listedMax)
                 .map(problem ->
                         "{\"subject\":" + quoted(problem.subject()) + ",\"reason\":" + quoted(problem.reason()) + "}")
-                .collect(Collectors.joining(","));
-        return "{\"status\":\"not ok\",\"problems\":[" + listed + "],\"untold\":"
-                + Math.max(0, problems.size() - listedMax) + "}\n";
+                .collect(Collectors.joining(",", "[", "]"));
     }
 
     private static String quoted(String text) {

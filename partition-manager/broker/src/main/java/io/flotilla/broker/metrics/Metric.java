@@ -11,6 +11,7 @@ import java.util.List;
 public enum Metric {
     BUILD_INFO("flotilla_build_info", GAUGE, "1", "Always 1. The label has the version.", "version"),
     READY("flotilla_ready", GAUGE, "1", "1 while /readyz returns 200, otherwise 0."),
+    ALARM("flotilla_alarm", GAUGE, "1", "1 while the broker has an alarm of this kind, otherwise 0.", "kind"),
 
     APPEND_DURATION(
             "flotilla_append_duration_seconds",

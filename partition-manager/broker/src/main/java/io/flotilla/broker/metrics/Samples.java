@@ -67,6 +67,12 @@ public final class Samples {
         add(metric, value ? 1L : 0L, labelValues);
     }
 
+    /** @param other has no metric that this has */
+    public void addAll(Samples other) {
+        samples.putAll(other.samples);
+        distributions.putAll(other.distributions);
+    }
+
     MetricSnapshots snapshots() {
         MetricSnapshots.Builder all = MetricSnapshots.builder();
         samples.forEach((metric, values) -> all.metricSnapshot(snapshot(metric.description(), values)));

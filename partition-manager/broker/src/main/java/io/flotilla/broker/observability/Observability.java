@@ -4,8 +4,10 @@ import io.flotilla.broker.access.Security;
 import io.flotilla.broker.config.BrokerConfig;
 import io.flotilla.broker.config.InsecureListenerException;
 import io.flotilla.broker.grpc.wire.WireTimes;
+import io.flotilla.broker.health.Alarm;
 import io.flotilla.broker.health.BrokerHealth;
 import io.flotilla.broker.health.HealthReport;
+import io.flotilla.broker.health.ReportExecutor;
 import io.flotilla.broker.http.HttpAuthorizer;
 import io.flotilla.broker.http.HttpCaller;
 import io.flotilla.broker.http.HttpListener;
@@ -19,6 +21,7 @@ import io.flotilla.protocol.v1.BrokerStatistics;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -35,10 +38,12 @@ import java.util.function.Function;
  */
 public final class Observability implements AutoCloseable {
     private static final double NANOS_PER_SECOND = 1e9;
+    private static final Duration REPORT_TIMEOUT = Duration.ofMillis(500);
 
     private final BrokerConfig config;
     private final BrokerMetrics metrics;
     private final BrokerHealth health = new BrokerHealth();
+    private final ReportExecutor reports = new ReportExecutor(health, REPORT_TIMEOUT);
     private final List<Consumer<Samples>> collectors = new CopyOnWriteArrayList<>();
     private final List<HttpListener> ports = new CopyOnWriteArrayList<>();
 
@@ -86,26 +91,40 @@ public final class Observability implements AutoCloseable {
                 .authorize(caller)
                 .orElseGet(() -> new PageResponse(200, BrokerMetrics.CONTENT_TYPE, metrics.scrape())));
         pages.put("/healthz", caller -> healthResponse(health.alive(), authorizer, caller));
-        pages.put("/readyz", caller -> healthResponse(health.ready(), authorizer, caller));
+        pages.put("/readyz", caller -> healthResponse(ready(), authorizer, caller));
         return pages;
     }
 
+    private HealthReport ready() {
+        return reports.get(health::ready, health::alive);
+    }
+
     private static PageResponse healthResponse(HealthReport report, HttpAuthorizer authorizer, HttpCaller caller) {
-        if (report.isGood()) {
+        if (report.equals(HealthReport.GOOD)) {
             return PageResponse.json(200, report.toJson());
         }
         return PageResponse.json(
-                503, report.toJson(authorizer.showsDetails(caller) ? HealthReport.PROBLEMS_LISTED_MAX : 0));
+                report.isGood() ? 200 : 503,
+                report.toJson(authorizer.showsDetails(caller) ? HealthReport.PROBLEMS_LISTED_MAX : 0));
     }
 
     private void collect(Samples samples) {
-        collectors.forEach(collector -> collector.accept(samples));
+        samples.addAll(reports.get(this::collectComponents, Samples::new));
+        for (Alarm.Kind kind : Alarm.Kind.values()) {
+            samples.add(Metric.ALARM, health.hasAlarm(kind), kind.label());
+        }
         samples.add(Metric.BUILD_INFO, 1, version());
         samples.add(Metric.PROCESSORS, Runtime.getRuntime().availableProcessors());
-        samples.add(Metric.READY, health.ready().isGood());
+        samples.add(Metric.READY, ready().isGood());
         if (ManagementFactory.getOperatingSystemMXBean() instanceof com.sun.management.OperatingSystemMXBean system) {
             samples.add(Metric.CPU_SECONDS, system.getProcessCpuTime() / NANOS_PER_SECOND);
         }
+    }
+
+    private Samples collectComponents() {
+        Samples samples = new Samples();
+        collectors.forEach(collector -> collector.accept(samples));
+        return samples;
     }
 
     private static String version() {
@@ -136,6 +155,10 @@ public final class Observability implements AutoCloseable {
         return metrics;
     }
 
+    public ReportExecutor reports() {
+        return reports;
+    }
+
     public BrokerHealth health() {
         return health;
     }
@@ -154,6 +177,7 @@ public final class Observability implements AutoCloseable {
     @Override
     public void close() {
         ports.forEach(HttpListener::close);
+        reports.close();
         metrics.close();
     }
 }

@@ -54,7 +54,11 @@ final class AdminWiring {
         ControlRequests requests =
                 new ControlRequests(metadata, config.control().controller(), Clock.systemUTC(), executor);
         BrokerDescriber describer = new BrokerDescriber(
-                self, joined.partitions, () -> broker.observability.statistics(metadata, broker.security));
+                self,
+                joined.partitions,
+                () -> broker.observability.statistics(metadata, broker.security),
+                broker.health(),
+                broker.observability.reports());
         PartitionRecovery recovery = new PartitionRecovery(requests, joined.replicaClient, joined.survey);
         return List.of(
                 new TopicEndpoint(

@@ -11,7 +11,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** The request pool and the timer that a broker's listeners share. */
 final class BrokerThreads implements AutoCloseable {
+    private static final int STATUS_THREADS = 4;
+
     private final ThreadPoolExecutor requests;
+    private final ThreadPoolExecutor status;
     private final ScheduledThreadPoolExecutor timer;
 
     /**
@@ -19,22 +22,23 @@ final class BrokerThreads implements AutoCloseable {
      *     of each connection are limited.
      */
     BrokerThreads(int nodeId, int requestThreads) {
-        requests = new ThreadPoolExecutor(
-                requestThreads,
-                requestThreads,
-                1,
-                TimeUnit.MINUTES,
-                new LinkedBlockingQueue<>(),
-                named("broker-" + nodeId + "-request-"));
-        requests.allowCoreThreadTimeOut(true);
-        timer = new ScheduledThreadPoolExecutor(1, named("broker-" + nodeId + "-timer-"));
+        requests = pool(requestThreads, "broker-" + nodeId + "-request");
+        status = pool(STATUS_THREADS, "broker-" + nodeId + "-status");
+        timer = new ScheduledThreadPoolExecutor(1, named("broker-" + nodeId + "-timer"));
         timer.setRemoveOnCancelPolicy(true);
+    }
+
+    private static ThreadPoolExecutor pool(int threads, String name) {
+        ThreadPoolExecutor pool =
+                new ThreadPoolExecutor(threads, threads, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), named(name));
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
     }
 
     private static ThreadFactory named(String prefix) {
         AtomicInteger count = new AtomicInteger();
         return task -> {
-            Thread thread = new Thread(task, prefix + count.incrementAndGet());
+            Thread thread = new Thread(task, prefix + "-" + count.incrementAndGet());
             thread.setDaemon(true);
             return thread;
         };
@@ -43,6 +47,11 @@ final class BrokerThreads implements AutoCloseable {
     /** Returns the pool that runs requests: batch validation, disk reads and responses. */
     ExecutorService requests() {
         return requests;
+    }
+
+    /** Returns the pool that reports this broker's state, even while all request threads wait for the disk. */
+    ExecutorService status() {
+        return status;
     }
 
     /** Returns the number of requests and stream tasks that wait for a thread. */
@@ -59,5 +68,6 @@ final class BrokerThreads implements AutoCloseable {
     public void close() {
         timer.shutdownNow();
         requests.shutdown();
+        status.shutdown();
     }
 }

@@ -89,7 +89,16 @@ public final class ListeningBroker implements AutoCloseable {
                     ? Optional.empty()
                     : Optional.of(opened.own(new KafkaListener(config, appendBudget, threads.requests(), security)));
             grpc = new GrpcListener(
-                    config, network, security, internal, streams, errors, metrics, threads.requests(), threads.timer());
+                    config,
+                    network,
+                    security,
+                    internal,
+                    streams,
+                    errors,
+                    metrics,
+                    threads.requests(),
+                    threads.status(),
+                    threads.timer());
         } catch (Throwable failure) { // a failed start must release the directory and the ports
             opened.close();
             throw failure;

@@ -38,7 +38,7 @@ const TONES = {
   leader: 'info', running: 'info', ongoing: 'info', moving: 'info', starting: 'info',
   under_replicated: 'warning', warning: 'warning', candidate: 'warning', reconciling: 'warning', behind: 'warning', paused: 'warning',
   preparing_rebalance: 'warning', completing_rebalance: 'warning', draining: 'warning', leaving: 'warning',
-  offline: 'critical', critical: 'critical', down: 'critical', isolated: 'critical', failed: 'critical', deny: 'critical',
+  offline: 'critical', critical: 'critical', down: 'critical', isolated: 'critical', alarm: 'critical', failed: 'critical', deny: 'critical',
   denied: 'critical', killed: 'critical', cut_off: 'critical', disk_full: 'critical', no_response: 'critical',
 };
 

@@ -1,9 +1,13 @@
 package io.flotilla.broker.grpc.admin;
 
 import io.flotilla.broker.grpc.wire.WireTimes;
+import io.flotilla.broker.health.Alarm;
+import io.flotilla.broker.health.BrokerHealth;
 import io.flotilla.broker.health.ReplicaHealth;
+import io.flotilla.broker.health.ReportExecutor;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Topic;
+import io.flotilla.protocol.v1.BrokerAlarm;
 import io.flotilla.protocol.v1.BrokerStatistics;
 import io.flotilla.protocol.v1.DescribeBrokerRequest;
 import io.flotilla.protocol.v1.DescribeBrokerResponse;
@@ -26,19 +30,40 @@ public final class BrokerDescriber {
     private final int nodeId;
     private final PartitionHost partitions;
     private final Supplier<BrokerStatistics> statistics;
+    private final BrokerHealth health;
+    private final ReportExecutor reports;
 
-    public BrokerDescriber(int nodeId, PartitionHost partitions, Supplier<BrokerStatistics> statistics) {
+    public BrokerDescriber(
+            int nodeId,
+            PartitionHost partitions,
+            Supplier<BrokerStatistics> statistics,
+            BrokerHealth health,
+            ReportExecutor reports) {
         this.nodeId = nodeId;
         this.partitions = partitions;
         this.statistics = statistics;
+        this.health = health;
+        this.reports = reports;
     }
 
     DescribeBrokerResponse describe(DescribeBrokerRequest request, MetadataImage image) {
         String version = BrokerDescriber.class.getPackage().getImplementationVersion();
-        DescribeBrokerResponse.Builder response = DescribeBrokerResponse.newBuilder()
+        DescribeBrokerResponse.Builder response = reports.get(
+                        () -> details(request, image), DescribeBrokerResponse::newBuilder)
                 .setBrokerId(nodeId)
                 .setClusterId(image.clusterId())
                 .setVersion(version == null ? "development" : version);
+        for (Alarm alarm : health.alarms()) {
+            response.addAlarms(BrokerAlarm.newBuilder()
+                    .setKind(alarm.kind().label())
+                    .setMessage(alarm.message())
+                    .setCritical(alarm.kind().isCritical()));
+        }
+        return response.build();
+    }
+
+    private DescribeBrokerResponse.Builder details(DescribeBrokerRequest request, MetadataImage image) {
+        DescribeBrokerResponse.Builder response = DescribeBrokerResponse.newBuilder();
         for (Partition replica : partitions.all()) {
             TopicPartition name = nameOf(replica.id(), image);
             if (request.hasPartition() && !isSame(request.getPartition(), name)) {
@@ -53,7 +78,7 @@ public final class BrokerDescriber {
             }
             response.addReplicas(description);
         }
-        return (request.getWithStatistics() ? response.setStatistics(statistics.get()) : response).build();
+        return request.getWithStatistics() ? response.setStatistics(statistics.get()) : response;
     }
 
     /** A replica of a deleted topic exists until the topic is purged, and is shown under the topic's id. */

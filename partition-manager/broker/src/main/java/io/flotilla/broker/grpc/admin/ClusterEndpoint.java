@@ -43,6 +43,9 @@ public final class ClusterEndpoint extends ClusterServiceImplBase {
     private final ControlRequests requests;
     private final UnaryResponder responder;
 
+    /** Does not use the request threads, which may all wait for the disk. */
+    private final UnaryResponder directResponder;
+
     public ClusterEndpoint(
             BrokerMetadata metadata,
             BrokerDescriber self,
@@ -54,6 +57,7 @@ public final class ClusterEndpoint extends ClusterServiceImplBase {
         this.self = self;
         this.requests = requests;
         this.responder = new UnaryResponder(errors, executor);
+        this.directResponder = new UnaryResponder(errors, Runnable::run);
     }
 
     @Override
@@ -171,7 +175,7 @@ public final class ClusterEndpoint extends ClusterServiceImplBase {
 
     @Override
     public void describeBroker(DescribeBrokerRequest request, StreamObserver<DescribeBrokerResponse> observer) {
-        responder.send(
+        directResponder.send(
                 observer, null, () -> CompletableFuture.completedFuture(self.describe(request, metadata.image())));
     }
 }

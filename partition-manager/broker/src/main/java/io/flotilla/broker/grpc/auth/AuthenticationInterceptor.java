@@ -14,12 +14,12 @@ import io.grpc.Contexts;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
+import io.grpc.ServerCallExecutorSupplier;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.health.v1.HealthGrpc;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -34,14 +34,17 @@ public final class AuthenticationInterceptor implements ServerInterceptor {
 
     private final Security security;
     private final ErrorResponses errors;
-    private final Executor executor;
+    private final ServerCallExecutorSupplier executors;
     private final ScheduledExecutorService timer;
 
     public AuthenticationInterceptor(
-            Security security, ErrorResponses errors, Executor executor, ScheduledExecutorService timer) {
+            Security security,
+            ErrorResponses errors,
+            ServerCallExecutorSupplier executors,
+            ScheduledExecutorService timer) {
         this.security = security;
         this.errors = errors;
-        this.executor = executor;
+        this.executors = executors;
         this.timer = timer;
     }
 
@@ -58,7 +61,8 @@ public final class AuthenticationInterceptor implements ServerInterceptor {
         }
         DeferredCallListener<Q> held = new DeferredCallListener<>();
         var unused = login.whenCompleteAsync(
-                (principal, failure) -> held.release(() -> begin(context, call, headers, next, login)), executor);
+                (principal, failure) -> held.release(() -> begin(context, call, headers, next, login)),
+                executors.getExecutor(call, headers));
         return held;
     }
 
