@@ -5,6 +5,7 @@ import io.flotilla.broker.config.ConfigException;
 import io.flotilla.broker.config.InsecureListenerException;
 import io.flotilla.broker.health.BrokerHealth;
 import io.flotilla.broker.network.BrokerNetwork;
+import io.flotilla.broker.watchdog.Watchdog;
 import io.flotilla.broker.wiring.JoinedBroker;
 import io.flotilla.broker.wiring.ListeningBroker;
 import io.flotilla.broker.wiring.RegisteredBroker;
@@ -111,6 +112,11 @@ public final class Broker implements AutoCloseable {
     private void fatal(Throwable reason) {
         listening.health().failed(reason);
         fatal.accept(this, reason);
+    }
+
+    /** Starts the watchdog of a broker that is ready. It examines the whole JVM and may halt it, so embedded brokers have none. */
+    void startWatchdog() {
+        Watchdog.start(config, listening.health(), stage.currentMetadata().orElseThrow()::image);
     }
 
     /** Completes once the broker serves clients. If it fails, the broker can only be closed. */

@@ -10,7 +10,8 @@ public final class BrokerMain {
 
     /**
      * Exits with 0 after a graceful shutdown; 1 if the broker could not start, stopped after a fatal error or could not close its
-     * storage; 2 for wrong usage or an invalid setting; 6 if the data directory belongs to another broker.
+     * storage; 2 for wrong usage or an invalid setting; 6 if the data directory belongs to another broker; 10 if the
+     * watchdog has stopped it.
      */
     public static void main(String[] arguments) {
         bridgeLogging();

@@ -1,5 +1,6 @@
 package io.flotilla.broker;
 
+import io.flotilla.protocol.address.HostPort;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -16,7 +17,11 @@ public record Page(int status, String body) {
 
     /** @param path of one of its pages */
     public static Page of(Broker broker, String path) throws IOException, InterruptedException {
-        URI uri = URI.create("http://" + broker.http().orElseThrow() + path);
+        return of(broker.http().orElseThrow(), path);
+    }
+
+    public static Page of(HostPort http, String path) throws IOException, InterruptedException {
+        URI uri = URI.create("http://" + http + path);
         HttpResponse<String> response =
                 CLIENT.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
         return new Page(response.statusCode(), response.body());

@@ -59,6 +59,7 @@ public record BrokerConfig(
         Duration cleanupInterval,
         ScrubSettings scrubbing,
         Duration shutdownTimeout,
+        Duration watchdogTimeout,
         Capacity capacity,
         Disk disk,
         Control control,
@@ -226,6 +227,7 @@ public record BrokerConfig(
                         Duration.ofMillis(settings.number(BrokerKeys.SCRUB_INTERVAL)),
                         settings.number(BrokerKeys.SCRUB_RATE)),
                 Duration.ofMillis(settings.integer(BrokerKeys.SHUTDOWN_TIMEOUT)),
+                Duration.ofMillis(settings.integer(BrokerKeys.WATCHDOG_TIMEOUT)),
                 Capacity.of(Capacity.Machine.current(), settings.integer(BrokerKeys.REPLICAS_MAX)),
                 new Disk(
                         settings.integer(BrokerKeys.DISK_RESERVE),

@@ -290,6 +290,13 @@ public final class BrokerKeys {
             "10000",
             "The longest time in milliseconds that a graceful shutdown spends on leadership transfers.");
 
+    static final ConfigKey WATCHDOG_TIMEOUT = integer(
+            "watchdog.timeout.ms",
+            0,
+            3_600_000,
+            "0",
+            "How long in milliseconds a thread may be stuck, the heap exhausted or a listener closed before the broker exits. 0 disables the watchdog, and other values count as at least 1000.");
+
     static final ConfigKey REPLICAS_MAX = integer(
             "replicas.max",
             0,
@@ -411,6 +418,7 @@ public final class BrokerKeys {
                             REPLICA_FETCHES,
                             REPLICA_FETCH_RATE,
                             SHUTDOWN_TIMEOUT,
+                            WATCHDOG_TIMEOUT,
                             REPLICAS_MAX,
                             DISK_RESERVE,
                             DISK_CHECK_INTERVAL,

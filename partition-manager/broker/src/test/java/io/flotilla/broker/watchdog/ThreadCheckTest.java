@@ -1,0 +1,173 @@
+package io.flotilla.broker.watchdog;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.flotilla.broker.health.Alarm;
+import io.flotilla.broker.peer.BlockingCalls;
+import io.flotilla.raftlog.background.DaemonThreads;
+import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real threads, with rounds that the test runs. */
+final class ThreadCheckTest {
+    private static final String ESSENTIAL = "broker-1-request";
+    private static final int MANY_ROUNDS = 10 * Watchdog.ROUNDS;
+
+    private final ThreadCheck check = new ThreadCheck(Duration.ofSeconds(1));
+    private final CompletableFuture<Void> released = new CompletableFuture<>();
+    private final List<ExecutorService> pools = new ArrayList<>();
+    private final List<Thread> threads = new ArrayList<>();
+    private final Lock lock = new ReentrantLock();
+
+    @AfterEach
+    void release() {
+        released.complete(null);
+        pools.forEach(ExecutorService::shutdownNow);
+    }
+
+    /** Runs a task in a pool of its own, until it is in a method with this name. */
+    private void start(String name, String method, Callable<?> task) {
+        ExecutorService pool = Executors.newSingleThreadExecutor(work -> {
+            Thread thread = DaemonThreads.named(name).newThread(work);
+            threads.add(thread);
+            return thread;
+        });
+        pools.add(pool);
+        var unused = pool.submit(task);
+        Thread started = threads.get(threads.size() - 1);
+        await().pollInterval(Duration.ofMillis(5)).until(() -> Stream.of(started.getStackTrace())
+                .anyMatch(frame -> frame.getMethodName().equals(method)));
+    }
+
+    private List<Symptom> after(int rounds) {
+        List<Symptom> found = List.of();
+        for (int i = 0; i < rounds; i++) {
+            found = check.check(threads.stream().mapToLong(Thread::getId).toArray());
+        }
+        return found;
+    }
+
+    private Callable<?> locked(Callable<?> task) {
+        return () -> {
+            lock.lock();
+            try {
+                return task.call();
+            } finally {
+                lock.unlock();
+            }
+        };
+    }
+
+    @Test
+    void shouldReportOneBlockedThreadAmongIdleOnesUntilItContinues() {
+        start(ESSENTIAL, "getTask", () -> 0);
+        start(ESSENTIAL, "park", released::join);
+
+        assertThat(after(Watchdog.ROUNDS)).isEmpty();
+        assertThat(after(1))
+                .singleElement()
+                .matches(Symptom::fatal)
+                .asString()
+                .contains("THREAD_STUCK", "broker-1-request-1 has made no progress for 15 s");
+
+        released.complete(null);
+        await().until(() -> after(1).isEmpty());
+    }
+
+    @Test
+    void shouldReportAThreadThatSpins() {
+        start(ESSENTIAL, "spin", this::spin);
+
+        await().until(() -> after(Watchdog.ROUNDS).stream().anyMatch(Symptom::fatal));
+    }
+
+    private int spin() {
+        while (!released.isDone()) {
+            Thread.onSpinWait();
+        }
+        return 0;
+    }
+
+    @Test
+    void shouldOnlyWarnOfABackgroundThread() {
+        start("flotilla-retention", "park", released::join);
+
+        assertThat(after(Watchdog.ROUNDS * ThreadCheck.BACKGROUND_FACTOR)).isEmpty();
+        await().untilAsserted(() ->
+                assertThat(after(MANY_ROUNDS)).extracting(Symptom::fatal).containsExactly(false));
+    }
+
+    @Test
+    void shouldAcceptLongWorkAndThoseWhoWaitForItsLock() throws InterruptedException {
+        SynchronousQueue<byte[]> results = new SynchronousQueue<>();
+        start(ESSENTIAL, "park", locked(() -> {
+            while (!released.isDone()) {
+                results.put(new byte[1]);
+            }
+            return 0;
+        }));
+        start(ESSENTIAL, "park", locked(() -> 0));
+
+        for (int i = 0; i < MANY_ROUNDS; i++) {
+            results.take();
+            assertThat(after(1)).isEmpty();
+        }
+
+        await().until(() -> after(MANY_ROUNDS).size() == 2);
+    }
+
+    @Test
+    void shouldAcceptAWaitForAPeer() {
+        start(ESSENTIAL, "park", locked(() -> BlockingCalls.await(released)));
+        start(ESSENTIAL, "park", locked(() -> 0));
+
+        assertThat(after(MANY_ROUNDS)).isEmpty();
+    }
+
+    @Test
+    void shouldBlameOnlyTheDiskWhileAFileOperationHangs(@TempDir Path directory) throws Exception {
+        Path pipe = directory.resolve("pipe");
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
+                .isZero();
+        start(ESSENTIAL, "open0", () -> Files.readAllBytes(pipe));
+        try {
+            await().until(() -> !after(MANY_ROUNDS).isEmpty());
+            start(ESSENTIAL, "park", released::join);
+
+            assertThat(after(MANY_ROUNDS))
+                    .singleElement()
+                    .matches(symptom -> !symptom.fatal() && symptom.alarm().kind() == Alarm.Kind.DISK_STALLED);
+        } finally {
+            Files.write(pipe, new byte[0]);
+        }
+    }
+
+    @Test
+    void shouldNameOnlyMethodsThatExist() throws ClassNotFoundException {
+        for (Set<String> methods : List.of(ThreadRules.TASKS, ThreadRules.IDLE, ThreadRules.EXPECTED_WAITS)) {
+            for (String method : methods) {
+                int dot = method.lastIndexOf('.');
+                assertThat(Class.forName(method.substring(0, dot)).getDeclaredMethods())
+                        .extracting(Method::getName)
+                        .contains(method.substring(dot + 1));
+            }
+        }
+    }
+}
