@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.function.IntFunction;
 
 /** Certificates for the brokers of an embedded cluster. */
 public final class BrokerCertificates {
@@ -25,11 +26,22 @@ public final class BrokerCertificates {
     /** Like {@link #issue(Path, int)}, with certificates that are valid for so many days. */
     public static Map<Integer, Map<String, String>> issue(Path directory, int brokerCount, int days)
             throws IOException {
+        return issue(directory, brokerCount, days, broker -> "127.0.0.1");
+    }
+
+    /** Like {@link #issue(Path, int)}, with each broker's own host name. */
+    public static Map<Integer, Map<String, String>> issue(Path directory, int brokerCount, IntFunction<String> hosts)
+            throws IOException {
+        return issue(directory, brokerCount, CERTIFICATE_DAYS, hosts);
+    }
+
+    private static Map<Integer, Map<String, String>> issue(
+            Path directory, int brokerCount, int days, IntFunction<String> hosts) throws IOException {
         CertificateDirectory authority = CertificateDirectory.open(directory, CERTIFICATE_DAYS);
         Map<Integer, Map<String, String>> brokers = new HashMap<>();
         for (int broker = 1; broker <= brokerCount; broker++) {
             CertificateDirectory.Issued issued =
-                    authority.issue(CertificateSubject.broker(broker + "=127.0.0.1"), days);
+                    authority.issue(CertificateSubject.broker(broker + "=" + hosts.apply(broker)), days);
             authority.writeConfig(issued, Optional.empty());
             Properties written = new Properties();
             try (Reader file = Files.newBufferedReader(issued.directory().resolve(CertificateDirectory.SETTINGS))) {

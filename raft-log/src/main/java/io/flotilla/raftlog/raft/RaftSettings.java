@@ -225,6 +225,7 @@ public record RaftSettings(
      *     TLS
      * @param announcesCommits whether a leader sends an idle follower each new commit index at once, instead of on the
      *     next tick of the heartbeat scheduler; for followers that serve reads
+     * @param resolver finds the peers; empty to connect to the addresses in the groups' configurations
      */
     public record Transport(
             @With Kind kind,
@@ -237,7 +238,8 @@ public record RaftSettings(
             Optional<TlsFiles> tls,
             @With LinkObserver links,
             boolean plaintextAllowed,
-            @With boolean announcesCommits) {
+            @With boolean announcesCommits,
+            @With Optional<PeerResolver> resolver) {
         private static final int REALM_BYTES_MAX = 255;
 
         public static final Transport DEFAULT = new Transport(
@@ -288,7 +290,8 @@ public record RaftSettings(
                     tls,
                     links,
                     false,
-                    false);
+                    false,
+                    Optional.empty());
         }
 
         public Transport withTls(TlsFiles changed) {
@@ -307,7 +310,8 @@ public record RaftSettings(
                     Optional.of(changed),
                     links,
                     plainTextToo,
-                    announcesCommits);
+                    announcesCommits,
+                    resolver);
         }
     }
 

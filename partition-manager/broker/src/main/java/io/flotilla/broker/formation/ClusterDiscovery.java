@@ -91,9 +91,10 @@ public final class ClusterDiscovery {
      * Checks that the seeds belong to the data directory's cluster. Seeds that are down are ignored, since the whole cluster may
      * be starting. Blocks for at most two seconds.
      *
-     * @throws ConfigException if the data directory and a seed belong to different clusters
+     * @throws ConfigException if the data directory and a seed belong to different clusters, or the directory is a copy of a running broker's
      */
     public void requireOwnCluster() {
+        peerClient.locator().requireNoDuplicate();
         Optional<Membership> own = directory.identity().membership();
         if (own.isEmpty()) {
             return;

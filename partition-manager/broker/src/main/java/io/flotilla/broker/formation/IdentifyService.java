@@ -4,26 +4,30 @@ import io.flotilla.broker.config.BrokerConfig;
 import io.flotilla.broker.identity.DataDirectory;
 import io.flotilla.broker.identity.Identity;
 import io.flotilla.broker.internal.v1.ClusterMembership;
+import io.flotilla.broker.internal.v1.IdentifyRequest;
 import io.flotilla.broker.internal.v1.IdentifyResponse;
 import io.flotilla.broker.internal.v1.InternalServiceGrpc;
 import io.flotilla.broker.internal.v1.Voter;
 import io.flotilla.broker.peer.InternalEndpoint;
+import io.flotilla.broker.peer.PeerLocator;
 
-/** Serves Identify, by which {@link ClusterDiscovery} on other brokers learns this broker's identity and cluster. */
+/** Serves Identify, by which other brokers learn this broker's identity, cluster and addresses. */
 public final class IdentifyService {
     private final BrokerConfig config;
     private final DataDirectory directory;
+    private final PeerLocator locator;
 
-    public IdentifyService(BrokerConfig config, DataDirectory directory) {
+    public IdentifyService(BrokerConfig config, DataDirectory directory, PeerLocator locator) {
         this.config = config;
         this.directory = directory;
+        this.locator = locator;
     }
 
     public void addTo(InternalEndpoint endpoint) {
-        endpoint.serveAnyCluster(InternalServiceGrpc.getIdentifyMethod(), request -> identify());
+        endpoint.serveAnyCluster(InternalServiceGrpc.getIdentifyMethod(), this::identify);
     }
 
-    private IdentifyResponse identify() {
+    private IdentifyResponse identify(IdentifyRequest request) {
         Identity identity = directory.identity(); // always durable
         IdentifyResponse.Builder response = IdentifyResponse.newBuilder()
                 .setNodeId(identity.nodeId())
@@ -41,6 +45,7 @@ public final class IdentifyService {
                             .setRaftPort(peer.port())));
             response.setMembership(wire);
         });
+        locator.onIdentify(request, response);
         return response.build();
     }
 }

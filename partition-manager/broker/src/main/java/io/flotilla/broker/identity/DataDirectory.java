@@ -49,7 +49,7 @@ public final class DataDirectory implements AutoCloseable {
 
     private final Path path;
     private final FileChannel lockFile;
-    private Identity identity;
+    private volatile Identity identity;
 
     private DataDirectory(Path path, FileChannel lockFile, Identity identity) {
         this.path = path;
@@ -208,7 +208,8 @@ public final class DataDirectory implements AutoCloseable {
         return path;
     }
 
-    public synchronized Identity identity() {
+    /** Never waits for the disk. */
+    public Identity identity() {
         return identity;
     }
 

@@ -1,5 +1,6 @@
 package io.flotilla.broker.peer;
 
+import io.flotilla.broker.identity.Identity;
 import io.flotilla.broker.internal.v1.InternalServiceGrpc;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
@@ -7,6 +8,7 @@ import io.flotilla.protocol.error.Refused;
 import io.grpc.BindableService;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptors;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.StatusRuntimeException;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Dispatches the methods of {@code flotilla.internal.v1.InternalService}. The port opens before most components start, so a
@@ -28,6 +31,7 @@ import java.util.function.Function;
 public final class InternalEndpoint implements BindableService {
     private final Map<MethodDescriptor<?, ?>, Handler<?, ?>> handlers = new ConcurrentHashMap<>();
     private final Function<Throwable, StatusRuntimeException> errors;
+    private final RecipientCheck recipientCheck;
 
     /** Handles a call. A {@link LogException} that it throws becomes the call's status. */
     interface Handler<Q, R> {
@@ -35,7 +39,8 @@ public final class InternalEndpoint implements BindableService {
     }
 
     /** @param errors converts a failure to a status */
-    public InternalEndpoint(Function<Throwable, StatusRuntimeException> errors) {
+    public InternalEndpoint(Supplier<Identity> identity, Function<Throwable, StatusRuntimeException> errors) {
+        this.recipientCheck = new RecipientCheck(identity);
         this.errors = errors;
     }
 
@@ -53,7 +58,7 @@ public final class InternalEndpoint implements BindableService {
         ServerServiceDefinition.Builder service =
                 ServerServiceDefinition.builder(InternalServiceGrpc.getServiceDescriptor());
         InternalServiceGrpc.getServiceDescriptor().getMethods().forEach(method -> service.addMethod(bind(method)));
-        return service.build();
+        return ServerInterceptors.intercept(service.build(), recipientCheck);
     }
 
     private <Q, R> ServerMethodDefinition<Q, R> bind(MethodDescriptor<Q, R> method) {

@@ -1,5 +1,8 @@
 package io.flotilla.broker.peer;
 
+import io.flotilla.broker.config.BrokerConfig;
+import io.flotilla.broker.identity.DataDirectory;
+import io.flotilla.broker.internal.v1.InternalServiceGrpc;
 import io.flotilla.broker.network.BrokerNetwork;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.protocol.address.HostPort;
@@ -15,7 +18,6 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -40,6 +42,7 @@ public final class PeerClient implements AutoCloseable {
     private static final Duration KEEPALIVE_TIMEOUT = Duration.ofSeconds(5);
 
     private final VoterContacts contacts;
+    private final PeerLocator locator;
     private final Executor executor;
     private final BrokerNetwork network;
     private final BiConsumer<NettyChannelBuilder, HostPort> protection;
@@ -47,61 +50,86 @@ public final class PeerClient implements AutoCloseable {
     /** One for each address that a broker of the cluster has had since this process started. */
     private final Map<HostPort, ManagedChannel> channels = new ConcurrentHashMap<>();
 
+    private volatile boolean closed;
+
     /**
-     * @param contacts the addresses of brokers that are not in the metadata yet
      * @param executor runs callbacks
      * @param network carries the connections
      * @param protection decides between TLS and plain text for the channel to an address
      */
     public PeerClient(
-            VoterContacts contacts,
+            BrokerConfig config,
+            DataDirectory directory,
             Executor executor,
             BrokerNetwork network,
             BiConsumer<NettyChannelBuilder, HostPort> protection) {
         this.protection = protection;
-        this.contacts = contacts;
+        this.contacts = new VoterContacts(directory, config.seeds());
         this.executor = executor;
         this.network = network;
+        this.locator = new PeerLocator(
+                config,
+                directory,
+                contacts,
+                (address, request) -> call(address, SHORT_DEADLINE, InternalServiceGrpc.getIdentifyMethod(), request),
+                executor);
     }
 
     public VoterContacts contacts() {
         return contacts;
     }
 
+    public PeerLocator locator() {
+        return locator;
+    }
+
     /** Calls whichever broker is at an address. Fails with a {@link LogException}. */
     public <Q, R> CompletableFuture<R> call(
             HostPort address, Duration deadline, MethodDescriptor<Q, R> method, Q request) {
-        return send(address.toString(), address, deadline, method, request);
+        return send(address.toString(), channelTo(address), within(deadline), method, request);
     }
 
-    /** Calls a broker at its address in the image, or else in the contacts. Fails with a {@link LogException}. */
+    /** Calls a broker at its current address. Fails with a {@link LogException}. */
     public <Q, R> CompletableFuture<R> call(
             int brokerId, MetadataImage image, Duration deadline, MethodDescriptor<Q, R> method, Q request) {
-        Optional<HostPort> address = contacts.addressOf(brokerId, image);
-        if (address.isEmpty()) {
-            return CompletableFuture.failedFuture(
-                    new Refused(ErrorCode.BROKER_NOT_AVAILABLE, "the address of broker " + brokerId + " is unknown"));
-        }
-        return send("broker " + brokerId, address.get(), deadline, method, request)
+        CallOptions options = within(deadline);
+        return channelTo(brokerId, image, deadline).thenCompose(channel -> send(
+                        "broker " + brokerId, channel, options, method, request)
                 .whenComplete((response, failure) -> {
                     if (failure instanceof LogException refused && refused.code() == ErrorCode.BROKER_NOT_AVAILABLE) {
-                        contacts.failed(brokerId, address.get());
+                        locator.refresh(brokerId, image);
                     }
-                });
+                }));
     }
 
-    private <Q, R> CompletableFuture<R> send(
-            String broker, HostPort address, Duration deadline, MethodDescriptor<Q, R> method, Q request) {
-        Channel channel = channelTo(address);
-        CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(deadline.toMillis(), TimeUnit.MILLISECONDS);
+    private static CallOptions within(Duration deadline) {
+        return CallOptions.DEFAULT.withDeadlineAfter(deadline.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private static <Q, R> CompletableFuture<R> send(
+            String broker, Channel channel, CallOptions options, MethodDescriptor<Q, R> method, Q request) {
         UnaryObserver<R> response = new UnaryObserver<>(broker);
         ClientCalls.asyncUnaryCall(channel.newCall(method, options), request, response);
         return response.future;
     }
 
-    /** Returns the connection to an address, for a streaming call. */
-    public Channel channelTo(HostPort address) {
+    /** Returns the connection to a broker. Fails with BROKER_NOT_AVAILABLE if the broker is not located within the timeout. */
+    public CompletableFuture<Channel> channelTo(int brokerId, MetadataImage image, Duration timeout) {
+        return locator.grpcAddress(brokerId, image)
+                .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                .exceptionally(failure -> {
+                    throw failure.getCause() instanceof LogException notFound
+                            ? notFound
+                            : RemoteErrors.unreachable(failure, "broker " + brokerId);
+                })
+                .thenApply(address -> RecipientCheck.addressedTo(brokerId, image.clusterId(), channelTo(address)));
+    }
+
+    private Channel channelTo(HostPort address) {
         ManagedChannel channel = channels.computeIfAbsent(address, this::connect);
+        if (closed) { // a search may still be running
+            channel.shutdownNow();
+        }
         channel.resetConnectBackoff(); // callers have their own, shorter backoff
         return channel;
     }
@@ -118,6 +146,7 @@ public final class PeerClient implements AutoCloseable {
 
     @Override
     public void close() {
+        closed = true;
         channels.values().forEach(ManagedChannel::shutdownNow);
     }
 

@@ -75,7 +75,7 @@ public final class RemoteErrors {
                 details);
     }
 
-    private static Refused unreachable(Throwable failure, String broker) {
+    static Refused unreachable(Throwable failure, String broker) {
         String reason = failure instanceof StatusRuntimeException call
                 ? call.getStatus().getCode() + " " + call.getStatus().getDescription()
                 : failure.toString();

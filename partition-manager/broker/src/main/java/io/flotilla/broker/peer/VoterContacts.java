@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,9 +39,6 @@ public final class VoterContacts {
     @GuardedBy("this")
     private final Map<Integer, HostPort> learned = new LinkedHashMap<>();
 
-    /** The failed attempts to reach each broker. */
-    private final Map<Integer, Integer> failures = new ConcurrentHashMap<>();
-
     public VoterContacts(DataDirectory directory, SeedList seeds) {
         this.directory = directory;
         this.seeds = seeds;
@@ -59,34 +55,13 @@ public final class VoterContacts {
         return List.copyOf(ids);
     }
 
-    /**
-     * Returns a broker's last known address, or after failures each of its known addresses in rotation. The one in
-     * {@code cluster.seeds} may be newer than the one in the data directory.
-     */
-    Optional<HostPort> addressOf(int brokerId) {
-        List<HostPort> places = addresses(brokerId);
-        return places.isEmpty()
-                ? Optional.empty()
-                : Optional.of(places.get(failures.getOrDefault(brokerId, 0) % places.size()));
-    }
-
-    /** Returns a broker's address from the image, or else from the contacts. */
-    public Optional<HostPort> addressOf(int brokerId, MetadataImage image) {
-        return image.broker(brokerId)
-                .map(BrokerRegistration::grpc)
-                .map(endpoint -> new HostPort(endpoint.host(), endpoint.port()))
-                .or(() -> addressOf(brokerId));
-    }
-
-    /** Records that the broker did not respond at this address. */
-    void failed(int brokerId, HostPort address) {
-        if (addressOf(brokerId).filter(address::equals).isPresent()) {
-            failures.merge(brokerId, 1, (count, one) -> count == Integer.MAX_VALUE ? 0 : count + one);
-        }
-    }
-
-    private List<HostPort> addresses(int brokerId) {
+    /** Returns the gRPC addresses that a broker may have, the configured one first. {@link PeerLocator} verifies them. */
+    public List<HostPort> addressesOf(int brokerId, MetadataImage image) {
         Set<HostPort> places = new LinkedHashSet<>();
+        seeds.find(brokerId).map(SeedList.Seed::grpc).ifPresent(places::add);
+        image.broker(brokerId)
+                .map(BrokerRegistration::grpc)
+                .ifPresent(grpc -> places.add(new HostPort(grpc.host(), grpc.port())));
         synchronized (this) {
             Optional.ofNullable(learned.get(brokerId)).ifPresent(places::add);
         }
@@ -94,7 +69,6 @@ public final class VoterContacts {
                 .filter(contact -> contact.brokerId() == brokerId)
                 .map(VoterContact::grpc)
                 .forEach(places::add);
-        seeds.find(brokerId).map(SeedList.Seed::grpc).ifPresent(places::add);
         return List.copyOf(places);
     }
 
@@ -106,7 +80,6 @@ public final class VoterContacts {
             if (learned.size() > LEARNED_MAX) {
                 Integer oldest = learned.keySet().iterator().next();
                 learned.remove(oldest);
-                failures.remove(oldest);
             }
         }
     }

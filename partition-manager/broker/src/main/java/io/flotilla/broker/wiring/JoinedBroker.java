@@ -9,6 +9,7 @@ import io.flotilla.broker.metadata.SwitchingMetadata;
 import io.flotilla.broker.observability.ClusterHealthChecks;
 import io.flotilla.broker.observability.ClusterMetricsCollector;
 import io.flotilla.broker.peer.GroupBrokers;
+import io.flotilla.broker.peer.PeerLocator;
 import io.flotilla.broker.peer.PeerServer;
 import io.flotilla.broker.peer.VoterContacts;
 import io.flotilla.broker.peer.files.RemoteReplicas;
@@ -100,6 +101,8 @@ public final class JoinedBroker implements Stage {
         PeerChanges changes =
                 new RemotePeerChanges(self, config.advertised().internal(), seeds, brokers, broker.peerClient);
         try {
+            PeerLocator locator = broker.peerClient.locator();
+            own(metadata.listen(locator::onImage));
             clock = openClock();
             partitions = openPartitions(brokers);
 
@@ -109,7 +112,12 @@ public final class JoinedBroker implements Stage {
                     directory, membership, snapshots, clock, voters, changes, client, timer, requests, stop));
             boolean votes = localVoter.prepare(isSeed);
 
-            RaftWiring raft = new RaftWiring(config, broker.network, directory, membership.clusterId());
+            RaftWiring raft = new RaftWiring(
+                    config,
+                    broker.network,
+                    directory,
+                    membership.clusterId(),
+                    peer -> locator.raftAddress(peer, metadata.image()));
             host = own(raft.openHost(
                     id -> id.equals(metadataGroup) ? localVoter.state() : partitions.stateOf(id),
                     broker.observability.metrics().raft()));

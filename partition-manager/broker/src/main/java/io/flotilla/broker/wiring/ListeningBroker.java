@@ -17,7 +17,6 @@ import io.flotilla.broker.network.OutboundTls;
 import io.flotilla.broker.observability.Observability;
 import io.flotilla.broker.peer.InternalEndpoint;
 import io.flotilla.broker.peer.PeerClient;
-import io.flotilla.broker.peer.VoterContacts;
 import io.flotilla.broker.produce.ByteBudget;
 import io.flotilla.metadata.BrokerRegistration;
 import io.flotilla.protocol.address.HostPort;
@@ -76,14 +75,13 @@ public final class ListeningBroker implements AutoCloseable {
             observability = opened.own(Observability.open(config, security));
             threads = opened.own(
                     new BrokerThreads(config.nodeId(), config.limits().requestThreads()));
-            VoterContacts contacts = new VoterContacts(directory, config.seeds());
             peerClient = opened.own(
-                    new PeerClient(contacts, threads.requests(), network, new OutboundTls(security)::prepare));
+                    new PeerClient(config, directory, threads.requests(), network, new OutboundTls(security)::prepare));
             ClientMetrics metrics = observability.metrics().clients();
             errors = new ErrorResponses(
                     id -> stage.get().registrationOf(id).map(ListeningBroker::endpointOf), metrics::refused);
-            internal = new InternalEndpoint(failure -> errors.exception(failure, null));
-            new IdentifyService(config, directory).addTo(internal);
+            internal = new InternalEndpoint(directory::identity, failure -> errors.exception(failure, null));
+            new IdentifyService(config, directory, peerClient.locator()).addTo(internal);
             appendBudget = new ByteBudget(config.limits().appendInFlightBytesMax());
             kafka = config.listeners().kafkaListeners().isEmpty()
                     ? Optional.empty()

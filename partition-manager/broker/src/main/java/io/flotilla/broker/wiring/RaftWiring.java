@@ -9,6 +9,7 @@ import io.flotilla.protocol.address.HostPort;
 import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.LogSharing;
+import io.flotilla.raftlog.raft.PeerResolver;
 import io.flotilla.raftlog.raft.RaftHost;
 import io.flotilla.raftlog.raft.RaftObserver;
 import io.flotilla.raftlog.raft.RaftSettings;
@@ -16,10 +17,17 @@ import io.flotilla.raftlog.raft.ReplicatedStateFactory;
 import io.flotilla.raftlog.raft.ratis.RatisHost;
 import io.flotilla.raftlog.tls.UnusableTlsFile;
 import java.io.IOException;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Opens the Raft host with the settings that follow from the broker's configuration. */
-record RaftWiring(BrokerConfig config, BrokerNetwork network, DataDirectory directory, String clusterId) {
+record RaftWiring(
+        BrokerConfig config, BrokerNetwork network, DataDirectory directory, String clusterId, PeerResolver resolver) {
+    private static final Logger LOG = LoggerFactory.getLogger(RaftWiring.class);
+
     RaftHost openHost(ReplicatedStateFactory states, RaftObserver observer) throws IOException {
+        warnIfUnreachable();
         RaftSettings settings = raftSettings();
         try {
             return RatisHost.open(settings, directory.identity().peerId(), states, observer);
@@ -28,10 +36,27 @@ record RaftWiring(BrokerConfig config, BrokerNetwork network, DataDirectory dire
         }
     }
 
+    /** Ratis's transport has no resolver. The broker starts anyway, because its former name may still lead to it. */
+    private void warnIfUnreachable() {
+        if (config.raftTransport() != RaftSettings.Transport.Kind.GRPC) {
+            return;
+        }
+        directory.identity().membership().stream()
+                .flatMap(membership -> membership.voters().stream())
+                .filter(voter -> voter.id().equals(directory.identity().peerId()))
+                .map(voter -> new HostPort(voter.host(), voter.port()))
+                .filter(former -> !former.equals(config.advertised().internal()))
+                .forEach(former -> LOG.warn(
+                        "with raft.transport=grpc, the other brokers still connect to this broker's former address {};"
+                                + " set raft.transport=netty on all brokers",
+                        former));
+    }
+
     private RaftSettings raftSettings() {
         RaftSettings.Transport plain = RaftSettings.Transport.DEFAULT
                 .withKind(config.raftTransport())
                 .withRealm(clusterId)
+                .withResolver(Optional.of(resolver))
                 .withAnnouncesCommits(config.rackAwareReads())
                 .withLinks(network.raft());
         HostPort bound = config.listeners().internal();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.sun.net.httpserver.HttpServer;
-import io.flotilla.broker.config.SeedList;
+import io.flotilla.broker.config.BrokerConfig;
 import io.flotilla.broker.identity.DataDirectory;
 import io.flotilla.broker.internal.v1.IdentifyRequest;
 import io.flotilla.broker.internal.v1.InternalServiceGrpc;
@@ -16,6 +16,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,7 +30,16 @@ final class PeerClientTest {
         try (Socket notListening = new Socket();
                 DataDirectory data = DataDirectory.open(directory, 1);
                 PeerClient links = new PeerClient(
-                        new VoterContacts(data, SeedList.parse("1@" + other)),
+                        BrokerConfig.of(Map.of(
+                                "node.id",
+                                "1",
+                                "data.dir",
+                                directory.toString(),
+                                "cluster.seeds",
+                                "2@" + other,
+                                "listeners",
+                                "GRPC://127.0.0.1:1,INTERNAL://127.0.0.1:2")),
+                        data,
                         Runnable::run,
                         BrokerNetwork.PLAIN,
                         (channel, address) -> channel.usePlaintext())) {

@@ -79,11 +79,6 @@ public final class MetadataClient {
      * @param fingerprint of the image, to receive deltas from it; empty to start with a full image
      */
     Runnable followMetadata(int brokerId, MetadataImage image, OptionalInt fingerprint, MetadataFeed feed) {
-        Optional<HostPort> address = peerClient.contacts().addressOf(brokerId, image);
-        if (address.isEmpty()) {
-            feed.onEnd(brokerId, "its address is unknown");
-            return () -> {};
-        }
         CancellableContext context = Context.ROOT.withCancellation();
         FollowMetadataRequest.Builder request = FollowMetadataRequest.newBuilder()
                 .setClusterId(image.clusterId())
@@ -92,8 +87,15 @@ public final class MetadataClient {
         Runnable stop = () -> context.cancel(null);
         MetadataReader reader = new MetadataReader(
                 brokerId, image.version(), fingerprint.isPresent() ? Optional.of(image) : Optional.empty(), feed, stop);
-        context.run(() -> InternalServiceGrpc.newStub(peerClient.channelTo(address.get()))
-                .followMetadata(request.build(), reader));
+        var unused = peerClient
+                .channelTo(brokerId, image, PeerClient.SHORT_DEADLINE)
+                .thenAccept(channel ->
+                        context.run(() -> InternalServiceGrpc.newStub(channel).followMetadata(request.build(), reader)))
+                .whenComplete((started, failure) -> {
+                    if (failure != null) {
+                        feed.onEnd(brokerId, String.valueOf(failure.getMessage()));
+                    }
+                });
         return stop;
     }
 

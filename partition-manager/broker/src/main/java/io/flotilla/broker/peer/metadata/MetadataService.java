@@ -131,7 +131,8 @@ public final class MetadataService {
                         committed.stream().map(Peer::id).map(PeerId::value).toList());
         quorum.leader().ifPresent(response::setLeaderBrokerId);
         for (int id : quorum.voters()) {
-            contacts.addressOf(id, metadata.image())
+            contacts.addressesOf(id, metadata.image()).stream()
+                    .findFirst()
                     .ifPresent(grpc -> response.addContacts(Contact.newBuilder()
                             .setBrokerId(id)
                             .setGrpcHost(grpc.host())

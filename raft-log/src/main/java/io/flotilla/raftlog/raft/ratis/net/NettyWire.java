@@ -4,6 +4,8 @@ import io.flotilla.protocol.dial.HostLookup;
 import io.flotilla.raftlog.background.DaemonThreads;
 import io.flotilla.raftlog.link.LinkHandler;
 import io.flotilla.raftlog.link.LinkObserver;
+import io.flotilla.raftlog.raft.PeerId;
+import io.flotilla.raftlog.raft.PeerResolver;
 import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.tls.PlaintextFallback;
 import io.netty.bootstrap.ServerBootstrap;
@@ -22,6 +24,7 @@ import java.net.InetSocketAddress;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -208,11 +211,24 @@ public final class NettyWire implements Wire, WireContext {
     }
 
     private void dial(RaftPeerId peer, Lane lane, PlaintextFallback fallback) {
-        String address = addresses.get(peer);
-        if (address == null) {
+        String configured = addresses.get(peer);
+        Optional<PeerResolver> resolver = settings.transport().resolver();
+        if (configured == null) {
             notConnected(peer, lane);
-            return;
+        } else if (resolver.isEmpty()) {
+            dial(peer, configured, lane, fallback);
+        } else {
+            var unused = resolver.get().resolve(new PeerId(peer.toString())).whenComplete((address, notFound) -> {
+                if (address == null) {
+                    notConnected(peer, lane);
+                } else {
+                    dial(peer, address.toString(), lane, fallback);
+                }
+            });
         }
+    }
+
+    private void dial(RaftPeerId peer, String address, Lane lane, PlaintextFallback fallback) {
         WireTls chosen = fallback.usePlaintext() && settings.transport().plaintextAllowed() ? null : tls;
         dialer.dial(address, () -> dialed(peer, lane, chosen, fallback), () -> notConnected(peer, lane));
     }

@@ -1,0 +1,205 @@
+package io.flotilla.broker.peer;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.flotilla.broker.config.BrokerConfig;
+import io.flotilla.broker.config.ConfigException;
+import io.flotilla.broker.identity.DataDirectory;
+import io.flotilla.broker.internal.v1.IdentifyRequest;
+import io.flotilla.broker.internal.v1.IdentifyResponse;
+import io.flotilla.metadata.BrokerRegistration;
+import io.flotilla.metadata.Limits;
+import io.flotilla.metadata.MetadataImage;
+import io.flotilla.protocol.address.HostPort;
+import io.flotilla.raftlog.background.LogThrottle;
+import io.flotilla.raftlog.raft.PeerId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Resolves a broker's id to its current addresses, for calls and for Raft. Configured, announced and stored addresses are only
+ * candidates, of which a {@link PeerSearch} verifies one. A broker keeps that location until it is found at another (ADR 0044).
+ *
+ * <p>Threading: thread-safe; no method blocks. Searches start on the executor, at most one at a time for each broker.
+ */
+public final class PeerLocator {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerLocator.class);
+
+    /** The least time between two searches for a broker that was never found. Callers wait for these. */
+    private static final Duration SEARCH_INTERVAL = Duration.ofMillis(50);
+
+    /** The same for a broker that was found before, and is more likely down than elsewhere. */
+    private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(1);
+
+    private final BrokerConfig config;
+    private final DataDirectory directory;
+    private final VoterContacts contacts;
+    private final BiFunction<HostPort, IdentifyRequest, CompletableFuture<IdentifyResponse>> transport;
+    private final Executor executor;
+    private final Map<Integer, BrokerLocation> located = new ConcurrentHashMap<>();
+    private final Map<Integer, Search> searches = new ConcurrentHashMap<>();
+
+    /** The least recently announced first. */
+    @GuardedBy("this")
+    private final Map<Integer, HostPort> announced = new LinkedHashMap<>();
+
+    @GuardedBy("this")
+    private final LogThrottle conflicts = new LogThrottle(System.nanoTime());
+
+    private volatile Map<Integer, BrokerRegistration> registered = Map.of();
+    private volatile @Nullable HostPort duplicate;
+
+    private record Search(long startNanos, CompletableFuture<BrokerLocation> result) {}
+
+    /** @param transport calls Identify, with a deadline */
+    PeerLocator(
+            BrokerConfig config,
+            DataDirectory directory,
+            VoterContacts contacts,
+            BiFunction<HostPort, IdentifyRequest, CompletableFuture<IdentifyResponse>> transport,
+            Executor executor) {
+        this.config = config;
+        this.directory = directory;
+        this.contacts = contacts;
+        this.transport = transport;
+        this.executor = executor;
+    }
+
+    /** Returns a broker's gRPC address, at once if it was found before. Fails with BROKER_NOT_AVAILABLE. */
+    CompletableFuture<HostPort> grpcAddress(int brokerId, MetadataImage image) {
+        return brokerId == config.nodeId()
+                ? CompletableFuture.completedFuture(config.advertised().grpc())
+                : locate(brokerId, image).thenApply(BrokerLocation::grpc);
+    }
+
+    /** Returns a peer's Raft address in the same way. Raft needs it when it has no connection, so the peer may have moved. */
+    public CompletableFuture<HostPort> raftAddress(PeerId peer, MetadataImage image) {
+        refresh(peer.nodeId(), image);
+        return locate(peer.nodeId(), image).thenApply(BrokerLocation::raft);
+    }
+
+    /** Checks in the background whether a broker has moved. */
+    void refresh(int brokerId, MetadataImage image) {
+        if (brokerId != config.nodeId()) {
+            var unused = search(brokerId, image);
+        }
+    }
+
+    /** Locates brokers as they register, so that no election waits for a search. Called by one thread at a time. */
+    public void onImage(MetadataImage image) {
+        Map<Integer, BrokerRegistration> before = registered;
+        registered = image.brokers();
+        image.brokers().forEach((id, broker) -> {
+            if (!broker.equals(before.get(id))) {
+                searches.computeIfPresent(id, (same, last) -> last.result().isDone() ? null : last);
+                refresh(id, image);
+            }
+        });
+        for (int id : before.keySet()) {
+            if (image.broker(id).isEmpty()) {
+                located.remove(id);
+                searches.remove(id);
+            }
+        }
+    }
+
+    /** Remembers the caller's address as a candidate, and adds the addresses that this broker knows to the response. */
+    public synchronized void onIdentify(IdentifyRequest request, IdentifyResponse.Builder response) {
+        if (request.hasCaller()) {
+            announced.remove(request.getCaller().getBrokerId());
+            announced.putAll(BrokerLocation.decode(List.of(request.getCaller())));
+            if (announced.size() > Limits.BROKERS_MAX) {
+                announced.remove(announced.keySet().iterator().next());
+            }
+        }
+        grpcAddresses().forEach((id, address) -> response.addLocated(BrokerLocation.encode(id, address)));
+        announced.forEach((id, address) -> response.addAnnounced(BrokerLocation.encode(id, address)));
+    }
+
+    /** @throws ConfigException if a search has found that the cluster works with another process of this broker */
+    public void requireNoDuplicate() {
+        if (duplicate != null) {
+            throw new ConfigException(
+                    "data directory " + directory.path() + " is a copy: it belongs to node " + config.nodeId()
+                            + ", which is running at " + duplicate,
+                    "stop that broker first, or name only copies in cluster.seeds");
+        }
+    }
+
+    private CompletableFuture<BrokerLocation> locate(int brokerId, MetadataImage image) {
+        BrokerLocation known = located.get(brokerId);
+        return known != null ? CompletableFuture.completedFuture(known) : search(brokerId, image);
+    }
+
+    /** Returns the running or recent search for a broker, or else starts one. */
+    private CompletableFuture<BrokerLocation> search(int brokerId, MetadataImage image) {
+        long nowNanos = System.nanoTime();
+        long intervalNanos = (located.containsKey(brokerId) ? REFRESH_INTERVAL : SEARCH_INTERVAL).toNanos();
+        CompletableFuture<MetadataImage> start = new CompletableFuture<>();
+        Search search = searches.compute(
+                brokerId,
+                (id, last) -> last != null && (!last.result().isDone() || nowNanos - last.startNanos() < intervalNanos)
+                        ? last
+                        : new Search(nowNanos, start.thenComposeAsync(newest -> run(id, newest), executor)));
+        start.complete(image); // outside the map's lock
+        return search.result();
+    }
+
+    private CompletableFuture<BrokerLocation> run(int brokerId, MetadataImage image) {
+        PeerSearch search = new PeerSearch(brokerId, config, directory.identity(), grpcAddresses(), this::identify);
+        return search.run(candidates(brokerId, image)).whenComplete((found, failure) -> {
+            if (found == null) {
+                search.duplicate().ifPresent(address -> duplicate = address);
+                search.conflicts().forEach(reason -> warn(brokerId, reason));
+                return;
+            }
+            BrokerLocation before = located.put(brokerId, found);
+            if (before == null
+                    || !before.grpc().equals(found.grpc())
+                    || !before.raft().equals(found.raft())) {
+                LOG.info("located broker={} grpc={} raft={}", brokerId, found.grpc(), found.raft());
+            }
+        });
+    }
+
+    /** The present location is first, so that a second process with the same id cannot displace a running broker. */
+    private synchronized List<HostPort> candidates(int brokerId, MetadataImage image) {
+        List<HostPort> candidates = new ArrayList<>();
+        Optional.ofNullable(located.get(brokerId)).map(BrokerLocation::grpc).ifPresent(candidates::add);
+        candidates.addAll(contacts.addressesOf(brokerId, image));
+        Optional.ofNullable(announced.get(brokerId)).ifPresent(candidates::add);
+        return candidates;
+    }
+
+    private Map<Integer, HostPort> grpcAddresses() {
+        Map<Integer, HostPort> addresses = new TreeMap<>();
+        located.forEach((id, location) -> addresses.put(id, location.grpc()));
+        addresses.put(config.nodeId(), config.advertised().grpc());
+        return addresses;
+    }
+
+    private CompletableFuture<BrokerLocation> identify(HostPort address) {
+        IdentifyRequest request = IdentifyRequest.newBuilder()
+                .setCaller(BrokerLocation.encode(
+                        config.nodeId(), config.advertised().grpc()))
+                .build();
+        return transport.apply(address, request).thenApply(response -> BrokerLocation.of(address, response));
+    }
+
+    private synchronized void warn(int brokerId, String reason) {
+        if (conflicts.onFailure(reason, System.nanoTime()).isPresent()) {
+            LOG.warn("cannot locate broker {}: {}", brokerId, reason);
+        }
+    }
+}
