@@ -20,8 +20,8 @@ public record CatchUpSettings(
         @With int chunkBytes,
         int attemptsMax,
         Backoff backoff) {
-    public static final CatchUpSettings DEFAULT =
-            new CatchUpSettings(2, 64L << 20, 1 << 20, 10, new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5)));
+    public static final CatchUpSettings DEFAULT = new CatchUpSettings(
+            2, Integer.MAX_VALUE, 1 << 20, 10, new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5)));
 
     public CatchUpSettings {
         requireWithin("fetchesMax", fetchesMax, 1, 64);

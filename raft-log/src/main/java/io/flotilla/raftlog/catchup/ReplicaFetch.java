@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -50,6 +49,8 @@ final class ReplicaFetch {
                     + manifest.position().index() + ", but " + group + " at " + request.minIndex() + " was requested");
         }
         long endOffset = request.check().endOffsetOf(manifest);
+        request.staged().begin();
+        request.staged().verified().retainOnly(manifest.segments());
         CatchUpPlan plan = CatchUpPlan.of(manifest.segments(), localSegments(manifest), manifest.known());
         log.info(
                 "fetching a replica group={} from={} index={} segments={} bytes={} bytesToFetch={}",
@@ -59,7 +60,7 @@ final class ReplicaFetch {
                 manifest.segments().size(),
                 manifest.bytes(),
                 plan.bytesToFetch());
-        download(request.compacted().test(manifest) ? plan.copying() : plan, endOffset);
+        download(plan, endOffset);
         request.staged().complete(manifest, request.repair());
         return manifest.position();
     }
@@ -67,19 +68,27 @@ final class ReplicaFetch {
     private List<LocalSegment> localSegments(ReplicaManifest manifest) throws IOException {
         Map<Long, SegmentSummary> wanted =
                 manifest.segments().stream().collect(Collectors.toMap(SegmentSummary::baseOffset, Function.identity()));
-        Path directory = request.staged().directory();
+        StagedReplica staged = request.staged();
+        boolean compacted = request.compacted().test(manifest);
         List<LocalSegment> local = new ArrayList<>();
-        for (long base : StagedReplica.segmentsIn(directory)) {
-            Path file = directory.resolve(SegmentVerifier.nameOf(base));
-            int bytes = Math.toIntExact(Files.size(file));
+        for (long base : StagedReplica.segmentsIn(staged.directory())) {
             SegmentSummary there = wanted.get(base);
+            Path file = compacted && there != null ? staged.keep(base) : staged.local(base);
+            int bytes = Math.toIntExact(Files.size(file));
             int crc =
-                    there != null && bytes >= there.bytes() && manifest.known().isNone()
-                            ? SegmentVerifier.crcOf(file, there.bytes())
-                            : 0;
+                    there != null && bytes >= there.bytes() && manifest.known().isNone() ? crcOf(file, there) : 0;
             local.add(new LocalSegment(base, bytes, crc));
         }
         return local;
+    }
+
+    private int crcOf(Path file, SegmentSummary wanted) throws IOException {
+        VerifiedSegments verified = request.staged().verified();
+        int crc = verified.contains(file, wanted) ? wanted.crc() : SegmentVerifier.crcOf(file, wanted.bytes());
+        if (crc == wanted.crc()) {
+            verified.add(file, wanted);
+        }
+        return crc;
     }
 
     private void download(CatchUpPlan plan, long endOffset) throws IOException {
@@ -87,15 +96,10 @@ final class ReplicaFetch {
                 .filter(step -> step.action() != Action.DELETE)
                 .toList();
         StagedReplica staged = request.staged();
-        Set<Path> fetched = wanted.stream()
-                .filter(step -> step.action() != Action.KEEP)
-                .map(step -> staged.incoming(step.baseOffset(), offer.manifest().known()))
-                .collect(Collectors.toSet());
-        staged.begin();
-        staged.retainOnly(fetched);
+        staged.retainOnly(wanted.stream().map(this::stagedFileOf).collect(Collectors.toSet()));
         for (int i = 0; i < wanted.size(); i++) {
             SegmentStep step = wanted.get(i);
-            if (step.action() == Action.KEEP) {
+            if (step.action() == Action.KEEP || staged.verified().contains(stagedFileOf(step), step.wanted())) {
                 continue;
             }
             long end = segments.run(step);
@@ -104,7 +108,14 @@ final class ReplicaFetch {
                 throw new IOException("segment " + step.baseOffset() + " of " + offer.origin() + " ends with offset "
                         + end + ", but the next record has offset " + expected);
             }
+            staged.verified().add(stagedFileOf(step), step.wanted());
         }
         DurableFiles.syncDirectory(staged.incoming());
+    }
+
+    private Path stagedFileOf(SegmentStep step) {
+        return step.action() == Action.KEEP
+                ? request.staged().kept(step.baseOffset())
+                : request.staged().incoming(step.baseOffset(), offer.manifest().known());
     }
 }

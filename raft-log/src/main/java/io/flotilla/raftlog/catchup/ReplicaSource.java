@@ -40,6 +40,11 @@ public interface ReplicaSource {
         return false;
     }
 
+    /** Like {@link #isThrottled}, for the copies that any broker makes. */
+    default boolean isThrottledAnywhere(GroupId group) {
+        return false;
+    }
+
     /** One member's checkpoint, which stays valid while that member continues to append. */
     interface Offer {
         ReplicaManifest manifest();

@@ -102,8 +102,7 @@ final class SegmentFetch {
     }
 
     private void reuse(SegmentStep step, DiskFile target) throws IOException {
-        Path own = staged.directory().resolve(SegmentVerifier.nameOf(step.baseOffset()));
-        try (DiskFile source = DiskFile.open(own, READ)) {
+        try (DiskFile source = DiskFile.open(staged.local(step.baseOffset()), READ)) {
             ByteBuffer buffer = ByteBuffer.allocate(chunkBytes);
             for (long at = target.size(); at < step.reusedBytes(); ) {
                 buffer.clear().limit((int) Math.min(chunkBytes, step.reusedBytes() - at));

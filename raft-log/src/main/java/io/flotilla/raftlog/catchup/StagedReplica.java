@@ -13,7 +13,9 @@ import io.flotilla.raftlog.segment.CorruptLog;
 import io.flotilla.raftlog.segment.SegmentVerifier;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,12 +41,14 @@ public final class StagedReplica {
     private static final String FETCHED = "fetched";
     private static final String MANIFEST = "manifest";
     private static final String REPAIR = "repair";
+    private static final String KEPT = ".kept";
     private static final int COPY_BYTES = 256 << 10;
 
     private final Path directory;
     private final Path incoming;
     private final Path fetched;
     private final String checkpointName;
+    private final VerifiedSegments verified = new VerifiedSegments();
 
     /**
      * @param directory the replica's directory
@@ -72,6 +76,32 @@ public final class StagedReplica {
         return directory;
     }
 
+    Path local(long baseOffset) {
+        return directory.resolve(SegmentVerifier.nameOf(baseOffset));
+    }
+
+    VerifiedSegments verified() {
+        return verified;
+    }
+
+    /** Returns the path of the link that {@link #keep} creates. */
+    Path kept(long baseOffset) {
+        return incoming.resolve(SegmentVerifier.nameOf(baseOffset) + KEPT);
+    }
+
+    /** Stages a hard link to a local segment, which preserves it if a compaction replaces it before the installation. */
+    Path keep(long baseOffset) throws IOException {
+        Path link = kept(baseOffset);
+        Files.deleteIfExists(link);
+        try {
+            Files.createLink(link, local(baseOffset));
+        } catch (UnsupportedOperationException | FileSystemException noLinks) {
+            Files.copy(local(baseOffset), link);
+        }
+        DurableFiles.syncFile(link);
+        return link;
+    }
+
     Path incoming() {
         return incoming;
     }
@@ -88,6 +118,9 @@ public final class StagedReplica {
 
     /** Starts a fetch, reusing whatever earlier fetches left. */
     void begin() throws IOException {
+        if (Files.notExists(directory)) { // a deleted replica must not be created again
+            throw new NoSuchFileException(directory.toString());
+        }
         if (Files.exists(fetched)) {
             if (Files.exists(incoming)) {
                 DurableFiles.deleteDirectory(incoming);
@@ -206,6 +239,10 @@ public final class StagedReplica {
         String name = SegmentVerifier.nameOf(segment.baseOffset());
         Path staged = fetched.resolve(name);
         Path target = directory.resolve(name);
+        Path kept = fetched.resolve(name + KEPT);
+        if (Files.exists(kept)) {
+            Files.move(kept, target, ATOMIC_MOVE);
+        }
         if (Files.exists(staged)) {
             drop(target, quarantine);
             Files.move(staged, target, ATOMIC_MOVE);

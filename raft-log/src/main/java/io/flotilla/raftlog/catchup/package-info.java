@@ -6,6 +6,7 @@
  * <pre>
  * &lt;replica&gt;/incoming/&lt;base offset&gt;.log   being fetched; reused after a crash or a lost source
  * &lt;replica&gt;/incoming/&lt;…&gt;.log.from-&lt;n&gt;  only the bytes from n on, of a segment whose start the replica has
+ * &lt;replica&gt;/incoming/&lt;…&gt;.log.kept       a hard link to a correct local segment that compaction could replace
  * &lt;replica&gt;/fetched/                     the same directory once it is complete; a start installs it
  * &lt;replica&gt;/fetched/manifest             describes the result
  * &lt;replica&gt;/installed                    the position of the last fetched checkpoint

@@ -38,4 +38,9 @@ public interface CatchUp {
     default boolean prefersSnapshot() {
         return false;
     }
+
+    /** Returns whether an operator has limited the rate at which other members fetch this one's state. Must not block. */
+    default boolean throttlesPeers() {
+        return false;
+    }
 }

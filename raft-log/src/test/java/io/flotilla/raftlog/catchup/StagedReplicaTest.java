@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,7 @@ class StagedReplicaTest {
     private StagedReplica staged;
     private int bytesAsked;
     private boolean repair;
+    private boolean compacted;
 
     /** Batches of one record each, placed at their offsets. */
     private static byte[] segment(long baseOffset, int records) {
@@ -115,7 +117,7 @@ class StagedReplicaTest {
             public void received(int bytes) {}
         };
         FetchRequest request = new FetchRequest(
-                GROUP, 50, () -> KnownPrefix.NONE, staged, checked -> endOffset, checked -> false, repair);
+                GROUP, 50, () -> KnownPrefix.NONE, staged, checked -> endOffset, checked -> compacted, repair);
         assertThat(new ReplicaFetch(request, offer, 64, meter).run()).isEqualTo(POSITION);
     }
 
@@ -210,6 +212,45 @@ class StagedReplicaTest {
         assertThat(bytesAsked).isZero();
         install();
         assertInstalled();
+    }
+
+    @Test
+    void shouldReadNoSegmentTwiceWhetherItIsStagedOrInstalled() throws IOException {
+        fetch();
+        eraseUnnoticed(directory.resolve("fetched").resolve(SegmentVerifier.nameOf(0)));
+
+        fetch();
+        assertThat(bytesAsked).isZero();
+        install();
+        fetch();
+        assertThat(bytesAsked).isZero();
+
+        Files.setLastModifiedTime(staged.local(0), FileTime.fromMillis(1));
+        fetch();
+        assertThat(bytesAsked).isEqualTo(FIRST.length);
+    }
+
+    /** Only reading the file shows the change. */
+    private static void eraseUnnoticed(Path file) throws IOException {
+        FileTime modified = Files.getLastModifiedTime(file);
+        Files.write(file, new byte[(int) Files.size(file)]);
+        Files.setLastModifiedTime(file, modified);
+    }
+
+    @Test
+    void shouldKeepSegmentsWithoutCopyingThemThoughACompactionReplacesOne() throws IOException {
+        have(0, FIRST);
+        have(10, SECOND);
+        Object inode = Files.getAttribute(staged.local(10), "fileKey");
+        compacted = true;
+
+        fetch();
+        Files.delete(staged.local(0));
+        have(0, THIRD);
+        install();
+
+        assertInstalled();
+        assertThat(Files.getAttribute(staged.local(10), "fileKey")).isEqualTo(inode);
     }
 
     @Test

@@ -281,8 +281,9 @@ public final class BrokerKeys {
             "replica.fetch.bytes.per.second",
             64 << 10,
             Integer.MAX_VALUE,
-            Integer.toString(64 << 20),
-            "The total rate at which this broker's replicas fetch files.");
+            Integer.toString(Integer.MAX_VALUE),
+            "The total rate at which this broker's replicas fetch files. They cannot catch up if it is below the rate"
+                    + " at which their partitions are written.");
     static final ConfigKey SHUTDOWN_TIMEOUT = integer(
             "shutdown.timeout.ms",
             0,

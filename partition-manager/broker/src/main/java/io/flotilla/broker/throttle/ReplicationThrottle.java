@@ -76,6 +76,14 @@ public final class ReplicationThrottle {
                                 && rateOf(image, Side.LEADER, source, group).isPresent());
     }
 
+    /** Returns whether any broker sends or fetches the files of a group at a limited rate. */
+    public boolean limitsAnyBroker(GroupId group) {
+        MetadataImage image = images.get();
+        return image.brokers().keySet().stream()
+                .anyMatch(broker -> rateOf(image, Side.LEADER, broker, group).isPresent()
+                        || rateOf(image, Side.FOLLOWER, broker, group).isPresent());
+    }
+
     /**
      * Reserves bytes of a group's files.
      *

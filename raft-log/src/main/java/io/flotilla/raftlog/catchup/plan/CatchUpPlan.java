@@ -76,16 +76,6 @@ public record CatchUpPlan(List<SegmentStep> steps) {
         return here.bytes() == wanted.bytes() ? SegmentStep.keep(wanted) : SegmentStep.extend(wanted, wanted.bytes());
     }
 
-    /** Returns a plan that copies the local files which this one keeps in place, for a replica whose compaction may replace them meanwhile. */
-    public CatchUpPlan copying() {
-        return new CatchUpPlan(steps.stream()
-                .map(step -> step.action() == SegmentStep.Action.KEEP
-                        ? SegmentStep.extend(
-                                new SegmentSummary(step.baseOffset(), step.bytes(), step.crc()), step.bytes())
-                        : step)
-                .toList());
-    }
-
     /** Returns the bytes to fetch if every local prefix is correct. */
     public long bytesToFetch() {
         return steps.stream().mapToLong(SegmentStep::bytesToFetch).sum();

@@ -44,6 +44,11 @@ public record SegmentStep(Action action, long baseOffset, int reusedBytes, int b
         return new SegmentStep(Action.FETCH, baseOffset, 0, bytes, crc);
     }
 
+    /** Returns the wanted segment of any step but a deletion. */
+    public SegmentSummary wanted() {
+        return new SegmentSummary(baseOffset, bytes, crc);
+    }
+
     public int bytesToFetch() {
         return bytes - reusedBytes;
     }

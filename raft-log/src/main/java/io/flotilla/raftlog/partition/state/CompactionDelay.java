@@ -9,7 +9,7 @@ import java.time.Duration;
  * <p>Threading: thread-safe.
  */
 final class CompactionDelay {
-    /** At the default rate, a catch-up copies more than 200 GiB in this time. */
+    /** At 64 MiB/s, a catch-up copies more than 200 GiB in this time. */
     static final Duration LONGEST = Duration.ofHours(1);
 
     private boolean delaying;

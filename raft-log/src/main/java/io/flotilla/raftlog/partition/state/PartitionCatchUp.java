@@ -89,6 +89,11 @@ public final class PartitionCatchUp implements CatchUp {
         return fetcher.source().isThrottled(group);
     }
 
+    @Override
+    public boolean throttlesPeers() {
+        return fetcher.source().isThrottledAnywhere(group);
+    }
+
     /** Fetches replacements for damaged files, retrying until some replica provides them. */
     public CompletableFuture<LogPosition> fetchForRepair(long minIndex) {
         return fetch(minIndex, true);
@@ -193,25 +198,36 @@ public final class PartitionCatchUp implements CatchUp {
             staged.install(own.isPresent(), Optional.of(quarantine));
         } else if (own.isEmpty() || fetchedIndex > own.get().index()) {
             sideloader.inlineAfter(fetchedIndex);
-            discardCompactions(complete.get(), index);
-            LogEnd before =
-                    own.isPresent() ? CheckpointFile.read(directory, partition).end() : LogEnd.EMPTY;
-            staged.install(own.isPresent(), Optional.empty());
-            extendIndex(before, complete.get(), index, files);
+            installNewer(complete.get(), own.isPresent(), index, files);
         } else {
             staged.discard();
         }
     }
 
-    /** Keeps the index if only what follows the previous end was fetched. */
-    private void extendIndex(LogEnd before, ReplicaManifest fetched, LogIndex index, SegmentFileCache files)
+    private void installNewer(ReplicaManifest fetched, boolean hasCheckpoint, LogIndex index, SegmentFileCache files)
             throws IOException {
-        if (!fetched.known().isNone() && fetched.known().equals(prefixUpTo(before))) {
-            List<Long> baseOffsets =
-                    fetched.segments().stream().map(SegmentSummary::baseOffset).toList();
-            LogEnd end = CheckpointFile.decode(fetched.checkpoint()).end();
-            IndexExtension.extend(directory, baseOffsets, before, end, index, files);
+        Checkpoint after = CheckpointFile.decode(fetched.checkpoint());
+        Checkpoint before = hasCheckpoint ? CheckpointFile.read(directory, partition) : null;
+        if (before == null || !continues(before, after, fetched.known())) {
+            discardCompactions(fetched, index);
+            staged.install(hasCheckpoint, Optional.empty());
+            return;
         }
+        CleanedFiles.discard(directory);
+        staged.install(true, Optional.empty());
+        List<Long> baseOffsets =
+                fetched.segments().stream().map(SegmentSummary::baseOffset).toList();
+        IndexExtension.extend(directory, baseOffsets, before.end(), after.end(), index, files);
+    }
+
+    /** Returns whether a fetch only adds batches after the previous end, so that the index can be kept. */
+    private boolean continues(Checkpoint before, Checkpoint after, KnownPrefix known) throws IOException {
+        if (!known.isNone()) {
+            return known.equals(prefixUpTo(before.end()));
+        }
+        return before.isCompacted()
+                && before.position().equals(staged.installed())
+                && before.cleaned().equals(after.cleaned());
     }
 
     /** Discards the state of this replica's own compactions, since the source may have run more or fewer of them. */

@@ -1,11 +1,14 @@
 package io.flotilla.raftlog.raft.ratis;
 
 import io.flotilla.raftlog.background.BackgroundTask;
+import io.flotilla.raftlog.raft.CatchUp;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.raft.PeerId;
 import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.raft.ReplicatedState;
+import io.flotilla.raftlog.raft.ratis.replication.CatchUpAllowance;
+import io.flotilla.raftlog.raft.ratis.replication.FollowerProgress;
 import io.flotilla.raftlog.raft.ratis.storage.CheckpointSchedule;
 import io.flotilla.raftlog.raft.ratis.store.MemberStorage;
 import java.io.IOException;
@@ -37,6 +40,7 @@ final class Checkpointer {
     private final HostThreads threads;
     private final CheckpointSchedule schedule;
     private final BackgroundTask checkpoints;
+    private final CatchUpAllowance allowance = new CatchUpAllowance();
 
     Checkpointer(
             GroupId id,
@@ -127,7 +131,9 @@ final class Checkpointer {
                         info -> info.getCommitIndex(),
                         Math::min));
         // Without snapshots the log is kept for every peer, however long it is offline.
-        long keptBytesMax = state.catchUp().isPresent() ? settings.log().keptForPeersBytesMax() : Long.MAX_VALUE;
+        long keptBytesMax = state.catchUp()
+                .map(catchUp -> keptBytesMax(catchUp, open, checkpoint))
+                .orElse(Long.MAX_VALUE);
         RaftLog log = open.getRaftLog();
         long firstIndexBefore = log.getStartIndex();
         storage.checkpointed(open, checkpoint.index(), peers, committed, keptBytesMax)
@@ -135,5 +141,18 @@ final class Checkpointer {
         if (log.getStartIndex() > firstIndexBefore) {
             LOG.debug("purged the Raft log group={} firstIndex={}", id, log.getStartIndex());
         }
+    }
+
+    private long keptBytesMax(CatchUp catchUp, RaftServer.Division open, LogPosition checkpoint) {
+        long configured = settings.log().keptForPeersBytesMax();
+        if (storage.externalLog().isEmpty()) {
+            return configured;
+        }
+        long allowed = allowance.bytesAt(
+                checkpoint.index(),
+                open.getRaftLog().getStartIndex(),
+                FollowerProgress.matchIndexes(open, settings.elections().timeoutMax()));
+        // Entries are never throttled, so more of them would bypass an operator's throttle.
+        return allowed > configured && !catchUp.throttlesPeers() ? allowed : configured;
     }
 }

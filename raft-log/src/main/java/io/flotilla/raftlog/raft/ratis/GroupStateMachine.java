@@ -334,7 +334,10 @@ final class GroupStateMachine extends BaseStateMachine implements HostedStateMac
         }
         return mustKeepLog(firstAvailable)
                 ? CompletableFuture.completedFuture(null)
-                : notices.onInstallSnapshot(firstAvailable.getIndex(), applied);
+                : notices.onInstallSnapshot(
+                        firstAvailable.getIndex(),
+                        applied,
+                        Objects.requireNonNull(division).getRaftLog().getNextIndex());
     }
 
     /**
@@ -385,8 +388,8 @@ final class GroupStateMachine extends BaseStateMachine implements HostedStateMac
             checkpoint = CheckpointSnapshotInfo.at(position);
             setLastAppliedTermIndex(TermIndex.valueOf(position.term(), position.index()));
         }
-        notices.installed();
         paused = false;
+        notices.installed();
         observer.applied(position, 0);
     }
 

@@ -161,6 +161,30 @@ class CatchUpTest {
     }
 
     @Test
+    void shouldInstallAFetchThatTheLeadersLogHasPassed() throws IOException {
+        int follower = followerWithoutLog();
+        int leader = cluster.leader();
+        cluster.beforeRead((node, read) -> {
+            if (read == 10) {
+                long offered = cluster.broker(leader).partition().appliedIndex();
+                cluster.append(BEFORE + MISSED, MISSED);
+                waiting()
+                        .until(() -> cluster.broker(leader).raft().logStart(StorageCluster.ID.groupId()) > offered + 1);
+                cluster.beforeAsk((asking, none) -> {
+                    throw new IOException("there is no second offer");
+                });
+            }
+        });
+
+        cluster.start(follower);
+
+        waiting().until(() -> cluster.broker(follower).partition().highWatermark() > BEFORE);
+        cluster.beforeAsk((asking, none) -> {});
+        cluster.awaitEqual(BEFORE + 2 * MISSED);
+        cluster.assertEqualSegments();
+    }
+
+    @Test
     void shouldFetchNothingThatWasTrimmed() throws IOException {
         int follower = followerWithoutLog();
         cluster.broker(cluster.leader())

@@ -99,6 +99,11 @@ public final class RemoteReplicas implements ReplicaSource {
     }
 
     @Override
+    public boolean isThrottledAnywhere(GroupId group) {
+        return throttle.limitsAnyBroker(group);
+    }
+
+    @Override
     public Map<String, ReplicaDigests> digests(GroupId group) {
         Map<String, ReplicaDigests> known = new LinkedHashMap<>();
         for (int broker : brokers.of(group)) {

@@ -22,6 +22,8 @@ import org.slf4j.LoggerFactory;
  * succeeds. When the fetch ends, the future fails, which resets Ratis. The next InstallSnapshot gets the fetched
  * position immediately, and Ratis installs it within that call. A leader change also fails the pending future.
  *
+ * <p>A snapshot is installed even if the leader's log has moved past it, so that the next fetch starts from there.
+ *
  * <p>Threading: thread-safe; never blocks, because Ratis calls it under its locks.
  */
 public final class InstallSnapshotFetcher {
@@ -33,6 +35,10 @@ public final class InstallSnapshotFetcher {
 
     @GuardedBy("this")
     private boolean fetching;
+
+    /** Whether Ratis has been given the fetched snapshot, which the apply thread has yet to install. */
+    @GuardedBy("this")
+    private boolean installing;
 
     /** Whether this new member has chosen a snapshot over the log. It keeps to that, so that no fetched byte is wasted. */
     @GuardedBy("this")
@@ -53,16 +59,22 @@ public final class InstallSnapshotFetcher {
     /**
      * @param firstAvailable the first index of the leader's log
      * @param applied this member's last applied index
+     * @param nextIndex the index after the end of this member's log
      * @return the position to install, or null if the leader's log is sufficient
      */
-    public synchronized CompletableFuture<@Nullable TermIndex> onInstallSnapshot(long firstAvailable, long applied) {
+    public synchronized CompletableFuture<@Nullable TermIndex> onInstallSnapshot(
+            long firstAvailable, long applied, long nextIndex) {
+        if (installing) {
+            return newPending();
+        }
         startsFromSnapshot = applied < 0 && (startsFromSnapshot || catchUp.prefersSnapshot());
         if (!startsFromSnapshot && (firstAvailable <= 0 || applied >= firstAvailable)) {
             return CompletableFuture.completedFuture(null); // a new member always gets one InstallSnapshot
         }
         // The leader's log may be empty, and then no snapshot includes its next entry.
         long minIndex = Math.max(0, firstAvailable - 1);
-        if (!fetched.isNone() && fetched.index() >= minIndex) {
+        if (!fetched.isNone() && fetched.index() >= Math.min(minIndex, nextIndex)) {
+            installing = true;
             return CompletableFuture.completedFuture(TermIndex.valueOf(fetched.term(), fetched.index()));
         }
         if (!fetching) {
@@ -73,6 +85,11 @@ public final class InstallSnapshotFetcher {
                     firstAvailable);
             fetch(minIndex);
         }
+        return newPending();
+    }
+
+    @GuardedBy("this")
+    private CompletableFuture<@Nullable TermIndex> newPending() {
         CompletableFuture<@Nullable TermIndex> response = new CompletableFuture<>();
         pending = response;
         return response;
@@ -126,7 +143,11 @@ public final class InstallSnapshotFetcher {
     }
 
     /** Reports that the fetched snapshot is installed. */
-    public synchronized void installed() {
-        fetched = LogPosition.NONE;
+    public void installed() {
+        synchronized (this) {
+            fetched = LogPosition.NONE;
+            installing = false;
+        }
+        failPending("a fetched state has been installed; the next InstallSnapshot request continues from it");
     }
 }

@@ -3,8 +3,9 @@ package io.flotilla.raftlog.raft.ratis.replication;
 import io.flotilla.raftlog.raft.PeerId;
 import io.flotilla.raftlog.raft.ratis.net.ConnectionStatus;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
@@ -32,25 +33,32 @@ public final class FollowerProgress {
      * entries.
      */
     public static Set<PeerId> caughtUp(RaftServer.Division leader, Duration silentAfter) {
+        long committed = leader.getRaftLog().getLastCommittedIndex();
+        return matchIndexes(leader, silentAfter).entrySet().stream()
+                .filter(match -> committed - match.getValue() <= LAG_MAX
+                        && !needsSnapshot(leader.getRaftLog(), match.getValue()))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the {@code matchIndex} of each responsive and connected follower; none unless the member leads. */
+    public static Map<PeerId, Long> matchIndexes(RaftServer.Division leader, Duration silentAfter) {
         List<ServerRpcProto> followers = followers(leader);
         long[] matches = leader.getInfo().getFollowerMatchIndices(); // in the order of the followers
         if (matches == null || matches.length != followers.size()) {
-            return Set.of(); // the leader has just stepped down, or the membership is changing
+            return Map.of(); // the leader has just stepped down, or the membership is changing
         }
         ConnectionStatus known =
                 leader.getRaftServer().getServerRpc() instanceof ConnectionStatus kept ? kept : peer -> true;
-        long committed = leader.getRaftLog().getLastCommittedIndex();
-        Set<PeerId> inStep = new HashSet<>();
+        Map<PeerId, Long> reachable = new HashMap<>();
         for (int i = 0; i < matches.length; i++) {
             PeerId follower = peerOf(followers.get(i));
             if (isResponsive(followers.get(i), silentAfter)
-                    && known.isConnected(RaftPeerId.valueOf(follower.value()))
-                    && committed - matches[i] <= LAG_MAX
-                    && !needsSnapshot(leader.getRaftLog(), matches[i])) {
-                inStep.add(follower);
+                    && known.isConnected(RaftPeerId.valueOf(follower.value()))) {
+                reachable.put(follower, matches[i]);
             }
         }
-        return inStep;
+        return reachable;
     }
 
     /** Returns whether the leader's log no longer has a follower's next entry. Even a few entries can be many bytes. */

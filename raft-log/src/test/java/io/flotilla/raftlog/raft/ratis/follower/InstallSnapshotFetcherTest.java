@@ -48,61 +48,73 @@ class InstallSnapshotFetcherTest {
 
     @Test
     void shouldLeaveTheLogToAMemberForWhichItIsEnough() {
-        assertThat(notices.onInstallSnapshot(0, -1)).isCompletedWithValue(null);
-        assertThat(notices.onInstallSnapshot(10, 10)).isCompletedWithValue(null);
+        assertThat(notices.onInstallSnapshot(0, -1, 0)).isCompletedWithValue(null);
+        assertThat(notices.onInstallSnapshot(10, 10, 11)).isCompletedWithValue(null);
         assertThat(asked).isEmpty();
     }
 
     @Test
     void shouldLeaveNoSuccessBehindWhichRatisCouldWaitForInVain() {
-        CompletableFuture<?> first = notices.onInstallSnapshot(100, 5);
+        CompletableFuture<?> first = notices.onInstallSnapshot(100, 5, 6);
         assertThat(first).isNotDone();
         assertThat(asked).containsExactly(99L);
 
         complete(0, 120);
 
         assertThat(first).failsWithin(PATIENCE).withThrowableThat().withCauseInstanceOf(IOException.class);
-        assertThat(notices.onInstallSnapshot(100, 5)).isCompletedWithValue(TermIndex.valueOf(3, 120));
+        assertThat(notices.onInstallSnapshot(100, 5, 6)).isCompletedWithValue(TermIndex.valueOf(3, 120));
         notices.installed();
         assertThat(notices.ready()).isEmpty();
     }
 
     @Test
     void shouldFetchOnWhileTheLeaderChanges() {
-        CompletableFuture<?> first = notices.onInstallSnapshot(100, 5);
+        CompletableFuture<?> first = notices.onInstallSnapshot(100, 5, 6);
 
         notices.leaderChanged();
 
         assertThat(first).isCompletedExceptionally();
-        CompletableFuture<?> second = notices.onInstallSnapshot(90, 5);
+        CompletableFuture<?> second = notices.onInstallSnapshot(90, 5, 6);
         assertThat(second).isNotDone();
         assertThat(asked).containsExactly(99L);
         complete(0, 120);
         assertThat(second).failsWithin(PATIENCE);
-        assertThat(notices.onInstallSnapshot(90, 5)).isCompletedWithValue(TermIndex.valueOf(3, 120));
+        assertThat(notices.onInstallSnapshot(90, 5, 6)).isCompletedWithValue(TermIndex.valueOf(3, 120));
     }
 
     @Test
-    void shouldFetchAgainWhenTheLeadersLogHasMovedOn() {
-        assertThat(notices.onInstallSnapshot(100, 5)).isNotDone();
+    void shouldInstallAFetchThatTheLeadersLogHasPassedAndOnlyThenFetchAgain() {
+        assertThat(notices.onInstallSnapshot(100, 5, 6)).isNotDone();
         complete(0, 120);
 
-        CompletableFuture<?> answer = notices.onInstallSnapshot(150, 5);
+        assertThat(notices.onInstallSnapshot(150, 5, 6)).isCompletedWithValue(TermIndex.valueOf(3, 120));
+        CompletableFuture<?> duringInstallation = notices.onInstallSnapshot(150, 5, 121);
+        assertThat(asked).containsExactly(99L);
+        notices.installed();
 
-        assertThat(answer).isNotDone();
+        assertThat(duringInstallation).failsWithin(PATIENCE).withThrowableThat().withCauseInstanceOf(IOException.class);
+        var unused = notices.onInstallSnapshot(150, 120, 121);
         assertThat(asked).containsExactly(99L, 149L);
-        complete(1, 160);
-        assertThat(notices.onInstallSnapshot(150, 5)).isCompletedWithValue(TermIndex.valueOf(3, 160));
+    }
+
+    @Test
+    void shouldNotInstallAFetchThatItsOwnLogHasPassed() {
+        assertThat(notices.onInstallSnapshot(100, 5, 6)).isNotDone();
+        complete(0, 120);
+
+        var unused = notices.onInstallSnapshot(150, 110, 130);
+
+        assertThat(asked).containsExactly(99L, 149L);
     }
 
     @Test
     void shouldFetchAgainAfterAFailure() {
-        CompletableFuture<?> first = notices.onInstallSnapshot(100, 5);
+        CompletableFuture<?> first = notices.onInstallSnapshot(100, 5, 6);
 
         fetches.get(0).completeExceptionally(new IOException("nobody there"));
 
         assertThat(first).failsWithin(PATIENCE);
-        assertThat(notices.onInstallSnapshot(100, 5)).isNotDone();
+        assertThat(notices.onInstallSnapshot(100, 5, 6)).isNotDone();
         assertThat(asked).containsExactly(99L, 99L);
     }
 }
