@@ -13,15 +13,22 @@ import lombok.With;
  * @param attemptsMax consecutive attempts without progress after which a fetch fails until the leader requests it
  *     again; 1 or more
  * @param backoff the delays between those attempts
+ * @param space what the fetched files may occupy
  */
 public record CatchUpSettings(
         @With int fetchesMax,
         @With long bytesPerSecond,
         @With int chunkBytes,
         int attemptsMax,
-        Backoff backoff) {
+        Backoff backoff,
+        @With DiskSpace space) {
     public static final CatchUpSettings DEFAULT = new CatchUpSettings(
-            2, Integer.MAX_VALUE, 1 << 20, 10, new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5)));
+            2,
+            Integer.MAX_VALUE,
+            1 << 20,
+            10,
+            new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5)),
+            DiskSpace.UNLIMITED);
 
     public CatchUpSettings {
         requireWithin("fetchesMax", fetchesMax, 1, 64);

@@ -30,10 +30,12 @@ final class ReplicaFetch {
     private final FetchRequest request;
     private final ReplicaSource.Offer offer;
     private final SegmentFetch segments;
+    private final SegmentFetch.Meter meter;
 
     ReplicaFetch(FetchRequest request, ReplicaSource.Offer offer, int chunkBytes, SegmentFetch.Meter meter) {
         this.request = request;
         this.offer = offer;
+        this.meter = meter;
         this.segments = new SegmentFetch(request.staged(), offer, chunkBytes, meter);
     }
 
@@ -97,6 +99,7 @@ final class ReplicaFetch {
                 .toList();
         StagedReplica staged = request.staged();
         staged.retainOnly(wanted.stream().map(this::stagedFileOf).collect(Collectors.toSet()));
+        meter.admit(offer.manifest(), spaceNeededFor(wanted));
         for (int i = 0; i < wanted.size(); i++) {
             SegmentStep step = wanted.get(i);
             if (step.action() == Action.KEEP || staged.verified().contains(stagedFileOf(step), step.wanted())) {
@@ -111,6 +114,19 @@ final class ReplicaFetch {
             staged.verified().add(stagedFileOf(step), step.wanted());
         }
         DurableFiles.syncDirectory(staged.incoming());
+    }
+
+    private long spaceNeededFor(List<SegmentStep> steps) throws IOException {
+        long bytes = 0;
+        for (SegmentStep step : steps) {
+            if (step.action() != Action.KEEP) {
+                Path file = stagedFileOf(step);
+                int from = offer.manifest().known().endIn(step.baseOffset());
+                bytes += Math.max(0, step.bytes() - from - (Files.exists(file) ? Files.size(file) : 0));
+                bytes += from > 0 ? step.bytes() - from : 0; // the installation copies a suffix
+            }
+        }
+        return bytes;
     }
 
     private Path stagedFileOf(SegmentStep step) {

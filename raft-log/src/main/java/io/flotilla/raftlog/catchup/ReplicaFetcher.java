@@ -42,7 +42,15 @@ public final class ReplicaFetcher implements AutoCloseable {
     /** The latest fetch of each group. A reopened replica waits for the fetch that it started earlier. */
     private final Map<GroupId, CompletableFuture<LogPosition>> last = new HashMap<>();
 
+    private volatile Reclaimer reclaimer = (manifest, shortfallBytes) -> false;
     private volatile boolean closed;
+
+    /** Frees space for a fetch that does not fit. */
+    @FunctionalInterface
+    public interface Reclaimer {
+        /** Returns whether it has stopped the replica and deleted segments that the offered ones make obsolete. */
+        boolean reclaim(ReplicaManifest offered, long shortfallBytes) throws IOException;
+    }
 
     public ReplicaFetcher(ReplicaSource source, CatchUpSettings settings) {
         this.source = source;
@@ -59,6 +67,11 @@ public final class ReplicaFetcher implements AutoCloseable {
             thread.setDaemon(true);
             return thread;
         });
+    }
+
+    /** Sets the callback for fetches that do not fit. It runs on their threads. */
+    public void onShortfall(Reclaimer callback) {
+        reclaimer = callback;
     }
 
     /** Returns whether there is a source to fetch from. */
@@ -105,6 +118,8 @@ public final class ReplicaFetcher implements AutoCloseable {
         private boolean progress;
         private int attempts;
         private long receivedBytes;
+        private long neededBytes;
+        private boolean replicaStopped;
 
         FetchTask(FetchRequest request) {
             this.request = request;
@@ -142,7 +157,7 @@ public final class ReplicaFetcher implements AutoCloseable {
 
         private void retry(Exception failure) {
             attempts = progress ? 1 : attempts + 1;
-            if (closed || (attempts >= settings.attemptsMax() && !request.repair())) {
+            if (closed || ((replicaStopped || attempts >= settings.attemptsMax()) && !request.repair())) {
                 result.completeExceptionally(failure);
                 return;
             }
@@ -156,7 +171,24 @@ public final class ReplicaFetcher implements AutoCloseable {
         }
 
         @Override
+        public void admit(ReplicaManifest manifest, long bytes) throws IOException {
+            DiskSpace space = settings.space();
+            if (!space.fits(bytes) && reclaimer.reclaim(manifest, space.shortfall(bytes))) {
+                replicaStopped = true;
+                throw new InsufficientSpace("the fetch starts again, because obsolete segments were deleted for it");
+            }
+            space.require(bytes);
+            neededBytes = bytes;
+        }
+
+        @Override
+        public void copied(int bytes) {
+            neededBytes -= bytes;
+        }
+
+        @Override
         public void before(int bytes) throws IOException {
+            settings.space().require(Math.max(bytes, neededBytes)); // others write to the disk too
             long wait;
             synchronized (throttlerLock) {
                 wait = throttler.reserve(bytes, System.nanoTime());
@@ -174,6 +206,7 @@ public final class ReplicaFetcher implements AutoCloseable {
         public void received(int bytes) {
             progress = true;
             receivedBytes += bytes;
+            neededBytes -= bytes;
             fetchedBytes.addAndGet(bytes);
         }
     }

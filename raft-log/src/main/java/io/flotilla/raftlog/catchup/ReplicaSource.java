@@ -5,6 +5,7 @@ import io.flotilla.raftlog.raft.GroupId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Reads the replicas of other brokers. Calls block for a bounded time.
@@ -33,6 +34,11 @@ public interface ReplicaSource {
      */
     default Map<String, ReplicaDigests> digests(GroupId group) {
         return Map.of();
+    }
+
+    /** Returns where the segments of another member begin, the leader first; empty if none responds. */
+    default Optional<RetainedLog> retained(GroupId group) {
+        return Optional.empty();
     }
 
     /** Returns whether an operator has limited the rate at which this group's files are copied. Does not block. */

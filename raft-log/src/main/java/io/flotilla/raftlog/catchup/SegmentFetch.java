@@ -20,6 +20,12 @@ import java.nio.file.Path;
 final class SegmentFetch {
     /** Called before each chunk is requested and after it arrives. It may block, or throw to end the fetch. */
     interface Meter {
+        /** Called once before the first chunk, with the disk space that the attempt needs. */
+        default void admit(ReplicaManifest manifest, long bytes) throws IOException {}
+
+        /** Reports bytes that were copied from a local segment. */
+        default void copied(int bytes) {}
+
         void before(int bytes) throws IOException;
 
         void received(int bytes);
@@ -112,6 +118,7 @@ final class SegmentFetch {
                     return; // it was truncated meanwhile; the rest is fetched
                 }
                 target.write(buffer, at);
+                meter.copied(count);
                 at += count;
             }
         }

@@ -62,7 +62,7 @@ public final class StagedReplica {
     }
 
     /** Returns the base offsets of the segments in a directory, ascending. */
-    static List<Long> segmentsIn(Path directory) throws IOException {
+    public static List<Long> segmentsIn(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.map(SegmentVerifier::baseOffsetOf)
                     .flatMapToLong(OptionalLong::stream)

@@ -116,6 +116,11 @@ public interface RaftHost extends AutoCloseable {
         return 0;
     }
 
+    /** Returns an index from which the member, open or not, has acknowledged no entry; {@link Long#MAX_VALUE} if that is unknown. */
+    default long logEnd(GroupId id) {
+        return Long.MAX_VALUE;
+    }
+
     /** Stops every member, each with a last checkpoint. May be called twice. */
     @Override
     void close() throws IOException;

@@ -41,6 +41,7 @@ public enum Damage {
             return MEMBER;
         }
         if (cause instanceof DamagedState
+                || cause instanceof IncompleteReplica
                 || cause instanceof CorruptLog
                 || cause instanceof EOFException
                 || cause instanceof NoSuchFileException) {

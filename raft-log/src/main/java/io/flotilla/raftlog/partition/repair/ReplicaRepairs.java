@@ -26,6 +26,7 @@ import org.slf4j.LoggerFactory;
  *
  * <ul>
  *   <li>Segments and checkpoint are fetched again from another broker; the replica's Raft log must continue from them.
+ *   <li>An {@link IncompleteReplica} fetches only what follows its checkpoint, and quarantines nothing.
  *   <li>A Raft member that has lost its log, vote or configuration leaves its group, so that its earlier votes and
  *       acknowledgments no longer count. It reopens empty, catches up as a learner and is promoted to voter. If its
  *       segments are damaged too, they are fetched while it is out of the group, without a minimum index.
@@ -232,6 +233,9 @@ public final class ReplicaRepairs<K> implements AutoCloseable {
                 return CompletableFuture.completedFuture(null);
             }
             host.suspend(replica.groupId()); // closes the remains of its member
+        }
+        if (replica.failure().orElse(null) instanceof IncompleteReplica incomplete) {
+            return replica.fetch(incomplete.minIndex()).thenRun(() -> openRepaired(replica));
         }
         // The Raft log must continue from the fetched checkpoint, which must include all that was durable here.
         long minIndex = Math.max(durablePosition(replica).index(), logStart(replica, host) - 1);

@@ -65,8 +65,7 @@ final class ExportedFileCache implements AutoCloseable {
         return open.file;
     }
 
-    @GuardedBy("this")
-    private void closeIdle() throws IOException {
+    synchronized void closeIdle() throws IOException {
         long now = System.nanoTime();
         Iterator<OpenFile> oldestFirst = files.values().iterator();
         while (oldestFirst.hasNext()) {

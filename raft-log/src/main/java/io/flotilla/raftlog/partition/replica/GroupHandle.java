@@ -56,6 +56,12 @@ final class GroupHandle {
         return true;
     }
 
+    synchronized void replaceFailure(Throwable expected, Throwable cause) {
+        if (expected.equals(failure)) {
+            failure = cause;
+        }
+    }
+
     synchronized void clearFailure() {
         failure = null;
     }

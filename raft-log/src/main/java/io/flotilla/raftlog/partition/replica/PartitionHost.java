@@ -62,6 +62,7 @@ public final class PartitionHost implements AutoCloseable {
     private final ReplicaExports exports;
     private final ReplicaRegistry replicas = new ReplicaRegistry();
     private final ReplicaLifecycle lifecycle;
+    private final SpaceReclaimer reclaimer;
     private final ScrubProgress scrubProgress = new ScrubProgress();
     private volatile int featureLevel = 1;
 
@@ -81,6 +82,8 @@ public final class PartitionHost implements AutoCloseable {
         this.exports = new ReplicaExports(replicas::ofGroup, directories::of);
         this.lifecycle = new ReplicaLifecycle(
                 directories, replicas, exports, index, fetcher, settings, clock, () -> featureLevel);
+        this.reclaimer = new SpaceReclaimer(lifecycle, replicas, directories, exports);
+        fetcher.onShortfall(reclaimer::forFetch);
     }
 
     /**
@@ -361,6 +364,16 @@ public final class PartitionHost implements AutoCloseable {
      */
     public void pause(PartitionId id, Throwable reason) throws IOException {
         lifecycle.pause(id, reason);
+    }
+
+    /**
+     * Deletes the segments of a paused replica that its group has deleted since. If there are any, the replica then needs {@link #repair}
+     * instead of {@link #reopen}. Blocks while it calls other brokers.
+     *
+     * @param reason why it has stopped; a replica with another failure or none is ignored
+     */
+    public void trimPaused(PartitionId id, Throwable reason) throws IOException {
+        reclaimer.trimPaused(id, reason, fetcher.source());
     }
 
     /**

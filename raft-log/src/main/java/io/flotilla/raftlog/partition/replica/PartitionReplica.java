@@ -107,6 +107,11 @@ final class PartitionReplica implements Partition, PartitionStateMachine.Owner, 
         notifyListeners();
     }
 
+    /** Changes the reason why the replica has stopped, unless it has changed meanwhile. */
+    void replaceFailure(Throwable expected, Throwable cause) {
+        group.replaceFailure(expected, cause);
+    }
+
     /** Resets the replica to the state of one that was just loaded from its directory. */
     void clearFailure() {
         group.clearFailure();

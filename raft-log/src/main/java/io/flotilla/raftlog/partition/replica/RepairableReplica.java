@@ -1,10 +1,13 @@
 package io.flotilla.raftlog.partition.replica;
 
+import io.flotilla.raftlog.catchup.InsufficientSpace;
 import io.flotilla.raftlog.catchup.ReplicaFetcher;
 import io.flotilla.raftlog.partition.PartitionId;
+import io.flotilla.raftlog.partition.repair.IncompleteReplica;
 import io.flotilla.raftlog.partition.repair.Repairable;
 import io.flotilla.raftlog.partition.state.CheckpointFile;
 import io.flotilla.raftlog.partition.state.PartitionCatchUp;
+import io.flotilla.raftlog.raft.DamagedState;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.raft.RaftHost;
@@ -44,9 +47,20 @@ record RepairableReplica(
     @Override
     public CompletableFuture<LogPosition> fetch(long minIndex) {
         PartitionCatchUp catchUp =
-                new PartitionCatchUp(id(), groupId(), directories.of(id()), fetcher, () -> false, () -> {
+                new PartitionCatchUp(id(), groupId(), directories.of(id()), fetcher, () -> true, () -> {
                     throw new IllegalStateException("a damaged replica is not open");
                 });
+        if (failure().orElse(null) instanceof IncompleteReplica incomplete) {
+            return catchUp.fetch(minIndex).whenComplete((position, failure) -> {
+                if (failure != null && !(failure.getCause() instanceof InsufficientSpace)) {
+                    // A repair also accepts an older checkpoint, which may be all that the remaining replicas have.
+                    replica.replaceFailure(
+                            incomplete,
+                            new DamagedState(
+                                    "its catch-up has failed: " + failure.getMessage(), LogPosition.NONE, failure));
+                }
+            });
+        }
         return catchUp.fetchForRepair(minIndex);
     }
 

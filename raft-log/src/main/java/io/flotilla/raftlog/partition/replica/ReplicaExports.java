@@ -3,6 +3,7 @@ package io.flotilla.raftlog.partition.replica;
 import io.flotilla.raftlog.catchup.ReplicaDigests;
 import io.flotilla.raftlog.catchup.ReplicaManifest;
 import io.flotilla.raftlog.catchup.ReplicaSource;
+import io.flotilla.raftlog.catchup.RetainedLog;
 import io.flotilla.raftlog.catchup.plan.KnownPrefix;
 import io.flotilla.raftlog.catchup.plan.SegmentSummary;
 import io.flotilla.raftlog.compaction.RecordsDigest;
@@ -148,6 +149,23 @@ public final class ReplicaExports implements AutoCloseable {
                     .toList();
             return new ReplicaDigests(segments, Optional.ofNullable(compacted.get(partition)));
         }
+    }
+
+    /** Returns where the replica's segments begin, without I/O; empty unless it is running. */
+    public Optional<RetainedLog> retained(GroupId group) {
+        // The offset is read first, so that the index includes the entry that set it.
+        return Optional.ofNullable(replicas.apply(group))
+                .filter(replica -> !replica.hasFailed())
+                .flatMap(replica -> replica.applied().segments().stream()
+                        .findFirst()
+                        .flatMap(first -> replica.statistics()
+                                .progress()
+                                .map(progress -> new RetainedLog(progress.committedIndex(), first.baseOffset()))));
+    }
+
+    /** Closes the files that are no longer being fetched. Call this periodically, since an open file keeps its space after its deletion. */
+    public void closeIdleFiles() throws IOException {
+        files.closeIdle();
     }
 
     /** Stores the digest of a replica's compacted records. */

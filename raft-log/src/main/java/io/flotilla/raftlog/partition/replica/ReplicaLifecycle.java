@@ -316,6 +316,20 @@ final class ReplicaLifecycle implements AutoCloseable {
         }
     }
 
+    /** Changes a replica's files, and returns whether it did. */
+    interface Change {
+        boolean apply(RaftHost host) throws IOException;
+    }
+
+    /** Applies a change while nothing else opens or closes the replica. Skips one that is deleted, or has stopped to rejoin its group. */
+    boolean exclusively(PartitionReplica replica, Change change) throws IOException {
+        synchronized (lock) {
+            return findUnlessDeleting(replica.id()) == replica
+                    && !(replica.hasFailed() && repairs.isRejoining(replica.id()))
+                    && change.apply(attachedHost());
+        }
+    }
+
     /** As {@link PartitionHost#reopen}. */
     void reopen(PartitionId id) throws IOException {
         synchronized (lock) {

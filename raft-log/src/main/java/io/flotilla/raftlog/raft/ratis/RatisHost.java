@@ -208,6 +208,11 @@ public final class RatisHost implements RaftHost {
     }
 
     @Override
+    public long logEnd(GroupId id) {
+        return store.logEnd(id);
+    }
+
+    @Override
     public Optional<ReplicatedGroup> group(GroupId id) {
         return Optional.ofNullable(registry.get(id));
     }

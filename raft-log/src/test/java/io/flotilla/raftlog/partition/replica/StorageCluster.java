@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.raftlog.catchup.CatchUpSettings;
+import io.flotilla.raftlog.catchup.DiskSpace;
 import io.flotilla.raftlog.catchup.ReplicaDigests;
 import io.flotilla.raftlog.catchup.ReplicaManifest;
 import io.flotilla.raftlog.catchup.ReplicaSource;
+import io.flotilla.raftlog.catchup.RetainedLog;
 import io.flotilla.raftlog.catchup.plan.KnownPrefix;
 import io.flotilla.raftlog.partition.Partition;
 import io.flotilla.raftlog.partition.PartitionId;
@@ -105,11 +107,15 @@ final class StorageCluster extends LoopbackCluster {
     }
 
     void start(int node) throws IOException {
+        start(node, DiskSpace.UNLIMITED);
+    }
+
+    void start(int node, DiskSpace space) throws IOException {
         PartitionHost storage = PartitionHost.open(
                 data(node),
                 StorageSettings.DEFAULT,
                 new Neighbours(node),
-                CatchUpSettings.DEFAULT.withChunkBytes(CHUNK_BYTES));
+                CatchUpSettings.DEFAULT.withChunkBytes(CHUNK_BYTES).withSpace(space));
         RaftSettings settings = settingsOf(node)
                 .withElectionTimeout(electionTimeoutMax.dividedBy(2), electionTimeoutMax)
                 .withCheckpoints(Duration.ofMillis(300), 64 << 10)
@@ -372,6 +378,11 @@ final class StorageCluster extends LoopbackCluster {
                 }
             }
             throw refused;
+        }
+
+        @Override
+        public Optional<RetainedLog> retained(GroupId group) {
+            return broker(leader()).storage().exports().retained(group);
         }
 
         @Override

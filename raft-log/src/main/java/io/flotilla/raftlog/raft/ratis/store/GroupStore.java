@@ -81,6 +81,10 @@ public interface GroupStore extends Closeable {
     /** Returns the index from which a closed member's log is complete, 0 if it has no log. */
     long logStart(GroupId id) throws IOException;
 
+    default long logEnd(GroupId id) {
+        return Long.MAX_VALUE;
+    }
+
     /** @param states creates the group's state machine; called each time it is opened */
     void inherit(GroupId lost, GroupId successor, Peer self, Supplier<ReplicatedState> states, long termMin)
             throws IOException;

@@ -139,6 +139,11 @@ final class RoutingStore implements GroupStore {
     }
 
     @Override
+    public long logEnd(GroupId id) {
+        return of(id).logEnd(id);
+    }
+
+    @Override
     public void inherit(GroupId lost, GroupId successor, Peer self, Supplier<ReplicatedState> states, long termMin)
             throws IOException {
         if (exists(successor)) {

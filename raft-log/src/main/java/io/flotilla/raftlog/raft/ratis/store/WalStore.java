@@ -257,6 +257,11 @@ final class WalStore implements GroupStore {
     }
 
     @Override
+    public long logEnd(GroupId id) {
+        return wal().endOf(id);
+    }
+
+    @Override
     public void inherit(GroupId lost, GroupId successor, Peer self, Supplier<ReplicatedState> states, long termMin)
             throws IOException {
         if (!exists(successor)) {

@@ -127,6 +127,14 @@ public final class WriteAheadLog implements Closeable {
         return members.of(group).map(MemberState::firstReadable).orElse(0L);
     }
 
+    /** Returns the index after a member's last entry; {@link Long#MAX_VALUE} if the member is missing or may have lost entries. */
+    public long endOf(GroupId group) {
+        return members.of(group)
+                .filter(member -> !member.isDamaged())
+                .map(MemberState::end)
+                .orElse(Long.MAX_VALUE);
+    }
+
     /** Returns how many bytes of uncommitted entries the log is meant to hold. */
     public long uncommittedBytesMax() {
         return geometry.uncommittedBytesMax();
