@@ -119,7 +119,8 @@ final class BrokerChecks {
                                 disk.diskTotalBytes() >> MIB_SHIFT,
                                 disk.diskReserveBytes() >> MIB_SHIFT))
                         .orElse("It has reported less free space than disk.reserve.bytes.")),
-                "Enlarge the disk, shorten a topic's retention, or trim partitions. The broker resumes at 1.25 times the reserve.",
+                "Enlarge the disk, shorten a topic's retention, trim partitions, or delete a topic with --now."
+                        + " The broker resumes at 1.25 times the reserve.",
                 "flotilla topic alter TOPIC --set retention.ms=1d --dry-run");
     }
 

@@ -4,6 +4,8 @@ import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.raftlog.partition.Partition;
 import io.flotilla.raftlog.partition.PartitionId;
+import io.flotilla.raftlog.partition.ReplicaStatistics;
+import io.flotilla.raftlog.partition.repair.IncompleteReplica;
 import io.flotilla.raftlog.partition.replica.PartitionHost;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +21,9 @@ import java.util.WeakHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +34,7 @@ import org.slf4j.LoggerFactory;
  *   <li>With less free space than the reserve, this broker's leaders refuse appends, and the cluster is notified so that other
  *       brokers take over. Reads continue.
  *   <li>With less than half the reserve, partition replicas are paused, which leaves the rest for the metadata and for
- *       checkpoints. Both states end automatically when space is freed.
+ *       checkpoints; see {@link PauseExemptions} for the exceptions. Both states end automatically when space is freed.
  *   <li>A replica whose files are damaged or lost is repaired from other brokers.
  *   <li>After a replica has failed, the disk is probed. An unwritable disk or a failed metadata replica is fatal for the broker,
  *       which could no longer keep its guarantees.
@@ -43,10 +47,14 @@ public final class DiskMonitor implements AutoCloseable {
 
     private static final long MIB = 1 << 20;
 
+    /** The longest interval while replicas run on a critically full disk. */
+    private static final long CRITICAL_INTERVAL_MILLIS = 100;
+
     private final Path directory;
     private final long reserveBytes;
     private final Duration interval;
     private final PartitionHost partitions;
+    private final PauseExemptions exemptions;
     private final Supplier<Optional<Throwable>> metadataFailure;
     private final Consumer<Boolean> full;
     private final Consumer<Throwable> fatal;
@@ -58,12 +66,14 @@ public final class DiskMonitor implements AutoCloseable {
 
     private volatile SpaceLevel level = SpaceLevel.ENOUGH;
     private volatile long freeBytes = Long.MAX_VALUE;
+    private boolean hasExemptReplicas;
 
     private DiskMonitor(
             Path directory,
             long reserveBytes,
             Duration interval,
             PartitionHost partitions,
+            Predicate<PartitionId> neededForQuorum,
             Supplier<Optional<Throwable>> metadataFailure,
             Consumer<Boolean> full,
             Consumer<Throwable> fatal) {
@@ -71,6 +81,7 @@ public final class DiskMonitor implements AutoCloseable {
         this.reserveBytes = reserveBytes;
         this.interval = interval;
         this.partitions = partitions;
+        this.exemptions = new PauseExemptions(reserveBytes, neededForQuorum);
         this.metadataFailure = metadataFailure;
         this.full = full;
         this.fatal = fatal;
@@ -83,6 +94,7 @@ public final class DiskMonitor implements AutoCloseable {
      *
      * @param reserveBytes free space that must remain, 0 for none
      * @param interval between two checks
+     * @param neededForQuorum returns whether a partition depends on this broker's replica
      * @param metadataFailure returns why the local metadata replica has stopped, if it has
      * @param full called at each check with whether free space is below the reserve; must return at once
      * @param fatal called once, on the monitor's thread, when this broker must stop
@@ -92,11 +104,12 @@ public final class DiskMonitor implements AutoCloseable {
             long reserveBytes,
             Duration interval,
             PartitionHost partitions,
+            Predicate<PartitionId> neededForQuorum,
             Supplier<Optional<Throwable>> metadataFailure,
             Consumer<Boolean> full,
             Consumer<Throwable> fatal) {
-        DiskMonitor monitor =
-                new DiskMonitor(directory, reserveBytes, interval, partitions, metadataFailure, full, fatal);
+        DiskMonitor monitor = new DiskMonitor(
+                directory, reserveBytes, interval, partitions, neededForQuorum, metadataFailure, full, fatal);
         monitor.watcher.start();
         return monitor;
     }
@@ -129,12 +142,16 @@ public final class DiskMonitor implements AutoCloseable {
                     fatal.accept(reason.get());
                     return;
                 }
-            } while (!stop.await(interval.toMillis(), TimeUnit.MILLISECONDS));
+            } while (!stop.await(intervalMillis(), TimeUnit.MILLISECONDS));
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException | Error bug) { // the broker must not continue unmonitored
             fatal.accept(bug);
         }
+    }
+
+    private long intervalMillis() {
+        return hasExemptReplicas ? Math.min(interval.toMillis(), CRITICAL_INTERVAL_MILLIS) : interval.toMillis();
     }
 
     /** Runs one check, and returns why the broker must stop, if it must. */
@@ -156,9 +173,12 @@ public final class DiskMonitor implements AutoCloseable {
                     directory);
         }
         full.accept(level != SpaceLevel.ENOUGH);
+        hasExemptReplicas = false;
         if (level == SpaceLevel.CRITICAL) {
             pauseReplicas();
+            reopenExemptReplicas();
         } else {
+            exemptions.reset();
             reopenReplicas();
         }
         repairReplicas();
@@ -172,16 +192,37 @@ public final class DiskMonitor implements AutoCloseable {
     }
 
     private void pauseReplicas() {
-        List<Partition> open = partitions.all().stream()
+        List<ReplicaStatistics> all = partitions.statistics();
+        exemptions.retainOnly(all.stream().map(ReplicaStatistics::id).collect(Collectors.toSet()));
+        List<ReplicaStatistics> open = all.stream()
                 .filter(partition -> partition.failure().isEmpty())
                 // Followers first: leaders have refused appends for a while, so only the others grow.
                 .sorted(Comparator.comparing(partition -> partition.leadership().isLeader()))
                 .toList();
-        for (Partition partition : open) {
+        for (ReplicaStatistics partition : open) {
+            if (exemptions.mayStayOpen(partition.id(), partition.logBytes(), freeBytes)) {
+                hasExemptReplicas = true;
+                continue;
+            }
             try {
                 partitions.pause(partition.id(), new NoSpaceException(freeBytes));
             } catch (IOException failure) {
                 LOG.error("cannot pause replica partition={}", partition.id(), failure);
+            }
+        }
+    }
+
+    /** Returns after a short time, because the reopened replicas may be growing. */
+    private void reopenExemptReplicas() {
+        long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CRITICAL_INTERVAL_MILLIS);
+        for (Partition partition : partitions.unhealthy()) {
+            if (partition.failure().filter(NoSpaceException::isCauseOf).isPresent()
+                    && exemptions.mayReopen(partition.id(), freeBytes)) {
+                hasExemptReplicas = true;
+                reopen(partition.id());
+                if (System.nanoTime() - deadlineNanos > 0) {
+                    return;
+                }
             }
         }
     }
@@ -198,6 +239,7 @@ public final class DiskMonitor implements AutoCloseable {
         try {
             partitions.reopen(id);
         } catch (IOException failure) {
+            exemptions.revoke(id);
             LOG.error("cannot reopen replica partition={}", id, failure);
         }
     }
@@ -210,7 +252,9 @@ public final class DiskMonitor implements AutoCloseable {
         }
         boolean hasNewFailure = false;
         for (Partition partition : partitions.unhealthy()) {
-            Optional<Throwable> failure = partition.failure().filter(cause -> !NoSpaceException.isCauseOf(cause));
+            Optional<Throwable> failure = partition
+                    .failure()
+                    .filter(cause -> !NoSpaceException.isCauseOf(cause) && !(cause instanceof IncompleteReplica));
             hasNewFailure |= failure.isPresent() && investigated.add(failure.get());
         }
         return hasNewFailure ? probe() : Optional.empty();

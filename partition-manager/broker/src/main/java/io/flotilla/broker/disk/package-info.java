@@ -5,6 +5,9 @@
  * <p>The monitor checks every second by default. It reports a full disk to the metadata through {@code DiskReporter}, pauses
  * replicas with {@code PartitionHost.pause}, and reopens them from their files with {@code PartitionHost.reopen} once there is
  * free space. A fatal error ends the process.
+ *
+ * <p>A full disk must not prevent the trim that frees it. {@link io.flotilla.broker.disk.SpaceCleanup} deletes the trimmed segments of
+ * paused replicas. {@link io.flotilla.broker.disk.QuorumSpace} and {@code PauseExemptions} keep a majority running to commit the trim.
  */
 @NullMarked
 package io.flotilla.broker.disk;

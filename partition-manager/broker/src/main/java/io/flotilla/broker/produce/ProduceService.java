@@ -1,5 +1,6 @@
 package io.flotilla.broker.produce;
 
+import io.flotilla.broker.disk.QuorumSpace;
 import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.broker.replica.ReplicaLookup;
 import io.flotilla.manager.ClusterMetadata;
@@ -98,7 +99,9 @@ public final class ProduceService {
             Mode mode,
             Optional<TransactionVerifier.Sender> sender) {
         try {
-            Optional<Refused> refused = refusal.get().or(chain::refusal);
+            Optional<Refused> refused = refusal.get()
+                    .or(() -> QuorumSpace.refusal(metadata.image(), leading.id()))
+                    .or(chain::refusal);
             if (refused.isPresent()) {
                 return CompletableFuture.failedFuture(refused.get());
             }

@@ -2,6 +2,8 @@ package io.flotilla.broker.wiring;
 
 import io.flotilla.broker.config.BrokerConfig;
 import io.flotilla.broker.disk.DiskMonitor;
+import io.flotilla.broker.disk.QuorumSpace;
+import io.flotilla.broker.disk.SpaceCleanup;
 import io.flotilla.broker.formation.ClusterDiscovery;
 import io.flotilla.broker.identity.DataDirectory;
 import io.flotilla.broker.identity.Membership;
@@ -33,6 +35,7 @@ import io.flotilla.manager.DiskReporter;
 import io.flotilla.metadata.BrokerRegistration;
 import io.flotilla.metadata.replica.MetadataReplica;
 import io.flotilla.raftlog.background.BackgroundTask;
+import io.flotilla.raftlog.catchup.DiskSpace;
 import io.flotilla.raftlog.clock.ClockFile;
 import io.flotilla.raftlog.clock.ClusterClock;
 import io.flotilla.raftlog.partition.Partition;
@@ -131,11 +134,13 @@ public final class JoinedBroker implements Stage {
             HeartbeatService.UNTRACKED.addTo(peerServer, role::voter);
             new ReplicaStatesService(partitions).addTo(peerServer);
 
+            own(SpaceCleanup.start(partitions, config.disk().checkInterval()));
             disk = own(DiskMonitor.start(
                     directory.path(),
                     config.disk().reserveBytes(),
                     config.disk().checkInterval(),
                     partitions,
+                    id -> QuorumSpace.dependsOn(self, metadata.image(), id),
                     role::failure,
                     new DiskReporter(metadata, self)::report,
                     fatal));
@@ -178,7 +183,11 @@ public final class JoinedBroker implements Stage {
                 StorageSettings.DEFAULT.withRetentionCheckInterval(broker.config.retentionCheckInterval()),
                 clock,
                 new RemoteReplicas(brokers, broker.peerClient, throttle(ReplicationThrottle.Side.FOLLOWER)),
-                broker.config.catchUp().files()));
+                broker.config
+                        .catchUp()
+                        .files()
+                        .withSpace(DiskSpace.of(
+                                broker.directory.path(), broker.config.disk().reserveBytes()))));
         own(new ReplicaFilesService(opened.exports(), throttle(ReplicationThrottle.Side.LEADER)))
                 .addTo(peerServer);
         new ReplicaService(opened).addTo(peerServer);

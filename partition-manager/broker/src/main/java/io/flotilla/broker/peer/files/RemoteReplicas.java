@@ -1,5 +1,6 @@
 package io.flotilla.broker.peer.files;
 
+import io.flotilla.broker.internal.v1.DescribeMemberResponse;
 import io.flotilla.broker.peer.BlockingCalls;
 import io.flotilla.broker.peer.GroupBrokers;
 import io.flotilla.broker.peer.PeerClient;
@@ -9,6 +10,7 @@ import io.flotilla.metadata.MetadataImage;
 import io.flotilla.raftlog.catchup.ReplicaDigests;
 import io.flotilla.raftlog.catchup.ReplicaManifest;
 import io.flotilla.raftlog.catchup.ReplicaSource;
+import io.flotilla.raftlog.catchup.RetainedLog;
 import io.flotilla.raftlog.catchup.plan.KnownPrefix;
 import io.flotilla.raftlog.raft.GroupId;
 import java.io.IOException;
@@ -17,6 +19,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -91,6 +94,22 @@ public final class RemoteReplicas implements ReplicaSource {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting to fetch a replica");
         }
+    }
+
+    @Override
+    public Optional<RetainedLog> retained(GroupId group) {
+        for (int broker : brokers.of(group)) {
+            try {
+                DescribeMemberResponse member =
+                        BlockingCalls.await(replicas.describeMember(broker, brokers.image(), group));
+                if (member.hasFirstSegmentOffset()) {
+                    return Optional.of(new RetainedLog(member.getCommittedIndex(), member.getFirstSegmentOffset()));
+                }
+            } catch (IOException unavailable) {
+                LOG.debug("broker {} did not describe its replica group={}", broker, group, unavailable);
+            }
+        }
+        return Optional.empty();
     }
 
     @Override

@@ -42,8 +42,10 @@ public final class ReplicaService {
                 .orElseThrow(() ->
                         new Refused(ErrorCode.BROKER_NOT_AVAILABLE, "this broker has no replica of group " + group));
         Optional<GroupProgress> progress = replica.progress();
-        return DescribeMemberResponse.newBuilder()
-                .setLogStartOffset(replica.logStartOffset())
+        DescribeMemberResponse.Builder response = DescribeMemberResponse.newBuilder();
+        partitions.exports().retained(group).ifPresent(retained -> response.setFirstSegmentOffset(retained.offset())
+                .setCommittedIndex(retained.committedIndex()));
+        return response.setLogStartOffset(replica.logStartOffset())
                 .setHighWatermark(replica.highWatermark())
                 .setLastIndex(progress.map(GroupProgress::lastIndex).orElse(LogPosition.NONE.index()))
                 .setLastTerm(progress.map(GroupProgress::lastTerm).orElse(0L))
