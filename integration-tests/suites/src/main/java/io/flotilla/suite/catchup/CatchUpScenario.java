@@ -40,6 +40,11 @@ final class CatchUpScenario extends LosslessScenario {
     private static final int REPLICAS = 3;
     private static final long BYTES_BEFORE = 8 << 20;
     private static final int RAFT_LOG_KEPT_BYTES = 1 << 20;
+
+    /** A busy partition is written at up to half the rate of the fetch, in steps. */
+    private static final int BUSY_STEPS_PER_SECOND = 2;
+
+    private static final int BUSY_FETCH_BYTES_PER_SECOND = 16 << 20;
     /**
      * The limit on bytes fetched relative to bytes missing. The margin covers headers and the part of a segment that is
      * fetched again.
@@ -51,6 +56,7 @@ final class CatchUpScenario extends LosslessScenario {
 
     private final long bytes;
     private final boolean killedWhileFetching;
+    private final boolean busy;
     private final ProgressLog progressLog = new ProgressLog(TOPIC);
     private @Nullable Path directory;
     private long differing;
@@ -61,8 +67,10 @@ final class CatchUpScenario extends LosslessScenario {
      * @param bytes appended while the broker is down; at least 48 MiB, or the others' Raft logs may suffice
      * @param killedWhileFetching whether to kill the broker during the fetch; the number of bytes fetched is then not
      *     checked
+     * @param busy whether to keep appending during the catch-up
      */
-    CatchUpScenario(long bytes, boolean killedWhileFetching) {
+    CatchUpScenario(long bytes, boolean killedWhileFetching, boolean busy) {
+        this.busy = busy;
         this.bytes = bytes;
         this.killedWhileFetching = killedWhileFetching;
     }
@@ -72,7 +80,8 @@ final class CatchUpScenario extends LosslessScenario {
         Map<String, String> overrides = Map.of(
                 "log.segment.bytes", Integer.toString(16 << 20),
                 "raft.log.kept.bytes.max", Integer.toString(RAFT_LOG_KEPT_BYTES),
-                "replica.fetch.bytes.per.second", Integer.toString(killedWhileFetching ? 8 << 20 : 1 << 30));
+                "replica.fetch.bytes.per.second",
+                        Integer.toString(busy ? BUSY_FETCH_BYTES_PER_SECOND : killedWhileFetching ? 8 << 20 : 1 << 30));
         var settings = new LocalSettings(REPLICAS, usual.directory(), HEAP_MIB, overrides, usual.jvmFlags());
         directory = usual.directory();
         return LocalBackend.open(settings.enabling(usual.enabled()));
@@ -83,7 +92,7 @@ final class CatchUpScenario extends LosslessScenario {
         return List.of(new Topic(TOPIC, 1, REPLICAS, Map.of()));
     }
 
-    /** Starts no clients, because the partition must be idle while the catch-up is timed. */
+    /** Starts no clients, because the scenario controls how much is appended. */
     @Override
     public List<Workload> start(WorkloadContext workloadContext) {
         return List.of();
@@ -103,7 +112,7 @@ final class CatchUpScenario extends LosslessScenario {
             awaitLine(cluster, cluster.leaders().busiest(TOPIC), "purged the Raft log");
             differing = bytesOf(cluster, leader) - bytesOf(cluster, away);
             progressLog.print("the other brokers have purged the entries that it lacks; starting it");
-            restartAndCatchUp(cluster, away);
+            restartAndCatchUp(context, cluster, away);
             return "broker " + away + " lacked " + differing + " bytes";
         });
         BulkProducer.append(context.workloadContext(), PARTITION, 1 << 20);
@@ -117,7 +126,7 @@ final class CatchUpScenario extends LosslessScenario {
         }
     }
 
-    private void restartAndCatchUp(ProcessCluster cluster, int away) {
+    private void restartAndCatchUp(ScenarioContext context, ProcessCluster cluster, int away) {
         cluster.start(away);
         if (killedWhileFetching) {
             awaitLine(cluster, away, "fetching a replica");
@@ -126,9 +135,45 @@ final class CatchUpScenario extends LosslessScenario {
             cluster.start(away);
         }
         long readyNanos = System.nanoTime();
+        if (busy) {
+            appendUntilCaughtUp(context, cluster, away);
+        }
         SegmentDigests.awaitSettled(cluster.client().admin(), TOPIC, STEP_TIMEOUT);
         duration = Duration.ofNanos(System.nanoTime() - readyNanos);
         progressLog.print("it has caught up");
+    }
+
+    private void appendUntilCaughtUp(ScenarioContext context, ProcessCluster cluster, int away) {
+        int stepBytes = BUSY_FETCH_BYTES_PER_SECOND / 2 / BUSY_STEPS_PER_SECOND;
+        for (long appended = 0; !isInSync(cluster, away); appended += stepBytes) {
+            if (appended > 5 * bytes) {
+                context.remark("the replica has not caught up while " + appended + " more bytes were appended");
+                break;
+            }
+            long startNanos = System.nanoTime();
+            BulkProducer.append(context.workloadContext(), PARTITION, stepBytes);
+            differing += stepBytes;
+            context.runFor(
+                    Duration.ofSeconds(1).dividedBy(BUSY_STEPS_PER_SECOND).minusNanos(System.nanoTime() - startNanos));
+        }
+        SegmentDigests.awaitSettled(cluster.client().admin(), TOPIC, STEP_TIMEOUT);
+        int fetches = cluster.log(away).linesWith("fetched a replica").size();
+        int installed =
+                cluster.log(away).linesWith("installed a fetched replica").size();
+        if (installed < fetches) {
+            context.remark("only " + installed + " of " + fetches + " complete fetches were installed");
+        }
+    }
+
+    private static boolean isInSync(ProcessCluster cluster, int broker) {
+        return cluster.client()
+                .admin()
+                .describeTopic(TOPIC)
+                .partitions()
+                .get(0)
+                .inSyncBrokerIds()
+                .filter(brokers -> brokers.contains(broker))
+                .isPresent();
     }
 
     /**

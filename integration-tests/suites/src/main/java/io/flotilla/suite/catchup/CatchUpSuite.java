@@ -37,6 +37,11 @@ public final class CatchUpSuite extends Suite {
             description = "Also kill the broker while it is fetching. The number of bytes fetched is then not checked.")
     private boolean kill = false;
 
+    @Option(
+            names = "--busy",
+            description = "Keep appending until the replica has caught up, and require that no fetch is discarded.")
+    private boolean busy = false;
+
     @Mixin
     private ScenarioRunner runner;
 
@@ -61,7 +66,7 @@ public final class CatchUpSuite extends Suite {
 
     @Override
     protected Verdict run() throws IOException {
-        var run = new CatchUpScenario(bytes, kill);
+        var run = new CatchUpScenario(bytes, kill, busy);
         ScenarioResult result = runner.run(name(), SEED, run);
         String failure = result.passed() ? "" : run.logs() + result.cause();
         return Verdict.of(result.passed(), run.figures() + failure);

@@ -19,6 +19,9 @@ public final class DiskFullSuite extends Suite {
     @Option(names = "--seed", paramLabel = "S", description = "Seed for the traffic; random by default.")
     private long seed = randomSeed();
 
+    @Option(names = "--trim", description = "Free the disks by trimming, deleting a topic and shortening retention.")
+    private boolean trim = false;
+
     @Mixin
     private ScenarioRunner runner;
 
@@ -26,6 +29,12 @@ public final class DiskFullSuite extends Suite {
     protected Verdict run() throws IOException {
         if (!"root".equals(System.getProperty("user.name"))) {
             return Verdict.skipped("it mounts disks, which needs root");
+        }
+        if (trim) {
+            ScenarioResult result = runner.run(name(), seed, new TrimScenario());
+            return Verdict.of(
+                    result.passed(),
+                    "seed=" + seed + " acknowledged=" + result.sends().acknowledged() + result.cause());
         }
         DiskFullScenario scenario = new DiskFullScenario();
         ScenarioResult result = runner.run(name(), seed, scenario);
