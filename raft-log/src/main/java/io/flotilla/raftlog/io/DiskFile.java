@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An open file with positional reads and writes, or an open directory. Every fsync of the project happens here.
+ * Writes and syncs are registered in {@link DiskOperations}.
  *
  * <p>A failed sync is final. The kernel may have dropped the pages that it could not write; it reports that once, and a
  * second sync succeeds.
@@ -27,11 +29,14 @@ import org.jspecify.annotations.Nullable;
 public final class DiskFile implements Closeable {
     private final Path path;
     private final AsynchronousFileChannel channel;
+    private final DiskOperations operations;
+    private final AtomicLong unsyncedBytes = new AtomicLong();
     private volatile @Nullable IOException failedSync;
 
     private DiskFile(Path path, AsynchronousFileChannel channel) {
         this.path = path;
         this.channel = channel;
+        this.operations = DiskOperations.of(path);
     }
 
     /** Opens a file as {@code FileChannel.open} does, or a directory for reading. The caller closes it. */
@@ -65,8 +70,14 @@ public final class DiskFile implements Closeable {
 
     /** Writes the buffer from its position to its limit, which afterwards is its position too. */
     public void write(ByteBuffer source, long position) throws IOException {
-        for (long at = position; source.hasRemaining(); ) {
-            at += done(channel.write(source, at));
+        unsyncedBytes.addAndGet(source.remaining());
+        DiskOperations.Operation write = operations.begin("a write to", path, 0);
+        try {
+            for (long at = position; source.hasRemaining(); ) {
+                at += done(channel.write(source, at));
+            }
+        } finally {
+            write.end();
         }
     }
 
@@ -116,6 +127,7 @@ public final class DiskFile implements Closeable {
         if (before != null) {
             throw new IOException(path + " is not synced again: " + before.getMessage(), before);
         }
+        DiskOperations.Operation sync = operations.begin("a sync of", path, unsyncedBytes.getAndSet(0));
         try {
             channel.force(withTimes);
         } catch (IOException failure) {
@@ -123,6 +135,8 @@ public final class DiskFile implements Closeable {
             throw new IOException(
                     "cannot sync " + path + ", so the last writes may be lost; check its disk: " + failure.getMessage(),
                     failure);
+        } finally {
+            sync.end();
         }
     }
 

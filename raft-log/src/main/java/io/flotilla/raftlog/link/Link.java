@@ -1,7 +1,7 @@
 package io.flotilla.raftlog.link;
 
 /**
- * The local end of a TCP connection, for fault injection.
+ * The local end of a TCP connection, for fault injection and isolation.
  *
  * <p>Threading: thread-safe; no method blocks.
  */

@@ -220,7 +220,7 @@ public record RaftSettings(
      * @param silenceMax the idle time after which a connection is closed; an idle peer is pinged first
      * @param threads the number of network threads
      * @param tls the files for mutual TLS; empty for plaintext without authentication
-     * @param links notified of each connection, for fault injection; {@link LinkObserver#NONE} has no cost
+     * @param links notified of each connection, to isolate the host or inject faults; {@link LinkObserver#NONE} has no cost
      * @param plaintextAllowed whether peers without TLS are accepted despite {@code tls}, during a rolling switch to
      *     TLS
      * @param announcesCommits whether a leader sends an idle follower each new commit index at once, instead of on the

@@ -71,7 +71,7 @@ public final class RatisHost implements RaftHost {
                 server.peerId(), threads, settings.proposals().timeout());
         this.firstElectionTimeout = new FirstElectionTimeout(settings.elections(), server::setFirstElectionTimeout);
         this.store = GroupStore.of(settings, self, directories, threads.memberPool(), observer);
-        LogFlushTimers.watch(self, observer);
+        LogFlushTimers.watch(self, settings.directory(), observer);
         this.registry =
                 new MemberRegistry(settings, factory, store, threads, server, requests, firstElectionTimeout, observer);
         this.repair = new MemberRepair(registry, store);
@@ -314,7 +314,7 @@ public final class RatisHost implements RaftHost {
         }
         requests.close();
         threads.close();
-        LogFlushTimers.forget(self, observer);
+        LogFlushTimers.forget(self, settings.directory(), observer);
         registry.members().forEach(member -> member.ended(false));
         for (RatisMember member : registry.members()) {
             Optional<IOException> failure = member.lifecycle().closeFailure();

@@ -73,7 +73,7 @@ final class RatisServer {
         return switch (settings.transport().kind()) {
             case GRPC -> {
                 GrpcTransport.configure(properties, settings);
-                yield open(settings, self, properties, GrpcTransport.parameters());
+                yield open(settings, self, properties, GrpcTransport.parameters(settings));
             }
             case NETTY -> {
                 TransportType.configure(properties);

@@ -1,5 +1,6 @@
 package io.flotilla.raftlog.raft.ratis.transport;
 
+import io.flotilla.raftlog.link.LinkObserver;
 import io.flotilla.raftlog.raft.ratis.follower.AppendEntriesFilter;
 import io.flotilla.raftlog.raft.ratis.follower.MemberStartedCheck;
 import io.flotilla.raftlog.raft.ratis.read.ReadIndexTracker;
@@ -23,7 +24,9 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.util.ProtoUtils;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Ratis's gRPC transport with the safety checks of Flotilla's own: {@link AppendEntriesFilter} for AppendEntries,
@@ -31,6 +34,10 @@ import org.apache.ratis.util.ProtoUtils;
  * {@link RemovedFollowerCheck} for new appenders. Ratis instantiates this class by reflection.
  */
 public final class CheckedGrpc implements RpcType {
+    /** The parameter that holds the host's {@link LinkObserver}. The leaders of an isolated host send no AppendEntries. */
+    static final String LINKS = "flotilla.links";
+
+    private static final long ISOLATED_WAIT_MILLIS = 100;
     private static final String APPEND_ENTRIES = "appendEntriesAsync";
     private static final String INSTALL_SNAPSHOT = "installSnapshot";
     private static final String REQUEST_VOTE = "requestVote";
@@ -47,10 +54,12 @@ public final class CheckedGrpc implements RpcType {
 
     private static final class Factory extends GrpcFactory {
         private final ReadIndexTracker tracker;
+        private final LinkObserver links;
 
         Factory(Parameters parameters) {
             super(parameters);
             this.tracker = ReadIndexTracker.in(parameters);
+            this.links = parameters.getNonNull(LINKS, LinkObserver.class);
         }
 
         @Override
@@ -61,6 +70,17 @@ public final class CheckedGrpc implements RpcType {
                     if (!RemovedFollowerCheck.dropIfRemoved(this)) {
                         super.start();
                     }
+                }
+
+                @Override
+                public long getWaitTimeMs() {
+                    return links.isIsolated() ? ISOLATED_WAIT_MILLIS : super.getWaitTimeMs();
+                }
+
+                @Override
+                public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
+                        throws RaftLogIOException {
+                    return links.isIsolated() ? null : super.newAppendEntriesRequest(callId, heartbeat);
                 }
             });
         }

@@ -1,5 +1,6 @@
 package io.flotilla.raftlog.raft.ratis.transport;
 
+import io.flotilla.raftlog.link.LinkObserver;
 import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.raft.ratis.mapping.RatisProfile;
 import org.apache.ratis.RaftConfigKeys;
@@ -24,8 +25,9 @@ public final class GrpcTransport {
     private GrpcTransport() {}
 
     /** Returns the parameters that Ratis passes to its transport in addition to the properties. */
-    public static Parameters parameters() {
+    public static Parameters parameters(RaftSettings settings) {
         Parameters parameters = new Parameters();
+        parameters.put(CheckedGrpc.LINKS, settings.transport().links(), LinkObserver.class);
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters, (server, services) -> server.intercept(new PeersOnlyInterceptor()));
         return parameters;
