@@ -4,6 +4,7 @@ import io.flotilla.broker.config.BrokerConfig;
 import io.flotilla.broker.config.ConfigException;
 import io.flotilla.broker.config.ConfigSources;
 import io.flotilla.broker.config.InsecureListenerException;
+import io.flotilla.broker.logging.NonBlockingAppender;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -79,6 +80,9 @@ public final class BrokerCommand {
                 config = loaded.config();
             } catch (ConfigException wrong) {
                 return report(wrong, WRONG_SETTING);
+            }
+            if (config.disk().stallTimeout().isPresent()) {
+                NonBlockingAppender.install();
             }
             CompletableFuture<Object> lostThread = new CompletableFuture<>();
             Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {

@@ -2,6 +2,7 @@ package io.flotilla.manager;
 
 import io.flotilla.raftlog.partition.Partition.Listening;
 import io.flotilla.raftlog.raft.PeerId;
+import java.util.function.Predicate;
 
 /**
  * Reconciles the groups that this broker leads with the metadata: it changes their voters for reassignments, and
@@ -24,10 +25,15 @@ public final class LeaderReconciler implements AutoCloseable {
      * for a graceful shutdown.
      *
      * @param self this broker's peer
+     * @param eligible whether this broker may keep its leaderships, or another may get some, if it is in service; must not block
      */
     public static LeaderReconciler start(
-            ClusterMetadata metadata, LocalReplicas replicas, PeerId self, LeaderReconcilerSettings settings) {
-        LeaderReconcilerSteps steps = new LeaderReconcilerSteps(replicas, self, settings);
+            ClusterMetadata metadata,
+            LocalReplicas replicas,
+            PeerId self,
+            Predicate<PeerId> eligible,
+            LeaderReconcilerSettings settings) {
+        LeaderReconcilerSteps steps = new LeaderReconcilerSteps(replicas, self, eligible, settings);
         StepLoop loop = StepLoop.start(
                 "leader-work",
                 settings.interval().toMillis(),

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -33,6 +34,7 @@ final class LeaderReconcilerSteps {
 
     private final LocalReplicas replicas;
     private final PeerId self;
+    private final Predicate<PeerId> eligible;
     private final LeaderReconcilerSettings settings;
     private final ChangeTracker tracker = new ChangeTracker();
     private long examineAllAtMillis = Long.MIN_VALUE;
@@ -53,9 +55,11 @@ final class LeaderReconcilerSteps {
     /** Since when a partition's preferred leader has been able to lead. */
     private final Map<PartitionId, Long> preferredAbleSince = new HashMap<>();
 
-    LeaderReconcilerSteps(LocalReplicas replicas, PeerId self, LeaderReconcilerSettings settings) {
+    LeaderReconcilerSteps(
+            LocalReplicas replicas, PeerId self, Predicate<PeerId> eligible, LeaderReconcilerSettings settings) {
         this.replicas = replicas;
         this.self = self;
+        this.eligible = eligible;
         this.settings = settings;
     }
 
@@ -67,7 +71,7 @@ final class LeaderReconcilerSteps {
     long step(MetadataImage image, long nowMillis, Runnable done) {
         inFlight.values().removeIf(CompletableFuture::isDone);
         transfers.retainAll(inFlight.keySet());
-        if (nowMillis >= examineAllAtMillis && tracker.needsPass(image, replicas.changes())) {
+        if (nowMillis >= examineAllAtMillis && (tracker.needsPass(image, replicas.changes()) || !eligible.test(self))) {
             List<PartitionId> unsettled = findUnsettled(image, nowMillis);
             for (PartitionId id : unsettled) {
                 if (inFlight.size() >= settings.changesMax()) {
@@ -112,6 +116,7 @@ final class LeaderReconcilerSteps {
 
     private boolean leadsRightly(MetadataImage image, PartitionAssignment assignment) {
         return assignment.wanted().get(0).equals(self)
+                && eligible.test(self)
                 && image.brokerOf(self)
                         .filter(broker -> broker.status().isInService())
                         .isPresent();
@@ -139,7 +144,7 @@ final class LeaderReconcilerSteps {
             return;
         }
         Optional<PreferredLeaderElection.Successor> successor =
-                PreferredLeaderElection.successor(image, assignment, self, replicas.caughtUpFollowers(id));
+                PreferredLeaderElection.successor(image, assignment, self, replicas.caughtUpFollowers(id), eligible);
         if (successor.isEmpty()) {
             preferredAbleSince.remove(id);
             return;
@@ -176,7 +181,7 @@ final class LeaderReconcilerSteps {
             Set<PeerId> caughtUp = replicas.caughtUpFollowers(id);
             transfer.candidates().stream()
                     .filter(caughtUp::contains)
-                    .findFirst()
+                    .max(Comparator.comparing(eligible::test))
                     .ifPresent(successor -> transferLeadership(id, successor, nowMillis, done));
             return true;
         }

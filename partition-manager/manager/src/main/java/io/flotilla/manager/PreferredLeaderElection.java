@@ -8,10 +8,11 @@ import io.flotilla.raftlog.raft.PeerId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Chooses the replica that should take over a partition's leadership. Normally that is the preferred leader, which
- * placement has spread evenly, as soon as it has caught up. If the current leader's broker is out of service, it is any
+ * placement has spread evenly, as soon as it has caught up. If the current leader's broker is out of service or not eligible, it is any
  * caught-up replica.
  */
 @CheckReturnValue
@@ -28,13 +29,18 @@ final class PreferredLeaderElection {
     /**
      * @param self the leader
      * @param caughtUp the caught-up followers
+     * @param eligible whether a broker that is in service may lead
      */
     static Optional<Successor> successor(
-            MetadataImage image, PartitionAssignment assignment, PeerId self, Set<PeerId> caughtUp) {
+            MetadataImage image,
+            PartitionAssignment assignment,
+            PeerId self,
+            Set<PeerId> caughtUp,
+            Predicate<PeerId> eligible) {
         List<PeerId> able = assignment.wanted().stream()
-                .filter(peer -> caughtUp.contains(peer) && isInService(image, peer))
+                .filter(peer -> caughtUp.contains(peer) && isInService(image, peer) && eligible.test(peer))
                 .toList();
-        if (!isInService(image, self)) {
+        if (!isInService(image, self) || !eligible.test(self)) {
             // Chosen by partition number, so that a broker's leaderships do not all go to the same one.
             return able.isEmpty()
                     ? Optional.empty()

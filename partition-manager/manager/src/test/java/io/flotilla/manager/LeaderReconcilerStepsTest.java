@@ -10,7 +10,9 @@ import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerId;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
@@ -25,9 +27,11 @@ class LeaderReconcilerStepsTest {
 
     private final FakeMetadata metadata = FakeMetadata.withThreeBrokers();
     private final FakeReplicas replicas = new FakeReplicas();
+    private final Set<PeerId> ineligible = new HashSet<>();
     private final LeaderReconcilerSteps steps = new LeaderReconcilerSteps(
             replicas,
             SELF,
+            peer -> !ineligible.contains(peer),
             new LeaderReconcilerSettings(
                     Duration.ofSeconds(1), 3, 2, Duration.ofMillis(RETURN_DELAY), Duration.ofSeconds(2)));
     private Topic topic = metadata.create("t", 6, 3);
@@ -61,6 +65,36 @@ class LeaderReconcilerStepsTest {
         step(RETURN_DELAY);
 
         assertThat(replicas.calls).hasSize(2).allMatch(call -> call.endsWith(" 2"));
+    }
+
+    @Test
+    void shouldReturnNoLeadershipToABrokerThatDoesNotServeClientsYet() {
+        replicas.inStep.add(SECOND);
+        ineligible.add(SECOND);
+        step(0);
+        step(RETURN_DELAY);
+        assertThat(replicas.calls).isEmpty();
+
+        ineligible.clear();
+        step(2 * RETURN_DELAY);
+        step(3 * RETURN_DELAY);
+
+        assertThat(replicas.calls).hasSize(2);
+    }
+
+    @Test
+    void shouldTransferItsPreferredLeadershipsWhenItBecomesIneligible() {
+        replicas.led.keySet().removeIf(id -> !topic.partitions()
+                .get(id.partition())
+                .preferredLeader()
+                .equals(SELF));
+        replicas.inStep.addAll(List.of(SECOND, THIRD));
+        step(0);
+
+        ineligible.addAll(List.of(SELF, SECOND));
+        step(1);
+
+        assertThat(replicas.calls).hasSize(2).allMatch(call -> call.endsWith(" 3"));
     }
 
     @Test

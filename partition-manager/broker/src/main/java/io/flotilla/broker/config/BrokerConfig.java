@@ -135,8 +135,17 @@ public record BrokerConfig(
      *
      * @param reserveBytes free space that must remain, 0 for none
      * @param checkInterval between two checks
+     * @param stallTimeout the age at which a write or sync is stalled; empty to detect neither stalled nor slow disks
      */
-    public record Disk(long reserveBytes, Duration checkInterval) {}
+    public record Disk(long reserveBytes, Duration checkInterval, Optional<Duration> stallTimeout) {
+        private static final int STALL_TIMEOUT_MILLIS_MIN = 1000;
+
+        private static Optional<Duration> stallTimeoutOf(long millis) {
+            return millis == 0
+                    ? Optional.empty()
+                    : Optional.of(Duration.ofMillis(Math.max(millis, STALL_TIMEOUT_MILLIS_MIN)));
+        }
+    }
 
     /** The range from which a follower picks its random election timeout. */
     public record RaftTimeouts(Duration electionMin, Duration electionMax) {}
@@ -231,7 +240,8 @@ public record BrokerConfig(
                 Capacity.of(Capacity.Machine.current(), settings.integer(BrokerKeys.REPLICAS_MAX)),
                 new Disk(
                         settings.integer(BrokerKeys.DISK_RESERVE),
-                        Duration.ofMillis(settings.integer(BrokerKeys.DISK_CHECK_INTERVAL))),
+                        Duration.ofMillis(settings.integer(BrokerKeys.DISK_CHECK_INTERVAL)),
+                        Disk.stallTimeoutOf(settings.integer(BrokerKeys.DISK_STALL_TIMEOUT))),
                 control(settings),
                 GroupKeys.of(settings),
                 TransactionKeys.of(settings),

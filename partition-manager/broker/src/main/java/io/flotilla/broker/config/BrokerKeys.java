@@ -319,6 +319,13 @@ public final class BrokerKeys {
             60_000,
             "1000",
             "How often the broker checks free disk space and failed replicas, in milliseconds.");
+    static final ConfigKey DISK_STALL_TIMEOUT = integer(
+            "disk.stall.timeout.ms",
+            0,
+            600_000,
+            "0",
+            "How long a write or sync may take, in milliseconds, before the broker leaves its leaderships and clients to"
+                    + " the other brokers. Values below 1000 count as 1000, except 0, which disables the detection of stalled and slow disks.");
 
     static final ConfigKey HEARTBEAT_INTERVAL = integer(
             "broker.heartbeat.interval.ms",
@@ -423,6 +430,7 @@ public final class BrokerKeys {
                             REPLICAS_MAX,
                             DISK_RESERVE,
                             DISK_CHECK_INTERVAL,
+                            DISK_STALL_TIMEOUT,
                             HEARTBEAT_INTERVAL,
                             SESSION_TIMEOUT,
                             REPLACEMENT_DELAY,

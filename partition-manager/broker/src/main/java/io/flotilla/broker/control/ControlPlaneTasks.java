@@ -28,6 +28,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,6 +47,7 @@ public final class ControlPlaneTasks implements AutoCloseable {
     private final MetadataRole role;
     private final PartitionHost partitions;
     private final PeerId self;
+    private final LeadershipEligibility eligibility;
     private final SteadyClock clock;
     private final LeaderReporter reporter;
     private final LeaderReconciler leaderReconciler;
@@ -56,6 +58,7 @@ public final class ControlPlaneTasks implements AutoCloseable {
     public ControlPlaneTasks(
             BrokerConfig config,
             PeerId self,
+            LeadershipEligibility eligibility,
             BrokerMetadata metadata,
             MetadataRole role,
             PartitionHost partitions,
@@ -68,6 +71,7 @@ public final class ControlPlaneTasks implements AutoCloseable {
         this.role = role;
         this.partitions = partitions;
         this.self = self;
+        this.eligibility = eligibility;
         this.clock = clock;
         BrokerHeartbeatTracker tracker = new BrokerHeartbeatTracker();
         Consumer<PeerId> track = peer -> tracker.recordHeartbeat(peer, Controller.nowMillis());
@@ -76,11 +80,28 @@ public final class ControlPlaneTasks implements AutoCloseable {
         LocalReplicas replicas = LocalReplicas.of(partitions);
         this.reporter = LeaderReporter.start(metadata, replicas, config.nodeId(), LeaderReporterSettings.DEFAULT);
         this.leaderReconciler = LeaderReconciler.start(
-                metadata, replicas, self, config.control().leaderWork());
+                metadata,
+                replicas,
+                self,
+                eligibility::isEligible,
+                config.control().leaderWork());
         this.controller = Controller.start(
-                metadata, role, self, tracker, clock, config.control().controller());
+                metadata,
+                role,
+                self,
+                eligibility::isEligible,
+                tracker,
+                clock,
+                config.control().controller());
         this.brokerHeartbeats = BrokerHeartbeats.start(
-                metadata, self, client, track, clock, config.control().heartbeatInterval(), timer);
+                metadata,
+                self,
+                client,
+                track,
+                () -> eligibility.disk().get().isolated(),
+                clock,
+                config.control().heartbeatInterval(),
+                timer);
     }
 
     /** Stops balancing leaders, transfers this broker's leaderships to other brokers and announces the shutdown. */
@@ -89,15 +110,15 @@ public final class ControlPlaneTasks implements AutoCloseable {
         LeadershipTransfers transfers =
                 new LeadershipTransfers(config.control().leaderWork().transfersMax());
         MetadataImage image = metadata.image();
+        Predicate<PeerId> preferred = eligibility.confirmSuccessors(image);
         // The metadata group goes first, because all other groups depend on it.
         role.voter()
                 .ifPresent(voter -> transfers.add(
                         "metadata",
                         voter.leadership(),
-                        () -> LeadershipTransfers.successors(
-                                voter.voters(), voter.votersInStep(), LeadershipTransfers.isInService(image)),
+                        () -> LeadershipTransfers.successors(voter.voters(), voter.votersInStep(), preferred),
                         voter::transferLeadership));
-        transfers.addPartitions(partitions.all(), image);
+        transfers.addPartitions(partitions.all(), image, preferred);
         transfers.run(transferTimeout);
         announceShutdown();
     }

@@ -1,6 +1,5 @@
 package io.flotilla.broker.control;
 
-import io.flotilla.metadata.BrokerRegistration;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.PartitionAssignment;
 import io.flotilla.raftlog.partition.Partition;
@@ -45,7 +44,7 @@ final class LeadershipTransfers {
         this.concurrentMax = concurrentMax;
     }
 
-    void addPartitions(Collection<Partition> replicas, MetadataImage image) {
+    void addPartitions(Collection<Partition> replicas, MetadataImage image, Predicate<PeerId> inService) {
         for (Partition replica : replicas) {
             List<PeerId> peers = image.partition(replica.id())
                     .map(PartitionAssignment::replicas)
@@ -53,17 +52,9 @@ final class LeadershipTransfers {
             add(
                     replica.id().toString(),
                     replica.leadership(),
-                    () -> successors(peers, replica.caughtUpFollowers(), isInService(image)),
+                    () -> successors(peers, replica.caughtUpFollowers(), inService),
                     replica::transferLeadership);
         }
-    }
-
-    /** Tests whether a peer may keep leaderships: it is neither fenced nor leaving. */
-    static Predicate<PeerId> isInService(MetadataImage image) {
-        return peer -> image.brokerOf(peer)
-                .map(BrokerRegistration::status)
-                .filter(status -> status.isInService())
-                .isPresent();
     }
 
     /** Returns the followers that can take over, in member order, with those that are in service first. */

@@ -8,6 +8,9 @@
  *
  * <p>A full disk must not prevent the trim that frees it. {@link io.flotilla.broker.disk.SpaceCleanup} deletes the trimmed segments of
  * paused replicas. {@link io.flotilla.broker.disk.QuorumSpace} and {@code PauseExemptions} keep a majority running to commit the trim.
+ *
+ * <p>{@link io.flotilla.broker.disk.StallDetector} handles a disk that hangs or is slow. It gives the operations in progress,
+ * the times of {@code LatencyProbe} and those of the other brokers to {@code DiskHealthRules}.
  */
 @NullMarked
 package io.flotilla.broker.disk;

@@ -10,17 +10,19 @@ import io.flotilla.broker.grpc.auth.PermissionTable;
 import io.flotilla.broker.grpc.auth.RequiredPermissions;
 import io.flotilla.broker.grpc.wire.ErrorResponses;
 import io.flotilla.broker.metrics.ClientMetrics;
+import io.flotilla.broker.network.AcceptedConnections;
 import io.flotilla.broker.network.BrokerNetwork;
+import io.flotilla.broker.network.ClientGate;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.protocol.address.HostPort;
 import io.flotilla.raftlog.clock.SteadyClock;
 import io.grpc.BindableService;
-import io.grpc.InsecureServerCredentials;
 import io.grpc.Server;
-import io.grpc.ServerCredentials;
 import io.grpc.ServerInterceptors;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.netty.InternalNettyServerCredentials;
+import io.grpc.netty.InternalProtocolNegotiator.ProtocolNegotiator;
+import io.grpc.netty.InternalProtocolNegotiators;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import java.io.IOException;
@@ -81,6 +83,7 @@ public final class GrpcListener implements AutoCloseable {
      * Opens the port. The caller owns the listener and the executors.
      *
      * @param network carries the connections
+     * @param gate closes the connections and refuses calls during a disk stall
      * @param internal the inter-broker service
      * @param streams tracks the long-lived streams of this port
      * @throws IOException naming address, setting and remedy if the port cannot be opened
@@ -88,6 +91,7 @@ public final class GrpcListener implements AutoCloseable {
     public GrpcListener(
             BrokerConfig config,
             BrokerNetwork network,
+            ClientGate gate,
             Security security,
             BindableService internal,
             OpenStreams streams,
@@ -104,8 +108,11 @@ public final class GrpcListener implements AutoCloseable {
         this.registry = new DeferredServiceRegistry(errors);
         this.health = new HealthStatusManager();
         health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, ServingStatus.NOT_SERVING);
-        CallExecutors executors = new CallExecutors(requests, status);
-        this.server = network.serverAt(socketAddress(address), credentials(security))
+        AcceptedConnections connections = new AcceptedConnections(negotiator(security));
+        gate.addListener(connections);
+        IsolationInterceptor isolation = new IsolationInterceptor(gate, errors);
+        CallExecutors executors = new CallExecutors(requests, status, isolation);
+        this.server = network.serverAt(socketAddress(address), InternalNettyServerCredentials.create(connections))
                 .directExecutor() // only to look up the method
                 .callExecutor(executors)
                 .maxInboundMessageSize(REQUEST_BYTES_MAX)
@@ -119,6 +126,7 @@ public final class GrpcListener implements AutoCloseable {
                 .handshakeTimeout(HANDSHAKE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .addTransportFilter(GrpcClient.transportFilter(security.clients()))
                 .addStreamTracerFactory(GrpcClient.trafficCounter())
+                .intercept(isolation)
                 .intercept(new CallTimingInterceptor(metrics))
                 .intercept(new AuthenticationInterceptor(
                         security, errors, executors, timer)) // the last one sees a call first
@@ -141,11 +149,10 @@ public final class GrpcListener implements AutoCloseable {
         }
     }
 
-    private static ServerCredentials credentials(Security security) {
+    private static ProtocolNegotiator negotiator(Security security) {
         return security.tls()
-                .map(tls -> InternalNettyServerCredentials.create(
-                        new OptionalTlsNegotiator(tls, security.audit(), security.mode())))
-                .orElseGet(InsecureServerCredentials::create);
+                .<ProtocolNegotiator>map(tls -> new OptionalTlsNegotiator(tls, security.audit(), security.mode()))
+                .orElseGet(InternalProtocolNegotiators::serverPlaintext);
     }
 
     private static InetSocketAddress socketAddress(HostPort address) {

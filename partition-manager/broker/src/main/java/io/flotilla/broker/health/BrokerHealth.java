@@ -63,6 +63,11 @@ public final class BrokerHealth {
         }
     }
 
+    /** Returns whether the broker has started, and is not stopping. */
+    public boolean isServing() {
+        return state == State.SERVING;
+    }
+
     public boolean isStopping() {
         return state == State.STOPPING;
     }

@@ -1,4 +1,4 @@
-/** The log filter that keeps a broker's log readable. */
+/** A broker's log levels, the filter that keeps its log readable, and the appender that keeps it from blocking. */
 @NullMarked
 package io.flotilla.broker.logging;
 

@@ -134,6 +134,15 @@ public final class PeerClient implements AutoCloseable {
         return channel;
     }
 
+    /** Like {@link #call}, but completes on a network thread, so it works while the request pool waits for the disk. */
+    public <Q, R> CompletableFuture<R> callDirect(HostPort address, MethodDescriptor<Q, R> method, Q request) {
+        CallOptions options =
+                CallOptions.DEFAULT.withDeadlineAfter(SHORT_DEADLINE).withExecutor(Runnable::run);
+        UnaryObserver<R> response = new UnaryObserver<>(address.toString());
+        ClientCalls.asyncUnaryCall(channelTo(address).newCall(method, options), request, response);
+        return response.future;
+    }
+
     private ManagedChannel connect(HostPort address) {
         NettyChannelBuilder channel = network.channelTo(address);
         protection.accept(channel, address);

@@ -2,11 +2,13 @@ package io.flotilla.broker.wiring;
 
 import io.flotilla.broker.config.BrokerConfig;
 import io.flotilla.broker.disk.DiskMonitor;
+import io.flotilla.broker.disk.DiskTimes;
 import io.flotilla.broker.disk.QuorumSpace;
 import io.flotilla.broker.disk.SpaceCleanup;
 import io.flotilla.broker.formation.ClusterDiscovery;
 import io.flotilla.broker.identity.DataDirectory;
 import io.flotilla.broker.identity.Membership;
+import io.flotilla.broker.internal.v1.InternalServiceGrpc;
 import io.flotilla.broker.metadata.SwitchingMetadata;
 import io.flotilla.broker.observability.ClusterHealthChecks;
 import io.flotilla.broker.observability.ClusterMetricsCollector;
@@ -28,6 +30,7 @@ import io.flotilla.broker.peer.replica.ReplicaClient;
 import io.flotilla.broker.peer.replica.ReplicaService;
 import io.flotilla.broker.peer.replica.ReplicaStatesService;
 import io.flotilla.broker.peer.replica.ReplicaSurvey;
+import io.flotilla.broker.peer.state.PeerStates;
 import io.flotilla.broker.throttle.ReplicationThrottle;
 import io.flotilla.broker.voter.LocalVoter;
 import io.flotilla.broker.voter.MetadataRole;
@@ -49,6 +52,7 @@ import io.flotilla.raftlog.raft.RaftHost;
 import io.flotilla.raftlog.raft.ReplicatedGroup;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
@@ -64,6 +68,7 @@ public final class JoinedBroker implements Stage {
     final Membership membership;
     final PeerId self;
     final PeerServer peerServer;
+    final PeerStates peerStates;
     final SwitchingMetadata metadata;
     final ClusterClock clock;
     final PartitionHost partitions;
@@ -95,6 +100,10 @@ public final class JoinedBroker implements Stage {
         self = directory.identity().peerId();
         peerServer = new PeerServer(broker.internal, membership.clusterId());
         metadata = SwitchingMetadata.empty(membership.clusterId());
+        peerStates = new PeerStates(config.nodeId(), metadata::image, broker.peerClient);
+        peerServer.serve(
+                InternalServiceGrpc.getGetBrokerStateMethod(),
+                request -> broker.stalls.state(broker.health().isServing()).toResponse());
 
         GroupId metadataGroup = MetadataReplica.groupIdOf(membership.clusterId());
         MetadataClient client = new MetadataClient(broker.peerClient);
@@ -117,7 +126,7 @@ public final class JoinedBroker implements Stage {
 
             RaftWiring raft = new RaftWiring(
                     config,
-                    broker.network,
+                    broker.stalls.links,
                     directory,
                     membership.clusterId(),
                     peer -> locator.raftAddress(peer, metadata.image()));
@@ -190,7 +199,7 @@ public final class JoinedBroker implements Stage {
                                 broker.directory.path(), broker.config.disk().reserveBytes()))));
         own(new ReplicaFilesService(opened.exports(), throttle(ReplicationThrottle.Side.LEADER)))
                 .addTo(peerServer);
-        new ReplicaService(opened).addTo(peerServer);
+        new ReplicaService(opened, peerStates, broker.threads.requests()).addTo(peerServer);
         new HighWatermarksService(opened::find, System::nanoTime).addTo(peerServer);
         return opened;
     }
@@ -210,6 +219,11 @@ public final class JoinedBroker implements Stage {
     @Override
     public Optional<BrokerRegistration> registrationOf(int brokerId) {
         return metadata.image().broker(brokerId);
+    }
+
+    @Override
+    public List<DiskTimes> peerDiskTimes(Duration refreshInterval) {
+        return peerStates.diskTimes(refreshInterval);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.flotilla.broker.kafka.Handlers;
 import io.flotilla.broker.kafka.net.SocketServer;
 import io.flotilla.broker.metrics.Metric;
 import io.flotilla.broker.metrics.Samples;
+import io.flotilla.broker.network.ClientGate;
 import io.flotilla.broker.produce.ByteBudget;
 import io.flotilla.manager.ClusterMetadata;
 import java.io.IOException;
@@ -29,7 +30,7 @@ final class KafkaListener implements AutoCloseable {
      *
      * @param appendBudget limits the bytes of batches that were received and have no response yet
      */
-    KafkaListener(BrokerConfig config, ByteBudget appendBudget, Executor requests, Security security)
+    KafkaListener(BrokerConfig config, ByteBudget appendBudget, Executor requests, Security security, ClientGate gate)
             throws IOException {
         KafkaLimits limits = config.kafkaLimits();
         this.config = config;
@@ -42,6 +43,7 @@ final class KafkaListener implements AutoCloseable {
                 fetchBudget,
                 requests,
                 security));
+        gate.addListener(server);
     }
 
     /** Returns the limit on the bytes of records that clients have not read yet. */

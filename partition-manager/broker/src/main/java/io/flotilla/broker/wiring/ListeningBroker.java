@@ -13,6 +13,7 @@ import io.flotilla.broker.metrics.ClientMetrics;
 import io.flotilla.broker.metrics.Metric;
 import io.flotilla.broker.metrics.Samples;
 import io.flotilla.broker.network.BrokerNetwork;
+import io.flotilla.broker.network.ClientGate;
 import io.flotilla.broker.network.OutboundTls;
 import io.flotilla.broker.observability.Observability;
 import io.flotilla.broker.peer.InternalEndpoint;
@@ -34,7 +35,7 @@ public final class ListeningBroker implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ListeningBroker.class);
 
     final BrokerConfig config;
-    final BrokerNetwork network;
+    final StallWiring stalls;
     final DataDirectory directory;
     final Security security;
     final Observability observability;
@@ -58,7 +59,7 @@ public final class ListeningBroker implements AutoCloseable {
      */
     public ListeningBroker(BrokerConfig config, BrokerNetwork network, Supplier<Stage> stage) throws IOException {
         this.config = config;
-        this.network = network;
+        ClientGate gate = new ClientGate(() -> stage.get().refreshMetadata());
         Resources opened = new Resources();
         try {
             directory = opened.own(DataDirectory.open(config.dataDirectory(), config.nodeId()));
@@ -77,6 +78,8 @@ public final class ListeningBroker implements AutoCloseable {
                     new BrokerThreads(config.nodeId(), config.limits().requestThreads()));
             peerClient = opened.own(
                     new PeerClient(config, directory, threads.requests(), network, new OutboundTls(security)::prepare));
+            stalls = opened.own(new StallWiring(config, directory.path(), network, gate, stage));
+            observability.health().addAlarms(stalls::alarms);
             ClientMetrics metrics = observability.metrics().clients();
             errors = new ErrorResponses(
                     id -> stage.get().registrationOf(id).map(ListeningBroker::endpointOf), metrics::refused);
@@ -85,10 +88,12 @@ public final class ListeningBroker implements AutoCloseable {
             appendBudget = new ByteBudget(config.limits().appendInFlightBytesMax());
             kafka = config.listeners().kafkaListeners().isEmpty()
                     ? Optional.empty()
-                    : Optional.of(opened.own(new KafkaListener(config, appendBudget, threads.requests(), security)));
+                    : Optional.of(
+                            opened.own(new KafkaListener(config, appendBudget, threads.requests(), security, gate)));
             grpc = new GrpcListener(
                     config,
                     network,
+                    gate,
                     security,
                     internal,
                     streams,
@@ -166,6 +171,7 @@ public final class ListeningBroker implements AutoCloseable {
     private void release() {
         observability.removeComponents();
         components.close();
+        stalls.close();
         peerClient.close();
         security.close();
         threads.close();

@@ -3,10 +3,10 @@ package io.flotilla.broker.wiring;
 import io.flotilla.broker.config.BrokerConfig;
 import io.flotilla.broker.config.RaftTls;
 import io.flotilla.broker.identity.DataDirectory;
-import io.flotilla.broker.network.BrokerNetwork;
 import io.flotilla.metadata.replica.MetadataReplica;
 import io.flotilla.protocol.address.HostPort;
 import io.flotilla.raftlog.feature.Feature;
+import io.flotilla.raftlog.link.LinkObserver;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.LogSharing;
 import io.flotilla.raftlog.raft.PeerResolver;
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /** Opens the Raft host with the settings that follow from the broker's configuration. */
 record RaftWiring(
-        BrokerConfig config, BrokerNetwork network, DataDirectory directory, String clusterId, PeerResolver resolver) {
+        BrokerConfig config, LinkObserver links, DataDirectory directory, String clusterId, PeerResolver resolver) {
     private static final Logger LOG = LoggerFactory.getLogger(RaftWiring.class);
 
     RaftHost openHost(ReplicatedStateFactory states, RaftObserver observer) throws IOException {
@@ -58,7 +58,7 @@ record RaftWiring(
                 .withRealm(clusterId)
                 .withResolver(Optional.of(resolver))
                 .withAnnouncesCommits(config.rackAwareReads())
-                .withLinks(network.raft());
+                .withLinks(links);
         HostPort bound = config.listeners().internal();
         return RaftSettings.in(directory.path().resolve("raft"))
                 .withAddress(

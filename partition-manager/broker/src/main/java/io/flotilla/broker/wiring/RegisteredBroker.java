@@ -3,7 +3,9 @@ package io.flotilla.broker.wiring;
 import io.flotilla.broker.config.BrokerConfig;
 import io.flotilla.broker.control.ControlPlaneTasks;
 import io.flotilla.broker.control.FeatureLevelUpdater;
+import io.flotilla.broker.control.LeadershipEligibility;
 import io.flotilla.broker.control.Registration;
+import io.flotilla.broker.disk.DiskTimes;
 import io.flotilla.broker.kafka.Handlers;
 import io.flotilla.broker.kafka.group.offsets.OffsetCommitHandler;
 import io.flotilla.broker.metadata.BrokerMetadata;
@@ -17,6 +19,8 @@ import io.flotilla.manager.ReplicaReconcilerSettings;
 import io.flotilla.manager.controller.TopicPurger;
 import io.flotilla.manager.controller.TopicPurgerSettings;
 import io.flotilla.metadata.BrokerRegistration;
+import io.flotilla.metadata.MetadataCommand.FenceBroker;
+import io.flotilla.metadata.Outcome;
 import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.replica.MetadataReplica;
 import io.flotilla.raftlog.feature.Feature;
@@ -28,6 +32,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import org.slf4j.Logger;
@@ -75,6 +80,7 @@ public final class RegisteredBroker implements Stage {
         controlPlane = joined.own(new ControlPlaneTasks(
                 config,
                 joined.self,
+                new LeadershipEligibility(joined.self, broker.stalls::health, joined.peerStates),
                 metadata,
                 joined.role,
                 joined.partitions,
@@ -176,6 +182,21 @@ public final class RegisteredBroker implements Stage {
     @Override
     public Optional<ClusterMetadata> currentMetadata() {
         return Optional.of(metadata);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> refreshMetadata() {
+        return CompletableFuture.completedFuture(new FenceBroker(config.nodeId(), joined.self.directoryId(), 0))
+                .thenComposeAsync(metadata::submit, broker.threads.requests())
+                .thenCompose(outcome -> outcome instanceof Outcome.Accepted accepted
+                        ? ImageAwaiter.atLeast(metadata, accepted.version(), IMAGE_TIMEOUT)
+                                .thenApply(image -> image.version() >= accepted.version())
+                        : CompletableFuture.completedFuture(false));
+    }
+
+    @Override
+    public List<DiskTimes> peerDiskTimes(Duration refreshInterval) {
+        return joined.peerDiskTimes(refreshInterval);
     }
 
     @Override

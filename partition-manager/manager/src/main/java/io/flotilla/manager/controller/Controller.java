@@ -6,6 +6,7 @@ import io.flotilla.raftlog.clock.SteadyClock;
 import io.flotilla.raftlog.partition.Partition.Listening;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerId;
+import java.util.function.Predicate;
 
 /**
  * The cluster controller, which is active on the broker that leads the metadata. It fences brokers whose heartbeats
@@ -30,6 +31,7 @@ public final class Controller implements AutoCloseable {
      *
      * @param group the metadata's Raft group
      * @param self this broker's peer
+     * @param eligible whether this broker may keep its leaderships, or another may get some, if it is in service; must not block
      * @param brokerHeartbeatTracker receives the brokers' heartbeats, timed by {@link #nowMillis}
      * @param clock the cluster time, by which dead brokers are replaced
      */
@@ -37,6 +39,7 @@ public final class Controller implements AutoCloseable {
             ClusterMetadata metadata,
             MetadataGroup group,
             PeerId self,
+            Predicate<PeerId> eligible,
             BrokerHeartbeatTracker brokerHeartbeatTracker,
             SteadyClock clock,
             ControllerSettings settings) {
@@ -48,7 +51,7 @@ public final class Controller implements AutoCloseable {
                 brokerHeartbeatTracker,
                 clock,
                 settings);
-        MetadataVoterSteps voterSteps = new MetadataVoterSteps(group, self, settings);
+        MetadataVoterSteps voterSteps = new MetadataVoterSteps(group, self, eligible, settings);
         StepLoop loop = StepLoop.start("controller", settings.interval().toMillis(), steps::step);
         StepLoop voters = StepLoop.start(
                 "metadata-voters",

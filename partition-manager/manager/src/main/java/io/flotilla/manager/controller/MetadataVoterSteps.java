@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -16,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reconciles the metadata group's own voters with their target, on the metadata leader. A leader that is to leave, or
- * whose broker is draining or has a full disk, transfers its leadership to a voter that stays. New voters ask for
+ * whose broker is draining or has a full or slow disk, transfers its leadership to a voter that stays. New voters ask for
  * admission themselves and replace those that leave, and the remaining surplus voters are removed. One change is in
  * flight at a time; after a failure and a backoff, it is decided again.
  *
@@ -27,13 +28,15 @@ final class MetadataVoterSteps {
 
     private final MetadataGroup group;
     private final PeerId self;
+    private final Predicate<PeerId> eligible;
     private final ControllerSettings settings;
     private @Nullable CompletableFuture<?> inFlight;
     private long backoffUntilMillis = Long.MIN_VALUE;
 
-    MetadataVoterSteps(MetadataGroup group, PeerId self, ControllerSettings settings) {
+    MetadataVoterSteps(MetadataGroup group, PeerId self, Predicate<PeerId> eligible, ControllerSettings settings) {
         this.group = group;
         this.self = self;
+        this.eligible = eligible;
         this.settings = settings;
     }
 
@@ -62,7 +65,7 @@ final class MetadataVoterSteps {
                 .map(former -> MembershipChange.remove(former, ids))
                 .orElseGet(() -> next(ids, image.metadataVoters().target(), self));
         if (step instanceof MembershipChange.Step.Wait) {
-            step = transferIfUnfit(image, ids, self);
+            step = transferIfUnfit(image, ids, self, eligible);
         }
         if (step instanceof MembershipChange.Step.Change change) {
             List<Peer> wanted = voters.stream()
@@ -80,20 +83,23 @@ final class MetadataVoterSteps {
     }
 
     /**
-     * Transfers the leadership to a voter in service if the leader's broker is draining or has a full disk. A fence is
+     * Transfers the leadership to a voter in service if the leader's broker is draining, has a full disk or is not eligible. A fence is
      * no reason: a new leader may still be fenced because its predecessor missed its heartbeats.
      */
-    static MembershipChange.Step transferIfUnfit(MetadataImage image, List<PeerId> voters, PeerId leader) {
-        boolean leadsOn = image.brokerOf(leader)
-                .map(BrokerRegistration::status)
-                .filter(status -> status.draining() || status.diskFull())
-                .isEmpty();
+    static MembershipChange.Step transferIfUnfit(
+            MetadataImage image, List<PeerId> voters, PeerId leader, Predicate<PeerId> eligible) {
+        boolean leadsOn = eligible.test(leader)
+                && image.brokerOf(leader)
+                        .map(BrokerRegistration::status)
+                        .filter(status -> status.draining() || status.diskFull())
+                        .isEmpty();
         return leadsOn
                 ? new MembershipChange.Step.Wait()
                 : new MembershipChange.Step.TransferLeadership(voters.stream()
                         .filter(voter -> image.brokerOf(voter)
                                 .filter(broker -> broker.status().isInService())
                                 .isPresent())
+                        .filter(eligible)
                         .toList());
     }
 

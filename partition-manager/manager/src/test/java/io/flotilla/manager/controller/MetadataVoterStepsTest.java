@@ -56,14 +56,21 @@ class MetadataVoterStepsTest {
     void shouldHandOverWhereItsBrokerIsDrainedOrHasAFullDisk() {
         FakeMetadata metadata = FakeMetadata.withThreeBrokers();
         List<PeerId> voters = List.of(ONE, TWO, THREE);
-        assertThat(MetadataVoterSteps.transferIfUnfit(metadata.image(), voters, ONE))
+        assertThat(MetadataVoterSteps.transferIfUnfit(metadata.image(), voters, ONE, peer -> true))
                 .isEqualTo(new Step.Wait());
 
         metadata.change(new MetadataCommand.DrainBroker(2, true), new MetadataCommand.ReportDisk(1, "d1", true));
 
-        assertThat(MetadataVoterSteps.transferIfUnfit(metadata.image(), voters, ONE))
+        assertThat(MetadataVoterSteps.transferIfUnfit(metadata.image(), voters, ONE, peer -> true))
                 .isEqualTo(new Step.TransferLeadership(List.of(THREE)));
-        assertThat(MetadataVoterSteps.transferIfUnfit(metadata.image(), voters, TWO))
+        assertThat(MetadataVoterSteps.transferIfUnfit(metadata.image(), voters, TWO, peer -> true))
+                .isEqualTo(new Step.TransferLeadership(List.of(THREE)));
+    }
+
+    @Test
+    void shouldTransferTheLeadershipOfAnIneligibleBrokerToAnEligibleOne() {
+        assertThat(MetadataVoterSteps.transferIfUnfit(
+                        FakeMetadata.withThreeBrokers().image(), List.of(ONE, TWO, THREE), ONE, THREE::equals))
                 .isEqualTo(new Step.TransferLeadership(List.of(THREE)));
     }
 
@@ -72,7 +79,7 @@ class MetadataVoterStepsTest {
         FakeMetadata metadata = FakeMetadata.withThreeBrokers();
         metadata.change(new MetadataCommand.FenceBroker(1, "d1", 5));
 
-        assertThat(MetadataVoterSteps.transferIfUnfit(metadata.image(), List.of(ONE, TWO), ONE))
+        assertThat(MetadataVoterSteps.transferIfUnfit(metadata.image(), List.of(ONE, TWO), ONE, peer -> true))
                 .isEqualTo(new Step.Wait());
     }
 

@@ -8,6 +8,7 @@ import io.flotilla.broker.config.listener.SaslSettings;
 import io.flotilla.broker.config.listener.SecurityMode;
 import io.flotilla.broker.kafka.Handlers;
 import io.flotilla.broker.kafka.ListenerName;
+import io.flotilla.broker.network.ClientGate;
 import io.flotilla.broker.produce.ByteBudget;
 import io.flotilla.protocol.address.HostPort;
 import io.netty.bootstrap.ServerBootstrap;
@@ -47,7 +48,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Threading: every method may be called by any thread.
  */
-public final class SocketServer implements AutoCloseable {
+public final class SocketServer implements AutoCloseable, ClientGate.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(SocketServer.class);
     private static final int THREADS = 2;
 
@@ -72,6 +73,12 @@ public final class SocketServer implements AutoCloseable {
 
     @GuardedBy("this")
     private boolean closed;
+
+    /** The listeners that were opened, and that listen unless the server is suspended. */
+    @GuardedBy("this")
+    private final Map<ClientListener, Handlers> opened = new HashMap<>();
+
+    private volatile boolean suspended;
 
     private SocketServer(
             List<ClientListener> listeners,
@@ -155,7 +162,8 @@ public final class SocketServer implements AutoCloseable {
      * @throws IOException if another process has taken the port; the call may be repeated
      */
     public synchronized void open(ClientListener listener, Handlers handlers) throws IOException {
-        if (closed || listening.contains(listener)) {
+        opened.put(listener, handlers);
+        if (closed || suspended || listening.contains(listener)) {
             return;
         }
         Socket reservation = reserved.remove(listener);
@@ -175,6 +183,9 @@ public final class SocketServer implements AutoCloseable {
                     protected void initChannel(Channel channel) {
                         clients.add(channel);
                         initializer.serve(channel, handlers);
+                        if (suspended) { // accepted just before the port closed
+                            var unused = channel.close();
+                        }
                     }
                 })
                 .bind(socketAddress(listener.address()))
@@ -185,6 +196,38 @@ public final class SocketServer implements AutoCloseable {
         }
         ports.add(bound.channel());
         listening.add(listener);
+    }
+
+    /** Closes the ports and the connections. The ports stay reserved. */
+    @Override
+    public synchronized void suspend() {
+        if (closed) {
+            return;
+        }
+        suspended = true;
+        // One by one, because a group that is closed stays closed.
+        ports.forEach(port -> port.close().awaitUninterruptibly(CLOSE_TIMEOUT.toMillis()));
+        for (Channel client : clients) {
+            var unused = client.close();
+        }
+        // The kernel releases a port only when its selector runs again.
+        acceptLoop.schedule(() -> {}, 1, TimeUnit.MILLISECONDS).awaitUninterruptibly(CLOSE_TIMEOUT.toMillis());
+        for (ClientListener listener : listening) {
+            try {
+                reserve(listener);
+            } catch (IOException failure) { // resume reports it if the port is still taken
+                LOG.debug("could not reserve a Kafka port", failure);
+            }
+        }
+        listening.clear();
+    }
+
+    @Override
+    public synchronized void resume() throws IOException {
+        suspended = false;
+        for (Map.Entry<ClientListener, Handlers> listener : Map.copyOf(opened).entrySet()) {
+            open(listener.getKey(), listener.getValue());
+        }
     }
 
     /** Returns the number of open connections, over all listeners. */

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -26,6 +27,7 @@ public final class BrokerHeartbeats implements AutoCloseable {
 
     /**
      * @param own receives the heartbeats directly while this broker is the metadata leader
+     * @param suspended whether to send none, so that this broker is fenced
      * @param clock is corrected by the leader's time in each response
      */
     public static BrokerHeartbeats start(
@@ -33,12 +35,13 @@ public final class BrokerHeartbeats implements AutoCloseable {
             PeerId self,
             HeartbeatClient client,
             Consumer<PeerId> own,
+            BooleanSupplier suspended,
             ClusterClock clock,
             Duration interval,
             ScheduledExecutorService timer) {
         BackgroundTask beat = new BackgroundTask("sending a heartbeat to the metadata leader", () -> {
             Optional<Integer> leader = metadata.quorum().leader();
-            if (leader.isEmpty()) {
+            if (leader.isEmpty() || suspended.getAsBoolean()) {
                 return;
             }
             if (leader.get() == self.nodeId()) {

@@ -7,6 +7,7 @@ import io.flotilla.broker.internal.v1.HandOverResponse;
 import io.flotilla.broker.internal.v1.InternalServiceGrpc;
 import io.flotilla.broker.peer.InternalRequests;
 import io.flotilla.broker.peer.PeerServer;
+import io.flotilla.broker.peer.state.PeerStates;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.raftlog.partition.PartitionId;
@@ -20,13 +21,18 @@ import io.flotilla.raftlog.raft.PeerId;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
 /** Serves the calls about one of this broker's replicas. Threading: thread-safe. */
 public final class ReplicaService {
     private final PartitionHost partitions;
+    private final PeerStates peers;
+    private final Executor requests;
 
-    public ReplicaService(PartitionHost partitions) {
+    public ReplicaService(PartitionHost partitions, PeerStates peers, Executor requests) {
         this.partitions = partitions;
+        this.peers = peers;
+        this.requests = requests;
     }
 
     public void addTo(PeerServer server) {
@@ -58,6 +64,18 @@ public final class ReplicaService {
     private CompletableFuture<HandOverResponse> transferLeadership(HandOverRequest request) {
         PartitionId id = new PartitionId(UUID.fromString(request.getTopicId()), request.getPartition());
         PeerId successor = InternalRequests.peerOf(request.getPeerId());
+        return peers.confirmAcceptsLeadership(successor.nodeId())
+                .thenComposeAsync(
+                        accepts -> accepts
+                                ? transferLeadership(id, successor)
+                                : CompletableFuture.failedFuture(new Refused(
+                                        ErrorCode.LEADER_NOT_READY,
+                                        "broker " + successor.nodeId()
+                                                + " does not serve clients yet, or its disk is slow; try again")),
+                        requests);
+    }
+
+    private CompletableFuture<HandOverResponse> transferLeadership(PartitionId id, PeerId successor) {
         return partitions
                 .find(id)
                 .filter(replica -> replica.caughtUpFollowers().contains(successor))
