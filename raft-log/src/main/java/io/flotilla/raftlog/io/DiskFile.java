@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An open file with positional reads and writes, or an open directory. Every fsync of the project happens here.
- * Writes and syncs are registered in {@link DiskOperations}.
+ * Reads, writes and syncs are registered in {@link DiskOperations}.
  *
  * <p>A failed sync is final. The kernel may have dropped the pages that it could not write; it reports that once, and a
  * second sync succeeds.
@@ -59,6 +59,8 @@ public final class DiskFile implements Closeable {
 
     /** As {@link #read}, but only as far as the file goes. */
     public void readUpTo(ByteBuffer target, long position) throws IOException {
+        DiskOperations.Operation read = operations.begin("a read of", path, 0);
+ try {
         for (long at = position; target.hasRemaining(); ) {
             int count = done(channel.read(target, at));
             if (count < 0) {
@@ -66,6 +68,7 @@ public final class DiskFile implements Closeable {
             }
             at += count;
         }
+} finally { read.end(); }
     }
 
     /** Writes the buffer from its position to its limit, which afterwards is its position too. */

@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * The writes and syncs that are in progress under one directory, at most one for each thread. A disk that hangs completes no
+ * The reads, writes and syncs that are in progress under one directory, at most one for each thread. A disk that hangs completes no
  * operation, so only these show it. An operation reads no clock: the owner {@linkplain #advance advances} their ages.
  *
  * <p>Threading: thread-safe; one thread at a time calls {@link #advance}.

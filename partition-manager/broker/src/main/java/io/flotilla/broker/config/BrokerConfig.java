@@ -135,7 +135,7 @@ public record BrokerConfig(
      *
      * @param reserveBytes free space that must remain, 0 for none
      * @param checkInterval between two checks
-     * @param stallTimeout the age at which a write or sync is stalled; empty to detect neither stalled nor slow disks
+     * @param stallTimeout the age at which a disk operation is stalled; empty to detect neither stalled nor slow disks
      */
     public record Disk(long reserveBytes, Duration checkInterval, Optional<Duration> stallTimeout) {
         private static final int STALL_TIMEOUT_MILLIS_MIN = 1000;

@@ -324,7 +324,7 @@ public final class BrokerKeys {
             0,
             600_000,
             "0",
-            "How long a write or sync may take, in milliseconds, before the broker leaves its leaderships and clients to"
+            "How long a read, write or sync may take, in milliseconds, before the broker leaves its leaderships and clients to"
                     + " the other brokers. Values below 1000 count as 1000, except 0, which disables the detection of stalled and slow disks.");
 
     static final ConfigKey HEARTBEAT_INTERVAL = integer(

@@ -7,7 +7,7 @@ import java.time.Duration;
  *
  * @param isolated whether the broker has disconnected from its peers and clients. A broker with a stalled disk does that only
  *     if other brokers can take over
- * @param pending the age of the oldest write or sync in progress, without pauses of the process
+ * @param pending the age of the oldest operation in progress, without pauses of the process
  * @param reason describes the state with its measurements; empty if the disk is healthy
  */
 public record DiskHealth(State state, boolean isolated, Duration pending, String reason) {
@@ -18,7 +18,7 @@ public record DiskHealth(State state, boolean isolated, Duration pending, String
         HEALTHY,
         /** Much slower than the disks of the other brokers. The broker transfers its leaderships to them. */
         SLOW,
-        /** A write or sync has been in progress for {@code disk.stall.timeout.ms}. */
+        /** A read, write or sync has been in progress for {@code disk.stall.timeout.ms}. */
         STALLED,
         /** Was slow or stalled, and has not worked for long enough to get leaderships again. */
         RECOVERING

@@ -9,7 +9,8 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 
 /** Chooses the threads of a call. A call for this broker's state, or one that is refused, must not wait for requests that hang. */
-record CallExecutors(Executor requests, Executor status, IsolationInterceptor isolation) implements ServerCallExecutorSupplier {
+record CallExecutors(Executor requests, Executor status, IsolationInterceptor isolation)
+        implements ServerCallExecutorSupplier {
     private static final Set<String> STATUS_METHODS =
             Set.of(ClusterServiceGrpc.getDescribeBrokerMethod().getFullMethodName());
 

@@ -19,7 +19,8 @@ record IsolationInterceptor(ClientGate gate, ErrorResponses errors) implements S
             case OPEN -> false;
             case ISOLATED -> !CallExecutors.isStatus(method);
             // The metadata may have no quorum until another broker has caught up from this one.
-            case AWAITING_METADATA -> !CallExecutors.isStatus(method) && !InternalServiceGrpc.SERVICE_NAME.equals(method.getServiceName());
+            case AWAITING_METADATA ->
+                !CallExecutors.isStatus(method) && !InternalServiceGrpc.SERVICE_NAME.equals(method.getServiceName());
         };
     }
 
