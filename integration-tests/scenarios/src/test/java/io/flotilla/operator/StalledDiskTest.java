@@ -136,7 +136,8 @@ final class StalledDiskTest {
             Fault freeze = disk.freeze();
             try (freeze) {
                 new Thread(write).start();
-                await().atMost(PATIENCE).until(() -> operations.advance(1).description(), ("a write to " + path)::equals);
+                await().atMost(PATIENCE)
+                        .until(() -> operations.advance(1).description(), ("a write to " + path)::equals);
             }
 
             assertThat(write).succeedsWithin(PATIENCE);

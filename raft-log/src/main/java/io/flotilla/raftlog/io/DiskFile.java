@@ -60,15 +60,17 @@ public final class DiskFile implements Closeable {
     /** As {@link #read}, but only as far as the file goes. */
     public void readUpTo(ByteBuffer target, long position) throws IOException {
         DiskOperations.Operation read = operations.begin("a read of", path, 0);
- try {
-        for (long at = position; target.hasRemaining(); ) {
-            int count = done(channel.read(target, at));
-            if (count < 0) {
-                return;
+        try {
+            for (long at = position; target.hasRemaining(); ) {
+                int count = done(channel.read(target, at));
+                if (count < 0) {
+                    return;
+                }
+                at += count;
             }
-            at += count;
+        } finally {
+            read.end();
         }
-} finally { read.end(); }
     }
 
     /** Writes the buffer from its position to its limit, which afterwards is its position too. */

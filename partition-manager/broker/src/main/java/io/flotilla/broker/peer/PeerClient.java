@@ -4,6 +4,7 @@ import io.flotilla.broker.config.BrokerConfig;
 import io.flotilla.broker.identity.DataDirectory;
 import io.flotilla.broker.internal.v1.InternalServiceGrpc;
 import io.flotilla.broker.network.BrokerNetwork;
+import io.flotilla.metadata.BrokerRegistration;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.protocol.address.HostPort;
 import io.flotilla.protocol.error.ErrorCode;
@@ -134,13 +135,16 @@ public final class PeerClient implements AutoCloseable {
         return channel;
     }
 
-    /** Like {@link #call}, but completes on a network thread, so it works while the request pool waits for the disk. */
-    public <Q, R> CompletableFuture<R> callDirect(HostPort address, MethodDescriptor<Q, R> method, Q request) {
-        CallOptions options =
-                CallOptions.DEFAULT.withDeadlineAfter(SHORT_DEADLINE).withExecutor(Runnable::run);
-        UnaryObserver<R> response = new UnaryObserver<>(address.toString());
-        ClientCalls.asyncUnaryCall(channelTo(address).newCall(method, options), request, response);
-        return response.future;
+    /** Calls a broker at its registered address, without the locator and the request pool, which may wait for the disk. */
+    public <Q, R> CompletableFuture<R> callDirect(
+            BrokerRegistration broker, String clusterId, MethodDescriptor<Q, R> method, Q request) {
+        HostPort address = new HostPort(broker.grpc().host(), broker.grpc().port());
+        return send(
+                "broker " + broker.id(),
+                RecipientCheck.addressedTo(broker.id(), clusterId, channelTo(address)),
+                within(SHORT_DEADLINE).withExecutor(Runnable::run),
+                method,
+                request);
     }
 
     private ManagedChannel connect(HostPort address) {

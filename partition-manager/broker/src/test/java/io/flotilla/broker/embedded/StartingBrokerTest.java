@@ -25,7 +25,8 @@ final class StartingBrokerTest {
     @Test
     void shouldAcceptLeadershipsOnlyOnceItServesClients() throws Exception {
         try (EmbeddedCluster cluster = EmbeddedCluster.startTemporary(3, Map.of())) {
-            ManagedChannel first = ManagedChannelBuilder.forTarget(cluster.brokers().get(0).grpc().toString())
+            ManagedChannel first = ManagedChannelBuilder.forTarget(
+                            cluster.brokers().get(0).grpc().toString())
                     .usePlaintext()
                     .build();
             try {
@@ -54,6 +55,8 @@ final class StartingBrokerTest {
                         .describeCluster(DescribeClusterRequest.getDefaultInstance())
                         .getClusterId())
                 .build();
-        return () -> InternalServiceGrpc.newBlockingStub(broker).getBrokerState(request).getAcceptsLeadership();
+        return () -> InternalServiceGrpc.newBlockingStub(broker)
+                .getBrokerState(request)
+                .getAcceptsLeadership();
     }
 }

@@ -5,8 +5,8 @@ import io.flotilla.broker.internal.v1.GetBrokerStateRequest;
 import io.flotilla.broker.internal.v1.InternalServiceGrpc;
 import io.flotilla.broker.peer.PeerClient;
 import io.flotilla.broker.peer.RemoteErrors;
+import io.flotilla.metadata.BrokerRegistration;
 import io.flotilla.metadata.MetadataImage;
-import io.flotilla.protocol.address.HostPort;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -85,16 +85,15 @@ public final class PeerStates {
 
     private CompletableFuture<Optional<BrokerState>> fetch(int broker) {
         MetadataImage known = image.get();
-        Optional<HostPort> address = known.broker(broker)
-                .map(registered ->
-                        new HostPort(registered.grpc().host(), registered.grpc().port()));
-        if (address.isEmpty()) {
+        Optional<BrokerRegistration> registered = known.broker(broker);
+        if (registered.isEmpty()) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         GetBrokerStateRequest request = GetBrokerStateRequest.newBuilder()
                 .setClusterId(known.clusterId())
                 .build();
-        return client.callDirect(address.get(), InternalServiceGrpc.getGetBrokerStateMethod(), request)
+        return client.callDirect(
+                        registered.get(), known.clusterId(), InternalServiceGrpc.getGetBrokerStateMethod(), request)
                 .thenApply(response -> Optional.of(BrokerState.of(response)))
                 .exceptionally(failure -> RemoteErrors.isUnknownMethod(failure)
                         ? Optional.of(BrokerState.OLDER_RELEASE)
