@@ -73,9 +73,9 @@ final class DiskHealthRules {
         if (!overdue && (health.state() != State.STALLED || works(own))) {
             return Optional.empty();
         }
-        // An isolated broker has stale metadata, so it stays isolated even if its successors fail.
-        boolean isolated = health.isolated()
-                || (overdue && peers.get().stream().filter(this::works).count() >= SUCCESSORS_MIN);
+        boolean hasSuccessors = peers.get().stream().filter(this::works).count() >= SUCCESSORS_MIN;
+        // When its successors fail, a disk that completes operations can restore the quorum, however slow it is.
+        boolean isolated = health.isolated() ? overdue || hasSuccessors : overdue && hasSuccessors;
         String reason = overdue
                 ? oldest.description() + " has not returned for " + oldest.ageMillis() / 1000 + " s"
                 : "writes to the disk still take " + own.delay().toMillis() + " ms after a stall";

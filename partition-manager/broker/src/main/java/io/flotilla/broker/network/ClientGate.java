@@ -8,12 +8,15 @@ import java.util.function.Supplier;
 
 /**
  * Disconnects and refuses the clients of a broker whose disk is stalled, so that they go to another broker without waiting for
- * their timeouts. They are admitted again only when the broker has current metadata, because the old metadata may name this
- * broker as a leader or as the coordinator.
+ * their timeouts. They are admitted again when the broker has current metadata, because the old metadata may name this
+ * broker as a leader or as the coordinator. That wait is bounded, because partitions work without the metadata.
  *
  * <p>Threading: thread-safe; one thread at a time calls {@link #update}.
  */
 public final class ClientGate {
+    /** Two stall timeouts, at the rate of the detector's checks. */
+    static final int AWAITING_UPDATES_MAX = 40;
+
     /** A listener for clients. */
     public interface Listener {
         /** Closes the connections, without waiting for their requests. */
@@ -32,6 +35,7 @@ public final class ClientGate {
     private final Supplier<CompletableFuture<Boolean>> refreshMetadata;
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private volatile State state = State.OPEN;
+    private int updatesLeft;
     private CompletableFuture<Boolean> refresh = CompletableFuture.completedFuture(false);
 
     /** @param refreshMetadata returns at once; completes with whether this broker has every change made before the call */
@@ -55,11 +59,13 @@ public final class ClientGate {
     public void update(boolean isolated) throws IOException {
         if (isolated && state != State.ISOLATED) {
             state = State.ISOLATED;
+            updatesLeft = AWAITING_UPDATES_MAX;
             refresh = CompletableFuture.completedFuture(false);
             listeners.forEach(Listener::suspend);
         } else if (!isolated && state != State.OPEN) {
             state = State.AWAITING_METADATA;
-            if (hasCurrentMetadata()) {
+            updatesLeft = Math.max(0, updatesLeft - 1);
+            if (updatesLeft == 0 || hasCurrentMetadata()) {
                 for (Listener listener : listeners) {
                     listener.resume();
                 }

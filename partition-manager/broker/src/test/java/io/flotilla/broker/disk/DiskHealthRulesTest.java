@@ -53,9 +53,17 @@ class DiskHealthRulesTest {
                 .isEqualTo(new DiskHealth(
                         State.STALLED, true, Duration.ofSeconds(5), "a sync of wal has not returned for 5 s"));
 
-        peers = List.of();
         assertThat(probe(6_000).isolated()).isTrue();
         assertThat(probe(1).isolated()).isFalse();
+    }
+
+    @Test
+    void shouldEndTheIsolationOfAVerySlowDiskWhenASuccessorFails() {
+        pendingFor(5_000);
+        peers = List.of(FAST);
+
+        assertThat(pendingFor(6_000).isolated()).isTrue();
+        assertThat(probe(3_000).isolated()).isFalse();
     }
 
     static List<List<DiskTimes>> peersThatCannotTakeOver() {

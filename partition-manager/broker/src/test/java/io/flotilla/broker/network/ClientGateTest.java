@@ -22,6 +22,19 @@ class ClientGateTest {
     }
 
     @Test
+    void shouldAdmitClientsAnywayIfTheMetadataHasNoLeader() throws IOException {
+        gate.update(true);
+
+        for (int update = 1; update <= 10 * ClientGate.AWAITING_UPDATES_MAX; update++) {
+            assertThat(stateWhen(false))
+                    .isEqualTo(update < ClientGate.AWAITING_UPDATES_MAX ? State.AWAITING_METADATA : State.OPEN);
+            refreshes.forEach(refresh -> refresh.complete(false));
+        }
+
+        assertThat(refreshes).hasSizeLessThan(ClientGate.AWAITING_UPDATES_MAX);
+    }
+
+    @Test
     void shouldAdmitClientsOnlyWithMetadataFromAfterTheLastStall() throws IOException {
         assertThat(stateWhen(true)).isEqualTo(State.ISOLATED);
         assertThat(stateWhen(false)).isEqualTo(State.AWAITING_METADATA);
