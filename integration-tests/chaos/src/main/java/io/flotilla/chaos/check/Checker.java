@@ -87,7 +87,7 @@ public final class Checker {
                 new RegisterCheck(settings, violations),
                 new LeakCheck(faultTimeline, settings, violations),
                 new ProcessCheck(faultTimeline, violations),
-                new ElectionSafetyCheck(violations),
+                new ElectionSafetyCheck(faultTimeline, violations),
                 outages,
                 new AvailabilityCheck(outages, faultTimeline, violations),
                 new HonestHealthCheck(outages, violations),

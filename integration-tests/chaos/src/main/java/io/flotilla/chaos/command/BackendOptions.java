@@ -66,7 +66,7 @@ final class BackendOptions {
             paramLabel = "KINDS",
             split = ",",
             converter = FaultKind.Converter.class,
-            description = "The kinds of faults to choose from, N1 to N32 (default: all that the backend supports,"
+            description = "The kinds of faults to choose from, N1 to N36 (default: all that the backend supports,"
                     + " but without --hold only those up to N28).")
     private List<FaultKind> named = new ArrayList<>();
 
@@ -123,7 +123,7 @@ final class BackendOptions {
                         .filter(id -> id.code().equalsIgnoreCase(text.strip()))
                         .collect(Collectors.toUnmodifiableSet());
                 if (forms.isEmpty()) {
-                    throw new TypeConversionException("'" + text + "' is not a kind of fault; they are N1 to N32");
+                    throw new TypeConversionException("'" + text + "' is not a kind of fault; they are N1 to N36");
                 }
                 return new FaultKind(forms);
             }

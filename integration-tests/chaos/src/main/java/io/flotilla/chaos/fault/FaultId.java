@@ -37,7 +37,11 @@ public enum FaultId {
     FROZEN_DISK("N29", "the file system is frozen, so that every write waits"),
     STUCK_THREAD("N30", "one thread of a pool never finishes its task"),
     FULL_HEAP("N31", "the heap is almost full"),
-    DEAD_LISTENER("N32", "one listener is closed while the process runs");
+    DEAD_LISTENER("N32", "one listener is closed while the process runs"),
+    RESTORE_ONE("N33", "a broker is restored from an older snapshot"),
+    RESTORE_ALL("N34", "all brokers are restored from snapshots of different moments"),
+    NEW_ADDRESSES("N35", "brokers restart at new addresses"),
+    LOW_SPACE_CATCH_UP("N36", "a broker catches up on a disk that is 80 % full");
 
     private final String code;
     private final String description;

@@ -35,9 +35,10 @@ final class FaultGenerator {
         return switch (id) {
             case KILL, POWER_LOSS, TERMINATE, PAUSE, CLOCK, SLOW_DISK, FULL_DISK ->
                 random.nextInt(ALL_EVERY) == 0 ? severalOf(brokers, random) : single(random);
-            case ROLLING_RESTART -> Target.of(Role.ALL);
+            case ROLLING_RESTART, RESTORE_ALL -> Target.of(Role.ALL);
             case TRANSFER_STORM, MEMBERSHIP, CLIENT_FAULT, METADATA_LOSS -> Target.of(Role.ANY);
-            case SWIZZLE, LOSSY_LINK, DAMAGED_LINK -> random.nextBoolean() ? Target.of(Role.ALL) : single(random);
+            case SWIZZLE, LOSSY_LINK, DAMAGED_LINK, NEW_ADDRESSES ->
+                random.nextBoolean() ? Target.of(Role.ALL) : single(random);
             default -> single(random);
         };
     }
@@ -98,7 +99,7 @@ final class FaultGenerator {
     private static long length(FaultId id, SplittableRandom random) {
         return switch (id) {
             case KILL, TERMINATE, POWER_LOSS -> random.nextLong(8_001);
-            case ROLLING_RESTART -> 0;
+            case ROLLING_RESTART, RESTORE_ONE, RESTORE_ALL, NEW_ADDRESSES, LOW_SPACE_CATCH_UP -> 0;
             case BIT_ROT, WIPE, TORN_WRITE -> 2_000 + random.nextLong(8_001);
             case METADATA_LOSS, FULL_DISK, READ_ONLY_DISK -> 5_000 + random.nextLong(15_001);
             default -> 1_000 + random.nextLong(14_001);

@@ -35,7 +35,7 @@ public final class FaultModel {
     /** Returns whether a fault permanently destroys data on its brokers. */
     public static boolean destroys(FaultId id) {
         return switch (id) {
-            case BIT_ROT, WIPE, LYING_DISK, TORN_WRITE -> true;
+            case BIT_ROT, WIPE, LYING_DISK, TORN_WRITE, RESTORE_ONE -> true;
             default -> false;
         };
     }

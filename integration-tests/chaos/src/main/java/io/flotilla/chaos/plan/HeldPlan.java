@@ -77,7 +77,8 @@ public final class HeldPlan {
             // The load is light, so the usual values of these two would have no effect.
             case DAMAGED_LINK -> List.of(with(drawn, "every.kib", "16"));
             case IO_ERROR -> List.of(with(drawn, "files", "raft-log"));
-            case ROLLING_RESTART -> List.of(new FaultSpec(kind, Target.of(Role.ALL), drawn.parameters()));
+            case NEW_ADDRESSES -> List.of(drawn, new FaultSpec(kind, Target.of(Role.ALL), drawn.parameters()));
+            case ROLLING_RESTART, RESTORE_ALL -> List.of(new FaultSpec(kind, Target.of(Role.ALL), drawn.parameters()));
             case METADATA_LOSS -> List.of(with(drawn, "how", select(List.of("pause", "kill"), seed)));
             case SCARCE_RESOURCES -> List.of(with(drawn, "what", select(List.of("cpu", "descriptors", "gc"), seed)));
             case DEAD_LISTENER -> List.of(with(drawn, "listener", select(LISTENERS, seed)));
@@ -96,7 +97,7 @@ public final class HeldPlan {
     /** A fault that is over when it has been armed leaves nothing to hold. */
     private static Duration length(FaultId kind, Duration hold) {
         return switch (kind) {
-            case ROLLING_RESTART, WIPE -> Duration.ZERO;
+            case ROLLING_RESTART, WIPE, RESTORE_ONE, RESTORE_ALL, NEW_ADDRESSES, LOW_SPACE_CATCH_UP -> Duration.ZERO;
             default -> hold;
         };
     }

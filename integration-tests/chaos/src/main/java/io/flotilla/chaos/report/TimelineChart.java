@@ -130,7 +130,8 @@ final class TimelineChart {
                             LOSSY_LINK,
                             DAMAGED_LINK,
                             NARROW_LINK,
-                            SWIZZLE -> "network";
+                            SWIZZLE,
+                            NEW_ADDRESSES -> "network";
                     case SLOW_DISK,
                             FULL_DISK,
                             IO_ERROR,
@@ -140,7 +141,10 @@ final class TimelineChart {
                             READ_ONLY_DISK,
                             FROZEN_DISK,
                             BIT_ROT,
-                            WIPE -> "disk";
+                            WIPE,
+                            RESTORE_ONE,
+                            RESTORE_ALL,
+                            LOW_SPACE_CATCH_UP -> "disk";
                     case CLOCK, MEMBERSHIP, TRANSFER_STORM, CLIENT_FAULT, FAILPOINT -> "other";
                 };
             }

@@ -42,6 +42,22 @@ final class RunChecksTest {
     }
 
     @Test
+    void shouldAllowARepeatedTermOnlyIfItsFirstElectionWasRolledBack() {
+        assertThat(violatedWithATermRepeatedAfter("RESTORE_ALL")).doesNotContain(CheckId.C23);
+        assertThat(violatedWithATermRepeatedAfter("RESTORE_ONE")).contains(CheckId.C23);
+    }
+
+    private static Iterable<CheckId> violatedWithATermRepeatedAfter(String fault) {
+        return group(10)
+                .fault(20, 1, fault, "armed")
+                .add(new Event.LeaderSeen(HistoryBuilder.at(21), HistoryBuilder.P, 5, 1))
+                .fault(22, 1, fault, "disarmed")
+                .add(new Event.LeaderSeen(HistoryBuilder.at(23), HistoryBuilder.P, 5, 2))
+                .check()
+                .violated();
+    }
+
+    @Test
     void shouldExpectACorruptIndexOnlyWhereFilesHaveRottedBefore() {
         String corrupt = "org.rocksdb.RocksDBException: Corruption: IO error: No such file or directory";
 

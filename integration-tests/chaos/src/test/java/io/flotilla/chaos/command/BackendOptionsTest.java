@@ -53,7 +53,7 @@ class BackendOptionsTest {
     void shouldRefuseWhatIsNoNumberOfAFault() {
         assertThatThrownBy(() -> parse("--faults", "N99"))
                 .isInstanceOf(ParameterException.class)
-                .hasMessageContaining("N1 to N32");
+                .hasMessageContaining("N1 to N36");
     }
 
     @ParameterizedTest

@@ -20,8 +20,7 @@ final class ClusterPlanTest {
     @ParameterizedTest
     @ValueSource(longs = {-3, 1, 2, 3, 4, 5, 977})
     void shouldHoldEveryKindInEachSeedAndTwoFaultsForLong(long seed) {
-        assertThat(faults(seed, ALL).map(fault -> fault.spec().id()))
-                .containsAll(EnumSet.range(FaultId.KILL, FaultId.DEAD_LISTENER));
+        assertThat(faults(seed, ALL).map(fault -> fault.spec().id())).containsAll(ALL);
         assertThat(faults(seed, ALL).filter(fault -> fault.lengthMillis() == 120_000))
                 .hasSize(2);
     }

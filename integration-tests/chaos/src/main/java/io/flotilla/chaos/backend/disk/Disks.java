@@ -4,6 +4,7 @@ import io.flotilla.chaos.fault.FaultContext;
 import io.flotilla.chaos.fault.FaultException;
 import io.flotilla.chaos.fault.FaultId;
 import io.flotilla.chaos.fault.FaultRegistry;
+import io.flotilla.chaos.fault.operator.OperatorFault;
 import io.flotilla.cluster.UndoLog;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,6 +29,9 @@ public final class Disks implements AutoCloseable {
         registry.put(FaultId.FULL_DISK, (spec, seed) -> new FullDisk(faultContext, this, spec, seed));
         registry.put(FaultId.POWER_LOSS, (spec, seed) -> new PowerLoss(faultContext, this, spec, seed));
         registry.put(FaultId.FROZEN_DISK, (spec, seed) -> new FrozenDisk(faultContext, this, spec, seed));
+        registry.put(
+                FaultId.LOW_SPACE_CATCH_UP,
+                (spec, seed) -> new OperatorFault(faultContext, spec, seed, new LowSpaceCatchUp(faultContext, this)));
         if (kind == LoopDisk.Kind.EXT4) {
             registry.put(FaultId.READ_ONLY_DISK, (spec, seed) -> new ReadOnlyDisk(faultContext, this, spec, seed));
         } else {

@@ -8,6 +8,10 @@ import io.flotilla.chaos.fault.admin.TransferStorm;
 import io.flotilla.chaos.fault.client.BadClients;
 import io.flotilla.chaos.fault.data.BitRot;
 import io.flotilla.chaos.fault.data.Wipe;
+import io.flotilla.chaos.fault.operator.NewAddresses;
+import io.flotilla.chaos.fault.operator.OperatorFault;
+import io.flotilla.chaos.fault.operator.RestoreAll;
+import io.flotilla.chaos.fault.operator.RestoreOne;
 import io.flotilla.chaos.fault.process.Kill;
 import io.flotilla.chaos.fault.process.MetadataLoss;
 import io.flotilla.chaos.fault.process.Pause;
@@ -32,5 +36,14 @@ public final class StandardFaults {
         registry.put(FaultId.METADATA_LOSS, (spec, seed) -> new MetadataLoss(faultContext, spec, seed));
         registry.put(FaultId.SCARCE_RESOURCES, (spec, seed) -> new ScarceResources(faultContext, spec, seed));
         registry.put(FaultId.CLIENT_FAULT, (spec, seed) -> new BadClients(faultContext, spec, seed));
+        registry.put(
+                FaultId.RESTORE_ONE,
+                (spec, seed) -> new OperatorFault(faultContext, spec, seed, new RestoreOne(faultContext)));
+        registry.put(
+                FaultId.RESTORE_ALL,
+                (spec, seed) -> new OperatorFault(faultContext, spec, seed, new RestoreAll(faultContext, seed)));
+        registry.put(
+                FaultId.NEW_ADDRESSES,
+                (spec, seed) -> new OperatorFault(faultContext, spec, seed, new NewAddresses(faultContext)));
     }
 }
