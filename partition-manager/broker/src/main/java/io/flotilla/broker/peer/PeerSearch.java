@@ -111,7 +111,11 @@ final class PeerSearch {
             throw conflict(address + " is broker " + other.peer().nodeId());
         }
         boolean isConfigured = config.seeds().seeds().contains(new SeedList.Seed(brokerId, address));
-        if (!isConfigured && other.contradicts(ownAddresses)) {
+        // cluster.seeds may have other names than the advertised ones, and releases before 0.4.0 report only the
+        // former.
+        boolean sharesSeed = config.seeds().seeds().stream()
+                .anyMatch(seed -> seed.grpc().equals(other.brokers().get(seed.nodeId())));
+        if (!isConfigured && !sharesSeed && other.contradicts(ownAddresses)) {
             throw conflict(address + " seems to belong to another copy of this cluster: it has the brokers at "
                     + other.brokers() + ", not at " + ownAddresses
                     + "; if it is no copy, restart both brokers with the same cluster.seeds");

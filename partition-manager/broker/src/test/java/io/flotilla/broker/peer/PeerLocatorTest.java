@@ -107,6 +107,15 @@ final class PeerLocatorTest {
     }
 
     @Test
+    void shouldAcceptABrokerThatKnowsASeedOnlyByItsConfiguredName() {
+        run(2, "new-2", SEEDS).addLocated(BrokerLocation.encode(2, grpc("advertised-2")));
+        run(4, "old-4", "2@new-2:9094");
+
+        assertThat(locator.grpcAddress(2, IMAGE)).isCompletedWithValue(grpc("advertised-2"));
+        assertThat(locator.grpcAddress(4, IMAGE)).isCompletedWithValue(grpc("old-4"));
+    }
+
+    @Test
     void shouldNotTakeItselfForADuplicateIfItsFormerNameStillResolves() {
         run(2, "new-2", SEEDS).addLocated(BrokerLocation.encode(1, grpc("old-1")));
         run(1, "old-1", SEEDS).setDirectoryId(directory.identity().directoryId());
