@@ -9,7 +9,7 @@ import io.flotilla.broker.internal.v1.IdentifyResponse;
 import io.flotilla.broker.internal.v1.InternalServiceGrpc;
 import io.flotilla.broker.internal.v1.Voter;
 import io.flotilla.broker.peer.InternalEndpoint;
-import io.flotilla.broker.peer.PeerLocator;
+import io.flotilla.broker.peer.address.PeerLocator;
 
 /** Serves Identify, by which other brokers learn this broker's identity, cluster and addresses. */
 public final class IdentifyService {

@@ -4,6 +4,7 @@ import io.flotilla.broker.config.BrokerConfig;
 import io.flotilla.broker.identity.DataDirectory;
 import io.flotilla.broker.internal.v1.InternalServiceGrpc;
 import io.flotilla.broker.network.BrokerNetwork;
+import io.flotilla.broker.peer.address.PeerLocator;
 import io.flotilla.metadata.BrokerRegistration;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.protocol.address.HostPort;
@@ -23,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 
 /**
@@ -51,7 +53,7 @@ public final class PeerClient implements AutoCloseable {
     /** One for each address that a broker of the cluster has had since this process started. */
     private final Map<HostPort, ManagedChannel> channels = new ConcurrentHashMap<>();
 
-    private volatile boolean closed;
+    private final AtomicBoolean closed = new AtomicBoolean();
 
     /**
      * @param executor runs callbacks
@@ -71,7 +73,7 @@ public final class PeerClient implements AutoCloseable {
         this.locator = new PeerLocator(
                 config,
                 directory,
-                contacts,
+                contacts::addressesOf,
                 (address, request) -> call(address, SHORT_DEADLINE, InternalServiceGrpc.getIdentifyMethod(), request),
                 executor);
     }
@@ -128,7 +130,7 @@ public final class PeerClient implements AutoCloseable {
 
     private Channel channelTo(HostPort address) {
         ManagedChannel channel = channels.computeIfAbsent(address, this::connect);
-        if (closed) { // a search may still be running
+        if (closed.get()) { // a search may still be running
             channel.shutdownNow();
         }
         channel.resetConnectBackoff(); // callers have their own, shorter backoff
@@ -159,7 +161,7 @@ public final class PeerClient implements AutoCloseable {
 
     @Override
     public void close() {
-        closed = true;
+        closed.set(true);
         channels.values().forEach(ManagedChannel::shutdownNow);
     }
 

@@ -55,7 +55,7 @@ public final class VoterContacts {
         return List.copyOf(ids);
     }
 
-    /** Returns the gRPC addresses that a broker may have, the configured one first. {@link PeerLocator} verifies them. */
+    /** Returns the gRPC addresses that a broker may have, the configured one first. They are not verified. */
     public List<HostPort> addressesOf(int brokerId, MetadataImage image) {
         Set<HostPort> places = new LinkedHashSet<>();
         seeds.find(brokerId).map(SeedList.Seed::grpc).ifPresent(places::add);

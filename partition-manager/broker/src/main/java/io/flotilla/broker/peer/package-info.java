@@ -4,7 +4,7 @@
  * through the {@link io.flotilla.broker.peer.PeerClient}. On the wire all methods belong to one gRPC service, whose generated
  * classes are in {@code io.flotilla.broker.internal.v1}.
  *
- * <p>{@link io.flotilla.broker.peer.PeerLocator} finds the current address of a broker, for these calls and for Raft.
+ * <p>{@link io.flotilla.broker.peer.address.PeerLocator} finds the current address of a broker, for these calls and for Raft.
  */
 @NullMarked
 package io.flotilla.broker.peer;

@@ -1,4 +1,4 @@
-package io.flotilla.broker.peer;
+package io.flotilla.broker.peer.address;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.flotilla.broker.config.BrokerConfig;
@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,20 +32,22 @@ import org.slf4j.LoggerFactory;
  * Resolves a broker's id to its current addresses, for calls and for Raft. Configured, announced and stored addresses are only
  * candidates, of which a {@link PeerSearch} verifies one. A broker keeps that location until it is found at another (ADR 0044).
  *
- * <p>Threading: thread-safe; no method blocks. Searches start on the executor, at most one at a time for each broker.
+ * <p>Threading: thread-safe; no method blocks. Searches start on the executor, and callers share a running one.
  */
 public final class PeerLocator {
     private static final Logger LOG = LoggerFactory.getLogger(PeerLocator.class);
 
-    /** The least time between two searches for a broker that was never found. Callers wait for these. */
-    private static final Duration SEARCH_INTERVAL = Duration.ofMillis(50);
+    /** The least time between two searches for a broker. It doubles with each search, until the broker is heard of. */
+    private static final Duration INTERVAL_MIN = Duration.ofMillis(50);
 
-    /** The same for a broker that was found before, and is more likely down than elsewhere. */
-    private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration INTERVAL_MAX = Duration.ofSeconds(1);
+
+    /** After this time the next search may start, so that a lost callback does not hide a broker forever. */
+    private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(10);
 
     private final BrokerConfig config;
     private final DataDirectory directory;
-    private final VoterContacts contacts;
+    private final BiFunction<Integer, MetadataImage, List<HostPort>> contacts;
     private final BiFunction<HostPort, IdentifyRequest, CompletableFuture<IdentifyResponse>> transport;
     private final Executor executor;
     private final Map<Integer, BrokerLocation> located = new ConcurrentHashMap<>();
@@ -60,13 +63,20 @@ public final class PeerLocator {
     private volatile Map<Integer, BrokerRegistration> registered = Map.of();
     private volatile @Nullable HostPort duplicate;
 
-    private record Search(long startNanos, CompletableFuture<BrokerLocation> result) {}
+    private record Search(long startNanos, long intervalNanos, CompletableFuture<BrokerLocation> result) {
+        boolean isCurrent(long nowNanos) {
+            return !result.isDone() || nowNanos - startNanos < intervalNanos;
+        }
+    }
 
-    /** @param transport calls Identify, with a deadline */
-    PeerLocator(
+    /**
+     * @param contacts returns a broker's configured and stored addresses
+     * @param transport calls Identify, with a deadline
+     */
+    public PeerLocator(
             BrokerConfig config,
             DataDirectory directory,
-            VoterContacts contacts,
+            BiFunction<Integer, MetadataImage, List<HostPort>> contacts,
             BiFunction<HostPort, IdentifyRequest, CompletableFuture<IdentifyResponse>> transport,
             Executor executor) {
         this.config = config;
@@ -76,8 +86,8 @@ public final class PeerLocator {
         this.executor = executor;
     }
 
-    /** Returns a broker's gRPC address, at once if it was found before. Fails with BROKER_NOT_AVAILABLE. */
-    CompletableFuture<HostPort> grpcAddress(int brokerId, MetadataImage image) {
+    /** Returns a broker's gRPC address, at once if it was found before. Fails with BROKER_NOT_AVAILABLE or a timeout. */
+    public CompletableFuture<HostPort> grpcAddress(int brokerId, MetadataImage image) {
         return brokerId == config.nodeId()
                 ? CompletableFuture.completedFuture(config.advertised().grpc())
                 : locate(brokerId, image).thenApply(BrokerLocation::grpc);
@@ -90,7 +100,7 @@ public final class PeerLocator {
     }
 
     /** Checks in the background whether a broker has moved. */
-    void refresh(int brokerId, MetadataImage image) {
+    public void refresh(int brokerId, MetadataImage image) {
         if (brokerId != config.nodeId()) {
             var unused = search(brokerId, image);
         }
@@ -102,7 +112,7 @@ public final class PeerLocator {
         registered = image.brokers();
         image.brokers().forEach((id, broker) -> {
             if (!broker.equals(before.get(id))) {
-                searches.computeIfPresent(id, (same, last) -> last.result().isDone() ? null : last);
+                resetBackoff(id);
                 refresh(id, image);
             }
         });
@@ -117,7 +127,11 @@ public final class PeerLocator {
     /** Remembers the caller's address as a candidate, and adds the addresses that this broker knows to the response. */
     public synchronized void onIdentify(IdentifyRequest request, IdentifyResponse.Builder response) {
         if (request.hasCaller()) {
-            announced.remove(request.getCaller().getBrokerId());
+            int caller = request.getCaller().getBrokerId();
+            if (!located.containsKey(caller)) {
+                resetBackoff(caller);
+            }
+            announced.remove(caller);
             announced.putAll(BrokerLocation.decode(List.of(request.getCaller())));
             if (announced.size() > Limits.BROKERS_MAX) {
                 announced.remove(announced.keySet().iterator().next());
@@ -137,6 +151,10 @@ public final class PeerLocator {
         }
     }
 
+    private void resetBackoff(int brokerId) {
+        searches.computeIfPresent(brokerId, (id, last) -> last.result().isDone() ? null : last);
+    }
+
     private CompletableFuture<BrokerLocation> locate(int brokerId, MetadataImage image) {
         BrokerLocation known = located.get(brokerId);
         return known != null ? CompletableFuture.completedFuture(known) : search(brokerId, image);
@@ -145,22 +163,32 @@ public final class PeerLocator {
     /** Returns the running or recent search for a broker, or else starts one. */
     private CompletableFuture<BrokerLocation> search(int brokerId, MetadataImage image) {
         long nowNanos = System.nanoTime();
-        long intervalNanos = (located.containsKey(brokerId) ? REFRESH_INTERVAL : SEARCH_INTERVAL).toNanos();
         CompletableFuture<MetadataImage> start = new CompletableFuture<>();
         Search search = searches.compute(
                 brokerId,
-                (id, last) -> last != null && (!last.result().isDone() || nowNanos - last.startNanos() < intervalNanos)
+                (id, last) -> last != null && last.isCurrent(nowNanos)
                         ? last
-                        : new Search(nowNanos, start.thenComposeAsync(newest -> run(id, newest), executor)));
+                        : new Search(
+                                nowNanos,
+                                intervalNanosAfter(last),
+                                start.thenComposeAsync(newest -> run(id, newest), executor)
+                                        .orTimeout(SEARCH_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)));
         start.complete(image); // outside the map's lock
         return search.result();
+    }
+
+    private static long intervalNanosAfter(@Nullable Search last) {
+        return last == null ? INTERVAL_MIN.toNanos() : Math.min(2 * last.intervalNanos(), INTERVAL_MAX.toNanos());
     }
 
     private CompletableFuture<BrokerLocation> run(int brokerId, MetadataImage image) {
         PeerSearch search = new PeerSearch(brokerId, config, directory.identity(), grpcAddresses(), this::identify);
         return search.run(candidates(brokerId, image)).whenComplete((found, failure) -> {
             if (found == null) {
-                search.duplicate().ifPresent(address -> duplicate = address);
+                search.duplicate().ifPresent(address -> {
+                    duplicate = address;
+                    located.remove(brokerId); // an earlier search may have missed the other process
+                });
                 search.conflicts().forEach(reason -> warn(brokerId, reason));
                 return;
             }
@@ -177,7 +205,7 @@ public final class PeerLocator {
     private synchronized List<HostPort> candidates(int brokerId, MetadataImage image) {
         List<HostPort> candidates = new ArrayList<>();
         Optional.ofNullable(located.get(brokerId)).map(BrokerLocation::grpc).ifPresent(candidates::add);
-        candidates.addAll(contacts.addressesOf(brokerId, image));
+        candidates.addAll(contacts.apply(brokerId, image));
         Optional.ofNullable(announced.get(brokerId)).ifPresent(candidates::add);
         return candidates;
     }

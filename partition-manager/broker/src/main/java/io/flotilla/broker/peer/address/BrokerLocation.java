@@ -1,4 +1,4 @@
-package io.flotilla.broker.peer;
+package io.flotilla.broker.peer.address;
 
 import io.flotilla.broker.config.SeedList;
 import io.flotilla.broker.internal.v1.Contact;

@@ -1,7 +1,8 @@
-package io.flotilla.broker.peer;
+package io.flotilla.broker.peer.address;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.flotilla.broker.config.BrokerConfig;
 import io.flotilla.broker.identity.DataDirectory;
@@ -10,6 +11,7 @@ import io.flotilla.broker.identity.VoterContact;
 import io.flotilla.broker.internal.v1.ClusterMembership;
 import io.flotilla.broker.internal.v1.IdentifyRequest;
 import io.flotilla.broker.internal.v1.IdentifyResponse;
+import io.flotilla.broker.peer.VoterContacts;
 import io.flotilla.metadata.Limits;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.protocol.address.HostPort;
@@ -55,7 +57,7 @@ final class PeerLocatorTest {
         locator = new PeerLocator(
                 config,
                 directory,
-                new VoterContacts(directory, config.seeds()),
+                new VoterContacts(directory, config.seeds())::addressesOf,
                 (address, request) -> Optional.ofNullable(network.get(address.host()))
                         .map(response -> CompletableFuture.completedFuture(response.build()))
                         .orElseGet(() -> CompletableFuture.failedFuture(new IOException(address + " is down"))),
@@ -121,6 +123,31 @@ final class PeerLocatorTest {
         run(1, "old-1", SEEDS).setDirectoryId(directory.identity().directoryId());
 
         assertThat(locator.grpcAddress(2, IMAGE)).isCompletedWithValue(grpc("new-2"));
+    }
+
+    @Test
+    void shouldStopUsingAPeerThatTurnsOutToWorkWithAnotherProcessOfThisBroker() {
+        run(2, "new-2", SEEDS).addLocated(BrokerLocation.encode(1, grpc("old-1")));
+        assertThat(locator.grpcAddress(2, IMAGE)).isCompletedWithValue(grpc("new-2"));
+
+        run(1, "old-1", FORMER_SEEDS).setDirectoryId(directory.identity().directoryId());
+
+        await().until(() -> locator.raftAddress(PeerId.of(2, "disk"), IMAGE).isCompletedExceptionally());
+        assertThatThrownBy(locator::requireNoDuplicate).hasMessageContaining("running at old-1:9094");
+    }
+
+    @Test
+    void shouldSearchAgainAtOnceWhenAMissingBrokerAnnouncesItself() {
+        assertThat(locator.grpcAddress(4, IMAGE)).isCompletedExceptionally();
+
+        run(4, "new-4", SEEDS);
+        locator.onIdentify(
+                IdentifyRequest.newBuilder()
+                        .setCaller(BrokerLocation.encode(4, grpc("new-4")))
+                        .build(),
+                IdentifyResponse.newBuilder());
+
+        assertThat(locator.grpcAddress(4, IMAGE)).isCompletedWithValue(grpc("new-4"));
     }
 
     @Test
