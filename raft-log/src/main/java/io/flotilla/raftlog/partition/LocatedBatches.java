@@ -12,10 +12,13 @@ import java.util.List;
  * @param logStartOffset at the time of the lookup
  * @param lastStableOffset at the time of the lookup
  * @param aborted from {@link Partition#locateCommitted}: the aborted transactions that have records in the slice
+ * @param logVersion results may be joined in one response only if it is equal, because a compaction removes the markers that
+ *     end their aborted transactions
  */
 public record LocatedBatches(
         LogSlice span,
         long highWatermark,
         long logStartOffset,
         long lastStableOffset,
-        List<AbortedTransaction> aborted) {}
+        List<AbortedTransaction> aborted,
+        long logVersion) {}

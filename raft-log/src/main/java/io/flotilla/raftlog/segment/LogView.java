@@ -2,6 +2,7 @@ package io.flotilla.raftlog.segment;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
@@ -9,8 +10,16 @@ import java.util.stream.Stream;
  *
  * @param segments at least one, by base offset; the first ones may precede the log start offset until they are deleted
  * @param startOffset the first readable offset
+ * @param version see {@link SegmentedLog#version}
  */
-record LogView(List<Segment> segments, long startOffset, LogEnd end) {
+record LogView(List<Segment> segments, long startOffset, LogEnd end, long version) {
+    private static final AtomicLong VERSIONS = new AtomicLong();
+
+    /** Creates the first view of a new version. */
+    LogView(List<Segment> segments, long startOffset, LogEnd end) {
+        this(segments, startOffset, end, VERSIONS.incrementAndGet());
+    }
+
     /** Index of the segment that holds an offset from the log's start to its end. */
     int segmentOf(long offset) {
         int low = 0;
@@ -37,21 +46,21 @@ record LogView(List<Segment> segments, long startOffset, LogEnd end) {
 
     LogView with(List<Segment> begun, LogEnd newEnd) {
         if (begun.isEmpty()) {
-            return new LogView(segments, startOffset, newEnd);
+            return new LogView(segments, startOffset, newEnd, version);
         }
         List<Segment> more = new ArrayList<>(segments);
         more.addAll(begun);
-        return new LogView(List.copyOf(more), startOffset, newEnd);
+        return new LogView(List.copyOf(more), startOffset, newEnd, version);
     }
 
     /** Returns the view as of an earlier end of the log. */
     LogView until(LogEnd earlierEnd) {
         int count = segmentOf(earlierEnd.activeBase()) + 1;
-        return new LogView(List.copyOf(segments.subList(0, count)), startOffset, earlierEnd);
+        return new LogView(List.copyOf(segments.subList(0, count)), startOffset, earlierEnd, version);
     }
 
     LogView from(long newStartOffset) {
-        return new LogView(segments, newStartOffset, end);
+        return new LogView(segments, newStartOffset, end, version);
     }
 
     LogView withFirst(List<Segment> first) {
@@ -59,7 +68,7 @@ record LogView(List<Segment> segments, long startOffset, LogEnd end) {
     }
 
     LogView withoutFirst(int count) {
-        return new LogView(List.copyOf(segments.subList(count, segments.size())), startOffset, end);
+        return new LogView(List.copyOf(segments.subList(count, segments.size())), startOffset, end, version);
     }
 
     /** One past a segment's last published record. */

@@ -136,6 +136,14 @@ public final class SegmentedLog implements AutoCloseable {
         return view.startOffset();
     }
 
+    /**
+     * Returns a number that changes when batches are replaced, and that no other log of this process has. Appending and trimming
+     * keep it. Batches and aborted transactions from different versions must not be combined.
+     */
+    public long version() {
+        return view.version();
+    }
+
     /** Returns the base offset of the first file, which may precede the log start offset. */
     public long firstOffset() {
         return view.segments().get(0).baseOffset();

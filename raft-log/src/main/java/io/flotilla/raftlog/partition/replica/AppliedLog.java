@@ -3,7 +3,6 @@ package io.flotilla.raftlog.partition.replica;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.record.LogRecord;
 import io.flotilla.raftlog.compaction.CompactionState;
-import io.flotilla.raftlog.index.AbortedTransaction;
 import io.flotilla.raftlog.partition.FetchedBatches;
 import io.flotilla.raftlog.partition.LocatedBatches;
 import io.flotilla.raftlog.partition.TimestampedOffset;
@@ -18,7 +17,6 @@ import io.flotilla.raftlog.segment.BatchSlice;
 import io.flotilla.raftlog.segment.CleanedRange;
 import io.flotilla.raftlog.segment.KeyLookup;
 import io.flotilla.raftlog.segment.LogEnd;
-import io.flotilla.raftlog.segment.LogSlice;
 import io.flotilla.raftlog.segment.SegmentDescription;
 import io.flotilla.raftlog.segment.SegmentedLog;
 import io.flotilla.raftlog.transaction.LogTransactions;
@@ -28,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -147,12 +146,8 @@ final class AppliedLog {
 
     /** As {@code Partition.readCommitted}. */
     FetchedBatches readCommitted(long offset, int maxBytes) {
-        SegmentedLog open = openSegments();
-        try {
-            return fetched(open, transactionsOf(open).readCommitted(offset, maxBytes));
-        } catch (IOException failed) {
-            throw readFailed(open, failed);
-        }
+        return inOneVersion(
+                open -> fetched(open, transactionsOf(open).readCommitted(offset, maxBytes)), outdated -> {});
     }
 
     private FetchedBatches fetched(SegmentedLog open, BatchSlice slice) {
@@ -163,13 +158,7 @@ final class AppliedLog {
 
     /** As {@code Partition.locateCommitted}. */
     LocatedBatches locateCommitted(long offset, int maxBytes, boolean atLeastOneBatch) {
-        SegmentedLog open = openSegments();
-        try {
-            LogTransactions.Located found = transactionsOf(open).locateCommitted(offset, maxBytes, atLeastOneBatch);
-            return located(open, found.slice(), found.aborted());
-        } catch (IOException failed) {
-            throw readFailed(open, failed);
-        }
+        return located(open -> transactionsOf(open).locateCommitted(offset, maxBytes, atLeastOneBatch));
     }
 
     /** Fails if the log has been closed, because the transactions may then be those of its successor. */
@@ -183,28 +172,50 @@ final class AppliedLog {
 
     /** As {@code Partition.locate}. */
     LocatedBatches locate(long offset, int maxBytes) {
-        SegmentedLog open = openSegments();
-        try {
-            return located(open, open.locate(offset, maxBytes), List.of());
-        } catch (IOException failed) {
-            throw readFailed(open, failed);
-        }
+        return located(open -> new LogTransactions.Located(open.locate(offset, maxBytes), List.of()));
     }
 
     /** As {@code Partition.locateWithin}. */
     LocatedBatches locateWithin(long offset, int maxBytes) {
-        SegmentedLog open = openSegments();
-        try {
-            return located(open, open.locateWithin(offset, maxBytes), List.of());
-        } catch (IOException failed) {
-            throw readFailed(open, failed);
-        }
+        return located(open -> new LogTransactions.Located(open.locateWithin(offset, maxBytes), List.of()));
     }
 
-    private LocatedBatches located(SegmentedLog open, LogSlice span, List<AbortedTransaction> aborted) {
-        long stable = transactions().orElseThrow().lastStableOffset();
-        long end = Math.max(open.end().endOffset(), span.nextOffset());
-        return new LocatedBatches(span, end, open.startOffset(), Math.min(stable, end), aborted);
+    private LocatedBatches located(Read<LogTransactions.Located> locate) {
+        return inOneVersion(
+                open -> {
+                    LogTransactions.Located found = locate.from(open);
+                    long stable = transactions().orElseThrow().lastStableOffset();
+                    long end = Math.max(open.end().endOffset(), found.slice().nextOffset());
+                    return new LocatedBatches(
+                            found.slice(),
+                            end,
+                            open.startOffset(),
+                            Math.min(stable, end),
+                            found.aborted(),
+                            open.version());
+                },
+                outdated -> outdated.span().close());
+    }
+
+    private interface Read<T> {
+        T from(SegmentedLog open) throws IOException;
+    }
+
+    /** Runs a read of several steps, and repeats it if a compaction has replaced the segments between them. */
+    private <T> T inOneVersion(Read<T> read, Consumer<T> discard) {
+        while (true) {
+            SegmentedLog open = openSegments();
+            long version = open.version();
+            try {
+                T result = read.from(open);
+                if (open.version() == version && segments == open) {
+                    return result;
+                }
+                discard.accept(result);
+            } catch (IOException failed) {
+                throw readFailed(open, failed);
+            }
+        }
     }
 
     Optional<TimestampedOffset> firstAtOrAfter(long timestampMillis) {

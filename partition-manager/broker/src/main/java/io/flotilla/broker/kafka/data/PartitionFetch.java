@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The progress of one fetch on one partition. Each attempt continues where the last one stopped, so a fetch that waits for many
- * bytes does not locate the first ones again for every new record.
+ * bytes does not locate the first ones again for every new record. All its records are from one version of the log.
  *
  * <p>Threading: for one thread at a time.
  */
@@ -58,6 +58,11 @@ final class PartitionFetch implements AutoCloseable {
 
     /** Whether this replica is a follower that has not reached the offset. It may during the wait. */
     private boolean isBehind;
+
+    /** The version of the log that {@link #found} is from. */
+    private long logVersion;
+    /** Whether the log has another version now, so that only the next fetch can continue. */
+    private boolean isLogReplaced;
 
     private Errors error = Errors.NONE;
     private @Nullable LogException refusal;
@@ -142,6 +147,12 @@ final class PartitionFetch implements AutoCloseable {
 
     private int take(LocatedBatches more) {
         LogSlice span = more.span();
+        isLogReplaced = !found.isEmpty() && more.logVersion() != logVersion;
+        if (isLogReplaced) {
+            span.close();
+            return 0;
+        }
+        logVersion = more.logVersion();
         highWatermark = more.highWatermark();
         lastStableOffset = more.lastStableOffset();
         logStartOffset = more.logStartOffset();
@@ -193,7 +204,7 @@ final class PartitionFetch implements AutoCloseable {
 
     /** Returns whether the consumer must be told something at once. */
     boolean endsWait() {
-        return hasFailed() || preferredReplica != UNKNOWN;
+        return hasFailed() || preferredReplica != UNKNOWN || isLogReplaced;
     }
 
     private boolean hasFailed() {

@@ -208,7 +208,7 @@ public final class FakeReplicas implements ClusterMetadata {
         @Override
         public LocatedBatches locate(long offset, int maxBytes) {
             return new LocatedBatches(
-                    LogSlice.of(new BatchSlice(stored, highWatermark)), highWatermark, 0, highWatermark, List.of());
+                    LogSlice.of(new BatchSlice(stored, highWatermark)), highWatermark, 0, highWatermark, List.of(), 0);
         }
 
         @Override
