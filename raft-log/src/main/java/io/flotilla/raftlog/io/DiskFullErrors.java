@@ -1,10 +1,28 @@
 package io.flotilla.raftlog.io;
 
+import java.io.File;
+import java.io.FileNotFoundException;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Distinguishes a full disk from a failing one. Java has no exception type for ENOSPC. */
+/**
+ * Distinguishes a full disk (ENOSPC) or an exceeded disk quota (EDQUOT) from a failing disk. Java reports only the C library's
+ * text for an error. The launcher turns its translation off, and a JVM that was started otherwise learns the text of ENOSPC from
+ * {@code /dev/full}.
+ */
 public final class DiskFullErrors {
-    private static final String ENOSPC_MESSAGE = "No space left on device";
+    /** The texts of EDQUOT are those of glibc, BSD and musl. */
+    private static final List<String> MESSAGES = Stream.concat(
+                    Stream.of(
+                            "No space left on device", "Disk quota exceeded", "Disc quota exceeded", "Quota exceeded"),
+                    localMessage().stream())
+            .toList();
+
     private static final int CAUSES_MAX = 16;
 
     private DiskFullErrors() {}
@@ -13,7 +31,7 @@ public final class DiskFullErrors {
     public static boolean isCauseOf(Throwable failure) {
         Throwable cause = failure;
         for (int i = 0; i < CAUSES_MAX && cause != null; i++) {
-            if (isEnospc(cause.getMessage())) {
+            if (reportsFullDisk(cause.getMessage())) {
                 return true;
             }
             cause = cause.getCause();
@@ -21,7 +39,22 @@ public final class DiskFullErrors {
         return false;
     }
 
-    private static boolean isEnospc(@Nullable String message) {
-        return message != null && message.contains(ENOSPC_MESSAGE);
+    private static boolean reportsFullDisk(@Nullable String message) {
+        return message != null && MESSAGES.stream().anyMatch(message::contains);
+    }
+
+    private static Optional<String> localMessage() {
+        File device = new File("/dev/full");
+        if (!device.exists()) {
+            return Optional.empty();
+        }
+        try (OutputStream full = new FileOutputStream(device)) {
+            full.write(0);
+            return Optional.empty();
+        } catch (FileNotFoundException notOpened) {
+            return Optional.empty();
+        } catch (IOException enospc) {
+            return Optional.ofNullable(enospc.getMessage());
+        }
     }
 }
