@@ -4,6 +4,8 @@ import io.flotilla.metadata.access.AccessChange;
 import io.flotilla.metadata.group.GroupCommand;
 import io.flotilla.metadata.transaction.TransactionCommand;
 import io.flotilla.raftlog.feature.Feature;
+import io.flotilla.raftlog.partition.PartitionId;
+import io.flotilla.raftlog.raft.PeerId;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,8 @@ public sealed interface MetadataCommand {
         R deleteTopic(DeleteTopic command);
 
         R reportLeaders(ReportLeaders command);
+
+        R claimReplicas(ClaimReplicas command);
 
         R allocateProducerIds(AllocateProducerIds command);
 
@@ -334,6 +338,21 @@ public sealed interface MetadataCommand {
         @Override
         public <R> R match(Cases<R> cases) {
             return cases.reportLeaders(this);
+        }
+    }
+
+    /**
+     * Records that a peer is about to create its initial replicas of these partitions; unknown ones are ignored. The result is
+     * {@link Result.ReplicasClaimed}.
+     */
+    record ClaimReplicas(PeerId peer, List<PartitionId> partitions) implements MetadataCommand {
+        public ClaimReplicas {
+            partitions = List.copyOf(partitions);
+        }
+
+        @Override
+        public <R> R match(Cases<R> cases) {
+            return cases.claimReplicas(this);
         }
     }
 

@@ -28,6 +28,7 @@ import java.util.Set;
  * @param incarnation 0 for the first group, one more with each recovery
  * @param survivor the peer that is to bootstrap this incarnation's group from its records; empty once it leads the
  *     group
+ * @param unclaimed the initial replicas that have certainly never existed, because their brokers have not claimed them yet
  */
 @CheckReturnValue
 public record PartitionAssignment(
@@ -39,20 +40,27 @@ public record PartitionAssignment(
         int leaderEpoch,
         Optional<Integer> leader,
         int incarnation,
-        Optional<PeerId> survivor) {
+        Optional<PeerId> survivor,
+        List<PeerId> unclaimed) {
     /** The epochs that a recovery skips, to cover unreported elections in the abandoned group. */
     public static final int EPOCHS_SKIPPED = 1_000;
 
     public PartitionAssignment {
         replicas = List.copyOf(replicas);
         target = List.copyOf(target);
+        unclaimed = List.copyOf(unclaimed);
         // In most partitions both sets are equal, and then share one list that is stored and encoded once.
         voters = sameMembers(voters, replicas) ? replicas : List.copyOf(voters);
     }
 
     public static PartitionAssignment leaderless(int partition, List<PeerId> replicas) {
         return new PartitionAssignment(
-                partition, replicas, List.of(), replicas, false, 0, Optional.empty(), 0, Optional.empty());
+                partition, replicas, List.of(), replicas, false, 0, Optional.empty(), 0, Optional.empty(), List.of());
+    }
+
+    public PartitionAssignment withUnclaimed(List<PeerId> peers) {
+        return new PartitionAssignment(
+                partition, replicas, target, voters, moved, leaderEpoch, leader, incarnation, survivor, peers);
     }
 
     public static boolean sameMembers(List<PeerId> one, List<PeerId> other) {
@@ -69,7 +77,8 @@ public record PartitionAssignment(
                 epoch,
                 Optional.of(brokerId),
                 incarnation,
-                Optional.empty());
+                Optional.empty(),
+                unclaimed);
     }
 
     /** Returns the assignment with the reported voters. A reassignment is complete when they equal the target. */
@@ -90,7 +99,16 @@ public record PartitionAssignment(
     private PartitionAssignment placed(
             List<PeerId> newReplicas, List<PeerId> newTarget, List<PeerId> newVoters, boolean nowMoved) {
         return new PartitionAssignment(
-                partition, newReplicas, newTarget, newVoters, nowMoved, leaderEpoch, leader, incarnation, survivor);
+                partition,
+                newReplicas,
+                newTarget,
+                newVoters,
+                nowMoved,
+                leaderEpoch,
+                leader,
+                incarnation,
+                survivor,
+                nowMoved ? List.of() : unclaimed);
     }
 
     /** Returns the next incarnation, with one peer as its only replica and with epochs above all earlier ones. */
@@ -104,7 +122,8 @@ public record PartitionAssignment(
                 leaderEpoch + EPOCHS_SKIPPED,
                 Optional.empty(),
                 incarnation + 1,
-                Optional.of(only));
+                Optional.of(only),
+                List.of());
     }
 
     /** Returns whether the survivor has yet to lead the current incarnation. */

@@ -42,6 +42,8 @@ public sealed interface Result {
 
         R accessChanged(AccessChanged result);
 
+        R replicasClaimed(ReplicasClaimed result);
+
         R settingsAltered(SettingsAltered result);
 
         R transactionsChanged(TransactionsChanged result);
@@ -180,6 +182,14 @@ public sealed interface Result {
         @Override
         public <R> R match(Cases<R> cases) {
             return cases.accessChanged(this);
+        }
+    }
+
+    /** The replicas are claimed, by this command or an earlier one. */
+    record ReplicasClaimed() implements Result {
+        @Override
+        public <R> R match(Cases<R> cases) {
+            return cases.replicasClaimed(this);
         }
     }
 

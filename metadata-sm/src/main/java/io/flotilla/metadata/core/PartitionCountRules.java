@@ -123,7 +123,7 @@ final class PartitionCountRules {
     private static Applied grow(MetadataImage before, Topic topic, List<List<PeerId>> placed) {
         List<PartitionAssignment> partitions = new ArrayList<>(topic.partitions());
         for (List<PeerId> replicas : placed) {
-            partitions.add(PartitionAssignment.leaderless(partitions.size(), replicas));
+            partitions.add(ClaimRules.newPartition(before, partitions.size(), replicas));
         }
         Topic grown = topic.withPartitions(partitions);
         return Applied.accepted(before.with(List.of(grown)), new Result.PartitionsAdded(grown));

@@ -124,7 +124,7 @@ public final class Transition implements MetadataCommand.Cases<Applied> {
         }
         List<List<PeerId>> replicas = placed.get();
         List<PartitionAssignment> partitions = IntStream.range(0, replicas.size())
-                .mapToObj(partition -> PartitionAssignment.leaderless(partition, replicas.get(partition)))
+                .mapToObj(partition -> ClaimRules.newPartition(before, partition, replicas.get(partition)))
                 .toList();
         Topic topic = new Topic(
                         command.id(),
@@ -182,6 +182,11 @@ public final class Transition implements MetadataCommand.Cases<Applied> {
     @Override
     public Applied alterSettings(MetadataCommand.AlterSettings command) {
         return SettingRules.alter(before, command);
+    }
+
+    @Override
+    public Applied claimReplicas(MetadataCommand.ClaimReplicas command) {
+        return ClaimRules.claim(before, command);
     }
 
     @Override

@@ -10,6 +10,8 @@ import io.flotilla.metadata.v1.AlterTopicConfigCommand;
 import io.flotilla.metadata.v1.AssignTargetsCommand;
 import io.flotilla.metadata.v1.BrokerIds;
 import io.flotilla.metadata.v1.ChangeMetadataVotersCommand;
+import io.flotilla.metadata.v1.ClaimReplicasCommand;
+import io.flotilla.metadata.v1.ClaimedPartition;
 import io.flotilla.metadata.v1.Command;
 import io.flotilla.metadata.v1.CreateTopicCommand;
 import io.flotilla.metadata.v1.DeleteTopicCommand;
@@ -28,6 +30,7 @@ import io.flotilla.metadata.v1.UndeleteTopicCommand;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.raftlog.partition.PartitionId;
+import io.flotilla.raftlog.raft.PeerId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -138,6 +141,7 @@ public final class CommandFormat {
                         ImageFormat.uuidOf(message.getPurgeTopic().getId()),
                         message.getPurgeTopic().getProposedAtMillis());
             case REPORT_LEADERS -> reportsOf(message.getReportLeaders());
+            case CLAIM_REPLICAS -> claimOf(message.getClaimReplicas());
             case ALLOCATE_PRODUCER_IDS ->
                 new MetadataCommand.AllocateProducerIds(
                         message.getAllocateProducerIds().getCount());
@@ -214,6 +218,15 @@ public final class CommandFormat {
         return new MetadataCommand.ReportLeaders(command.getReportsList().stream()
                 .map(report -> reportOf(report, peers))
                 .toList());
+    }
+
+    private static MetadataCommand claimOf(ClaimReplicasCommand command) {
+        return new MetadataCommand.ClaimReplicas(
+                new PeerId(command.getPeer()),
+                command.getPartitionsList().stream()
+                        .map(claimed ->
+                                new PartitionId(ImageFormat.uuidOf(claimed.getTopicId()), claimed.getPartition()))
+                        .toList());
     }
 
     private static LeaderReport reportOf(LeaderReportState report, PeerTable peers) {
@@ -330,6 +343,17 @@ public final class CommandFormat {
                         .setKeptEnd(report.recoveredEndOffset()));
             }
             return message.setReportLeaders(reports.addAllPeers(peers.table()));
+        }
+
+        @Override
+        public Command.Builder claimReplicas(MetadataCommand.ClaimReplicas command) {
+            ClaimReplicasCommand.Builder claim =
+                    ClaimReplicasCommand.newBuilder().setPeer(command.peer().value());
+            command.partitions()
+                    .forEach(id -> claim.addPartitions(ClaimedPartition.newBuilder()
+                            .setTopicId(ImageFormat.bytesOf(id.topicId()))
+                            .setPartition(id.partition())));
+            return message.setClaimReplicas(claim);
         }
 
         @Override

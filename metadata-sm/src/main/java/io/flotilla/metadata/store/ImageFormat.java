@@ -206,6 +206,7 @@ public final class ImageFormat {
         if (!partition.voters().equals(partition.replicas())) {
             partition.voters().forEach(peer -> state.addVoters(peers.indexOf(peer)));
         }
+        partition.unclaimed().forEach(peer -> state.addUnclaimed(peers.indexOf(peer)));
         state.setMoved(partition.moved());
         partition.leader().ifPresent(state::setLeaderBrokerId);
         state.setIncarnation(partition.incarnation());
@@ -241,7 +242,8 @@ public final class ImageFormat {
                 state.getLeaderEpoch(),
                 state.hasLeaderBrokerId() ? Optional.of(state.getLeaderBrokerId()) : Optional.empty(),
                 state.getIncarnation(),
-                state.hasSurvivor() ? Optional.of(peers.at(state.getSurvivor())) : Optional.empty());
+                state.hasSurvivor() ? Optional.of(peers.at(state.getSurvivor())) : Optional.empty(),
+                peers.allAt(state.getUnclaimedList()));
     }
 
     private static DeletedTopicState messageOf(DeletedTopic deleted, PeerTable.Builder peers) {

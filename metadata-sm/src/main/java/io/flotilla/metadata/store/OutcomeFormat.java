@@ -83,6 +83,7 @@ public final class OutcomeFormat {
             case GROUPS_CHANGED -> new Result.GroupsChanged(GroupCommandFormat.resultOf(message.getGroupsChanged()));
             case METADATA_VOTERS_CHANGED -> new Result.MetadataVotersChanged(message.getMetadataVotersChanged());
             case ACCESS_CHANGED -> new Result.AccessChanged();
+            case REPLICAS_CLAIMED -> new Result.ReplicasClaimed();
             case SETTINGS_ALTERED -> new Result.SettingsAltered();
             case TRANSACTIONS_CHANGED -> TransactionCommandFormat.resultOf(message.getTransactionsChanged());
             case RESULT_NOT_SET -> throw unknown();
@@ -189,6 +190,11 @@ public final class OutcomeFormat {
         @Override
         public AcceptedOutcome.Builder accessChanged(Result.AccessChanged result) {
             return message.setAccessChanged(AccessResult.getDefaultInstance());
+        }
+
+        @Override
+        public AcceptedOutcome.Builder replicasClaimed(Result.ReplicasClaimed result) {
+            return message.setReplicasClaimed(true);
         }
 
         @Override

@@ -7,6 +7,7 @@ import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.PartitionSettings;
 import io.flotilla.raftlog.partition.replica.PartitionHost;
 import io.flotilla.raftlog.raft.Leadership;
+import io.flotilla.raftlog.raft.MemberOrigin;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerId;
 import java.io.IOException;
@@ -69,7 +70,7 @@ public interface LocalReplicas {
      *
      * @param peers the group's initial members, the same on each of them
      */
-    void create(PartitionId id, PartitionSettings settings, List<Peer> peers) throws IOException;
+    void create(PartitionId id, PartitionSettings settings, List<Peer> peers, MemberOrigin origin) throws IOException;
 
     /** Changes a replica's size limits; a new segment size takes effect through its leader. Unknown replicas are ignored. */
     void setLimits(PartitionId id, PartitionSettings limits);
@@ -153,8 +154,9 @@ public interface LocalReplicas {
             }
 
             @Override
-            public void create(PartitionId id, PartitionSettings settings, List<Peer> peers) throws IOException {
-                host.create(id, settings, peers);
+            public void create(PartitionId id, PartitionSettings settings, List<Peer> peers, MemberOrigin origin)
+                    throws IOException {
+                host.create(id, settings, peers, origin);
             }
 
             @Override

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 
 /**
  * Creates, recovers and quarantines replicas as the image requires, a bounded number per step. {@link ReplicaDeletions}
@@ -18,6 +17,10 @@ import java.util.function.Supplier;
  * <p>Threading: not thread-safe; the owner runs one step at a time.
  */
 final class ReplicaCreations {
+    private static final long CLAIM_RETRY_MILLIS = 1_000;
+
+    private final ClusterMetadata metadata;
+    private final ReplicaClaims claims;
     private final LocalReplicas replicas;
     private final PeerId self;
     private final TopicChangeNotifier notifier;
@@ -26,7 +29,14 @@ final class ReplicaCreations {
     private final long intervalMillis;
 
     /** @param threads runs the changes of a step, which may overlap */
-    ReplicaCreations(LocalReplicas replicas, PeerId self, ReplicaReconcilerSettings settings, Executor threads) {
+    ReplicaCreations(
+            ClusterMetadata metadata,
+            LocalReplicas replicas,
+            PeerId self,
+            ReplicaReconcilerSettings settings,
+            Executor threads) {
+        this.metadata = metadata;
+        this.claims = new ReplicaClaims(metadata, self);
         this.replicas = replicas;
         this.self = self;
         this.notifier = new TopicChangeNotifier(replicas);
@@ -37,34 +47,38 @@ final class ReplicaCreations {
     /**
      * Executes the changes that are due, and notifies replicas of changes to their topics.
      *
-     * @param newest supplies the image; it is read after the replicas, see {@link ReplicaPlan#between}
      * @param nowMillis from a monotonic clock
+     * @param wake requests another step
      * @return milliseconds until the next step has work, 0 if there is more now
      */
-    long step(Supplier<MetadataImage> newest, long nowMillis) {
-        if (!tracker.needsPass(newest.get(), replicas.changes())) {
+    long step(long nowMillis, Runnable wake) {
+        if (!tracker.needsPass(metadata.image(), replicas.changes())) {
             return intervalMillis;
         }
         Map<PartitionId, Integer> present = replicas.incarnations();
-        MetadataImage image = newest.get();
+        MetadataImage image = metadata.image(); // after the replicas, see ReplicaPlan.between
         notifier.notifyReplicas(image, present.keySet());
         ReplicaPlan plan = ReplicaPlan.between(image, self, present);
-        List<Change> wanted = changesOf(plan);
-        tracker.passed(wanted.isEmpty());
-        long pauseMillis = changes.execute(wanted, nowMillis);
+        boolean allClaimed = claims.step(image, present.keySet(), wake);
+        List<Change> wanted = changesOf(plan, image);
+        tracker.passed(allClaimed && wanted.isEmpty());
+        long pauseMillis =
+                Math.min(changes.execute(wanted, nowMillis), allClaimed ? intervalMillis : CLAIM_RETRY_MILLIS);
         return hasQuarantined(plan) ? 0 : pauseMillis;
     }
 
-    private List<Change> changesOf(ReplicaPlan plan) {
+    private List<Change> changesOf(ReplicaPlan plan, MetadataImage image) {
         List<Change> wanted = new ArrayList<>();
         plan.recoveries()
                 .forEach(recovery -> wanted.add(new Change("recover", recovery.id(), () -> recover(recovery))));
         plan.quarantines().forEach(id -> wanted.add(new Change("quarantine", id, () -> replicas.quarantine(id))));
-        plan.creates()
-                .forEach(creation -> wanted.add(new Change(
-                        "create",
-                        creation.id(),
-                        () -> replicas.create(creation.id(), creation.settings(), creation.peers()))));
+        for (ReplicaPlan.Creation creation : plan.creates()) {
+            claims.originOf(image, creation.id())
+                    .ifPresent(origin -> wanted.add(new Change(
+                            "create",
+                            creation.id(),
+                            () -> replicas.create(creation.id(), creation.settings(), creation.peers(), origin))));
+        }
         plan.joins()
                 .forEach(joining -> wanted.add(new Change(
                         "join",

@@ -67,13 +67,13 @@ public final class ReplicaReconciler implements AutoCloseable {
                 new LinkedBlockingQueue<>(),
                 DaemonThreads.named("replica-creations"));
         creators.allowCoreThreadTimeOut(true);
-        ReplicaCreations replicaCreations = new ReplicaCreations(replicas, self, settings, creators);
+        ReplicaCreations replicaCreations = new ReplicaCreations(metadata, replicas, self, settings, creators);
         long intervalMillis = settings.interval().toMillis();
         StepLoop loop = StepLoop.start(
                 "reconciler",
                 intervalMillis,
                 (nowMillis, wake) -> mayDecide(metadata.image(), clusterId, registrationVersion)
-                        ? replicaCreations.step(metadata::image, nowMillis)
+                        ? replicaCreations.step(nowMillis, wake)
                         : intervalMillis);
         ReplicaDeletions deletions = new ReplicaDeletions(replicas, self, settings, loop::wake);
         StepLoop cleanup = StepLoop.start(

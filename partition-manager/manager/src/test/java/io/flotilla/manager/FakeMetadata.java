@@ -1,6 +1,7 @@
 package io.flotilla.manager;
 
 import io.flotilla.metadata.Endpoint;
+import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.metadata.MetadataCommand;
 import io.flotilla.metadata.MetadataCommand.CreateTopic;
 import io.flotilla.metadata.MetadataCommand.RegisterBroker;
@@ -38,6 +39,14 @@ public final class FakeMetadata implements ClusterMetadata {
         for (int id = 1; id <= 3; id++) {
             metadata.register(id, "d" + id);
         }
+        return metadata;
+    }
+
+    /** The same brokers at the newest feature level. */
+    static FakeMetadata atNewestLevel() {
+        FakeMetadata metadata = withThreeBrokers();
+        metadata.image = metadata.image.withFeatureLevel(FeatureLevels.SUPPORTED.max());
+        metadata.show();
         return metadata;
     }
 

@@ -2,6 +2,7 @@ package io.flotilla.manager;
 
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.PartitionSettings;
+import io.flotilla.raftlog.raft.MemberOrigin;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerId;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.util.stream.Collectors;
 
 /** Replicas without files or Raft groups. */
 final class FakeReplicas implements LocalReplicas {
+    final Map<PartitionId, MemberOrigin> origins = new ConcurrentHashMap<>();
     static final long KEPT_END = 420;
 
     final Map<PartitionId, List<Peer>> peers = new ConcurrentHashMap<>();
@@ -53,12 +55,14 @@ final class FakeReplicas implements LocalReplicas {
     }
 
     @Override
-    public void create(PartitionId id, PartitionSettings settings, List<Peer> members) throws IOException {
+    public void create(PartitionId id, PartitionSettings settings, List<Peer> members, MemberOrigin origin)
+            throws IOException {
         calls.add("create " + id.partition());
         if (broken.contains(id)) {
             throw new IOException("disk of " + id + " is broken");
         }
         peers.put(id, members);
+        origins.put(id, origin);
     }
 
     @Override

@@ -5,8 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.flotilla.metadata.Endpoint;
 import io.flotilla.metadata.Topic;
+import io.flotilla.raftlog.partition.PartitionId;
+import io.flotilla.raftlog.partition.PartitionSettings;
 import io.flotilla.raftlog.partition.StorageSettings;
 import io.flotilla.raftlog.partition.replica.PartitionHost;
+import io.flotilla.raftlog.raft.MemberOrigin;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerId;
 import io.flotilla.raftlog.raft.RaftSettings;
@@ -17,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +37,23 @@ class RealReplicasTest {
     }
 
     @Test
+void shouldRememberThatAReplicaIsRecreatedButNotThatItIsNew(@TempDir Path data) throws IOException {
+PartitionId fresh = new PartitionId(new UUID(1, 1), 0);
+PartitionId recreated = new PartitionId(new UUID(1, 1), 1);
+try (PartitionHost partitions = PartitionHost.open(data, StorageSettings.DEFAULT);
+RatisHost raft = RatisHost.open(RaftSettings.in(data.resolve("raft")), SELF, partitions::stateOf)) {
+raft.start();
+partitions.attach(raft);
+partitions.create(fresh, PartitionSettings.DEFAULT, List.of(raft.peer()), MemberOrigin.NEW);
+partitions.create(recreated, PartitionSettings.DEFAULT, List.of(raft.peer()), MemberOrigin.RECREATED);
+}
+
+try (PartitionHost restarted = PartitionHost.open(data, StorageSettings.DEFAULT)) {
+assertThat(Stream.of(fresh, recreated).map(id -> restarted.stateOf(id.groupId()).orElseThrow().origin())).containsExactly(MemberOrigin.UNKNOWN, MemberOrigin.RECREATED);
+}
+}
+
+@Test
     void shouldCreateReportAndDeleteReplicas(@TempDir Path data) throws IOException {
         FakeMetadata metadata = new FakeMetadata();
         try (PartitionHost partitions = PartitionHost.open(data, StorageSettings.DEFAULT);

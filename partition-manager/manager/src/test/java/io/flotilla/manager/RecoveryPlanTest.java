@@ -151,10 +151,10 @@ class RecoveryPlanTest {
                 .orElseThrow());
         replicas.peers.put(partition, List.of());
         ReplicaCreations replicaCreations =
-                new ReplicaCreations(replicas, RETURNING, ReplicaReconcilerSettings.DEFAULT, Runnable::run);
+                new ReplicaCreations(metadata, replicas, RETURNING, ReplicaReconcilerSettings.DEFAULT, Runnable::run);
 
-        assertThat(replicaCreations.step(metadata::image, 0)).isZero();
-        replicaCreations.step(metadata::image, 0);
+        assertThat(replicaCreations.step(0, () -> {})).isZero();
+        replicaCreations.step(0, () -> {});
 
         assertThat(replicas.calls).containsExactly("put aside 0", "join 0");
         assertThat(replicas.incarnations).containsEntry(partition, 1);

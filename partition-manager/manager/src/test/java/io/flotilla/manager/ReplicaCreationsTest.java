@@ -21,10 +21,10 @@ class ReplicaCreationsTest {
     private final FakeMetadata metadata = FakeMetadata.withThreeBrokers();
     private final FakeReplicas replicas = new FakeReplicas();
     private final ReplicaCreations replicaCreations =
-            new ReplicaCreations(replicas, new PeerId("1-d1"), SETTINGS, Runnable::run);
+            new ReplicaCreations(metadata, replicas, new PeerId("1-d1"), SETTINGS, Runnable::run);
 
     private long stepAt(long nowMillis) {
-        return replicaCreations.step(metadata::image, nowMillis);
+        return replicaCreations.step(nowMillis, () -> {});
     }
 
     @Test

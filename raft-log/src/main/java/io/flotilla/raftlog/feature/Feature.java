@@ -62,6 +62,8 @@ public enum Feature {
     /** The metadata holds transactions, and partitions hold their markers. */
     TRANSACTIONS(5),
 
+    /** A broker claims each initial replica in the metadata before it creates it. */
+    REPLICA_CLAIMS(6),
     /** At the size limit of the groups, only the changes that make a group larger are rejected. */
     GROUP_GROWTH_LIMIT(6);
 

@@ -61,6 +61,11 @@ public interface ReplicatedState extends AutoCloseable {
         return false;
     }
 
+    /** Returns what the owner knows about the member's past. Any thread may call it. */
+    default MemberOrigin origin() {
+        return MemberOrigin.UNKNOWN;
+    }
+
     /** The member's view of leadership changed. */
     void leadershipChanged(Leadership leadership);
 

@@ -22,6 +22,7 @@ import io.flotilla.raftlog.partition.rules.RetentionSettings;
 import io.flotilla.raftlog.partition.state.BackgroundFlusher;
 import io.flotilla.raftlog.partition.state.PartitionStateMachine;
 import io.flotilla.raftlog.raft.GroupId;
+import io.flotilla.raftlog.raft.MemberOrigin;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerChanges;
 import io.flotilla.raftlog.raft.RaftHost;
@@ -258,8 +259,14 @@ public final class PartitionHost implements AutoCloseable {
      * @param peers the group's initial members, the same on each of them; empty to join an existing group
      * @throws IOException if the directory cannot be written or the group cannot be joined; the call may be repeated
      */
+    public Partition create(PartitionId id, PartitionSettings partitionSettings, List<Peer> peers, MemberOrigin origin)
+            throws IOException {
+        return lifecycle.create(id, partitionSettings, peers, origin);
+    }
+
+    /** Creates a replica whose origin is unknown. */
     public Partition create(PartitionId id, PartitionSettings partitionSettings, List<Peer> peers) throws IOException {
-        return lifecycle.create(id, partitionSettings, peers);
+        return create(id, partitionSettings, peers, MemberOrigin.UNKNOWN);
     }
 
     /**

@@ -25,6 +25,7 @@ import io.flotilla.raftlog.partition.state.PartitionStateMachine;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.Leadership;
 import io.flotilla.raftlog.raft.LogPosition;
+import io.flotilla.raftlog.raft.MemberOrigin;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerId;
 import io.flotilla.raftlog.raft.ReplicatedGroup;
@@ -66,6 +67,7 @@ final class PartitionReplica implements Partition, PartitionStateMachine.Owner, 
     private volatile Runnable changed = () -> {};
     private volatile boolean listed;
     private volatile boolean abandoned;
+    private volatile MemberOrigin origin = MemberOrigin.UNKNOWN;
 
     PartitionReplica(
             PartitionId id,
@@ -88,6 +90,15 @@ final class PartitionReplica implements Partition, PartitionStateMachine.Owner, 
     /** Sets the callback for the events that {@link PartitionHost#changes} counts. */
     void onChange(Runnable callback) {
         changed = callback;
+    }
+
+    void setOrigin(MemberOrigin known) {
+        origin = known;
+    }
+
+    @Override
+    public MemberOrigin origin() {
+        return origin;
     }
 
     /** Attaches the replica's Raft member. */
@@ -114,6 +125,9 @@ final class PartitionReplica implements Partition, PartitionStateMachine.Owner, 
 
     /** Resets the replica to the state of one that was just loaded from its directory. */
     void clearFailure() {
+        if (origin == MemberOrigin.NEW) { // its next member may have lost entries
+            origin = MemberOrigin.UNKNOWN;
+        }
         group.clearFailure();
         changed.run();
     }

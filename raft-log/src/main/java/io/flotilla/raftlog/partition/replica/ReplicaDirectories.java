@@ -5,6 +5,7 @@ import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.PartitionSettings;
 import io.flotilla.raftlog.partition.state.Checkpoint;
 import io.flotilla.raftlog.partition.state.CheckpointFile;
+import io.flotilla.raftlog.raft.MemberOrigin;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -35,6 +36,7 @@ final class ReplicaDirectories {
 
     private static final String DELETED_MARK = "deleted";
     private static final String JOINED_MARK = "joined";
+private static final String RECREATED_MARK = "recreated";
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final Pattern NAME = Pattern.compile("([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})-(\\d{1,9})");
@@ -122,7 +124,14 @@ final class ReplicaDirectories {
         }
     }
 
-    private boolean isDeleted(PartitionId id) {
+    /** Being new is not stored, because a restore could bring that back after the replica has acknowledged entries. */
+void storeOrigin(PartitionId id, MemberOrigin origin) throws IOException {
+if (origin == MemberOrigin.RECREATED && origin(id) != origin) { DurableFiles.createEmpty(of(id).resolve(RECREATED_MARK)); }
+}
+
+MemberOrigin origin(PartitionId id) { return Files.exists(of(id).resolve(RECREATED_MARK)) ? MemberOrigin.RECREATED : MemberOrigin.UNKNOWN; }
+
+private boolean isDeleted(PartitionId id) {
         return Files.exists(of(id).resolve(DELETED_MARK));
     }
 

@@ -13,6 +13,7 @@ import io.flotilla.raftlog.partition.repair.ReplicaRepairs;
 import io.flotilla.raftlog.partition.state.CheckpointFile;
 import io.flotilla.raftlog.raft.DamagedMember;
 import io.flotilla.raftlog.raft.GroupId;
+import io.flotilla.raftlog.raft.MemberOrigin;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerChanges;
 import io.flotilla.raftlog.raft.RaftHost;
@@ -116,7 +117,7 @@ final class ReplicaLifecycle implements AutoCloseable {
             int incarnation = 0;
             try {
                 incarnation = directories.incarnation(id).incarnation();
-                add(id, incarnation, CheckpointFile.read(directories.of(id), id).settings());
+                add(id, incarnation, CheckpointFile.read(directories.of(id), id).settings()).setOrigin(directories.origin(id));
             } catch (IOException untrusted) {
                 add(id, incarnation, PartitionSettings.DEFAULT).failed(untrusted);
             }
@@ -224,7 +225,8 @@ final class ReplicaLifecycle implements AutoCloseable {
     }
 
     /** As {@link PartitionHost#create}. */
-    Partition create(PartitionId id, PartitionSettings partitionSettings, List<Peer> peers) throws IOException {
+    Partition create(PartitionId id, PartitionSettings partitionSettings, List<Peer> peers, MemberOrigin origin)
+            throws IOException {
         RaftHost host;
         PartitionReplica known;
         synchronized (lock) {
@@ -238,6 +240,7 @@ final class ReplicaLifecycle implements AutoCloseable {
         }
         try { // outside the lock, so that the syncs of concurrent creations are combined
             PartitionReplica replica = known != null ? known : createFiles(id, partitionSettings);
+            replica.setOrigin(origin);
             createMember(replica, peers, host);
             return replica;
         } finally {
@@ -267,7 +270,8 @@ final class ReplicaLifecycle implements AutoCloseable {
 
     private void createMember(PartitionReplica replica, List<Peer> peers, RaftHost host) throws IOException {
         try {
-            join(replica, host.create(replica.groupId(), peers));
+            directories.storeOrigin(replica.id(), replica.origin());
+join(replica, host.create(replica.groupId(), peers));
         } catch (DamagedMember forgotten) { // the replica's directory was lost, but it had joined its group
             replica.failed(forgotten);
         } catch (IOException | RuntimeException failure) {

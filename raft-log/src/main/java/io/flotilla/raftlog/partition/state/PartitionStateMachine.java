@@ -18,6 +18,7 @@ import io.flotilla.raftlog.raft.DamagedState;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.Leadership;
 import io.flotilla.raftlog.raft.LogPosition;
+import io.flotilla.raftlog.raft.MemberOrigin;
 import io.flotilla.raftlog.raft.ReplicatedState;
 import io.flotilla.raftlog.raft.Sideloader;
 import io.flotilla.raftlog.segment.CorruptLog;
@@ -95,6 +96,11 @@ public final class PartitionStateMachine implements ReplicatedState {
         /** Returns whether compactions must wait, because another broker is copying the files. */
         default boolean isBeingCopied() {
             return false;
+        }
+
+        /** As {@link ReplicatedState#origin}. */
+        default MemberOrigin origin() {
+            return MemberOrigin.UNKNOWN;
         }
 
         /** The log is closed now. */
@@ -378,6 +384,11 @@ public final class PartitionStateMachine implements ReplicatedState {
         } catch (Throwable failure) { // nobody waits for this thread, so the replica must report the failure
             owner.failed(failure);
         }
+    }
+
+    @Override
+    public MemberOrigin origin() {
+        return owner.origin();
     }
 
     @Override

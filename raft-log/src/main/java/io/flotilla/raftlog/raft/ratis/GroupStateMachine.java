@@ -3,8 +3,10 @@ package io.flotilla.raftlog.raft.ratis;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.LogPosition;
+import io.flotilla.raftlog.raft.MemberOrigin;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.ReplicatedState;
+import io.flotilla.raftlog.raft.ratis.election.EmptyLogVotes;
 import io.flotilla.raftlog.raft.ratis.follower.InstallSnapshotFetcher;
 import io.flotilla.raftlog.raft.ratis.mapping.RatisErrors;
 import io.flotilla.raftlog.raft.ratis.replication.PendingProposals;
@@ -49,7 +51,7 @@ import org.slf4j.LoggerFactory;
  * <p>Threading: entries are applied on one thread at a time and checkpoints are taken on another; a lock serializes the
  * calls to the state, as its contract promises. The observer is called under Ratis's locks and only hands work off.
  */
-final class GroupStateMachine extends BaseStateMachine implements HostedStateMachine {
+final class GroupStateMachine extends BaseStateMachine implements HostedStateMachine, EmptyLogVotes.Member {
     private static final Logger LOG = LoggerFactory.getLogger(GroupStateMachine.class);
 
     /** Receives the group's events. It must not block or call Ratis or the state. */
@@ -108,6 +110,7 @@ final class GroupStateMachine extends BaseStateMachine implements HostedStateMac
     private final PendingProposals proposals;
     private final MemberStorage memberStorage;
     private volatile boolean paused;
+    private volatile boolean hasKnownLeader;
 
     /**
      * @param state already open
@@ -238,6 +241,16 @@ final class GroupStateMachine extends BaseStateMachine implements HostedStateMac
     }
 
     @Override
+    public MemberOrigin origin() {
+        return state.origin();
+    }
+
+    @Override
+    public boolean hasKnownLeader() {
+        return hasKnownLeader;
+    }
+
+    @Override
     public void followerEnded() {
         observer.needsPolling();
     }
@@ -290,6 +303,9 @@ final class GroupStateMachine extends BaseStateMachine implements HostedStateMac
 
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
+        if (leader != null) {
+            hasKnownLeader = true;
+        }
         InstallSnapshotFetcher notices = snapshotFetcher;
         if (notices != null) {
             notices.leaderChanged();

@@ -77,7 +77,7 @@ public final class PartitionRecovery {
             Job.Recover requested = job(image, name, request, status);
             return describeReplicas(image, requested).thenCompose(replicas -> {
                 Job.Recover job = !request.empty() && RecoveryRules.hasLiveMajority(image, assignment)
-                        ? withEmptyLogsAsLost(requested, assignment.voters(), replicas)
+                        ? withEmptyLogsAsLost(requested, assignment, replicas)
                         : requested;
                 requireAllowed(image, name, job, status);
                 if (!accepted) {
@@ -109,8 +109,8 @@ public final class PartitionRecovery {
         }
     }
 
-    /** A candidate with committed entries does not count the vote of a member with an empty log, which may have lost its files. */
-    static Job.Recover withEmptyLogsAsLost(Job.Recover job, List<PeerId> voters, List<RecoverableReplica> replicas) {
+    /** Once a partition has had a leader, the vote of a member with an empty log may not count, because it may have lost its files. */
+    static Job.Recover withEmptyLogsAsLost(Job.Recover job, PartitionAssignment assignment, List<RecoverableReplica> replicas) {
         List<RecoverableReplica> open = replicas.stream()
                 .filter(replica -> replica.getUnknownBecause().isEmpty()
                         && replica.getFailure().isEmpty())
@@ -119,10 +119,10 @@ public final class PartitionRecovery {
                 .filter(replica -> replica.getLastIndex() < 0 && replica.getHighWatermark() == 0)
                 .map(RecoverableReplica::getBrokerId)
                 .toList();
-        if (empty.size() == open.size()) {
+        if (empty.size() == open.size() && assignment.leaderEpoch() == 0) {
             return job;
         }
-        List<PeerId> lost = voters.stream()
+        List<PeerId> lost = assignment.voters().stream()
                 .filter(voter -> job.closed().contains(voter) || empty.contains(voter.nodeId()))
                 .toList();
         return new Job.Recover(job.partition(), job.survivor(), job.givenUp(), job.incarnation(), lost, false);

@@ -3,6 +3,7 @@ package io.flotilla.broker.grpc.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.metadata.Job;
+import io.flotilla.metadata.PartitionAssignment;
 import io.flotilla.protocol.v1.RecoverableReplica;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.raft.PeerId;
@@ -17,6 +18,8 @@ final class PartitionRecoveryTest {
     private static final PeerId TWO = new PeerId("2-d2");
     private static final PeerId THREE = new PeerId("3-d3");
 
+private PartitionAssignment assignment = PartitionAssignment.leaderless(0, List.of(ONE, TWO, THREE));
+
     @Test
     void shouldGiveUpAnEmptyReplicaIfAnotherHasEntries() {
         assertThat(lost(List.of(), empty(1).setLastIndex(0), empty(2).setUnknownBecause("no response"), empty(3)))
@@ -30,7 +33,13 @@ final class PartitionRecoveryTest {
     }
 
     @Test
-    void shouldNotGiveUpAReplicaThatHasRecords() {
+    void shouldGiveUpEmptyReplicasOfAPartitionThatHasHadALeader() {
+assignment = assignment.ledBy(2, 1);
+
+assertThat(lost(List.of(), empty(1), empty(2).setUnknownBecause("no response"), empty(3))).containsExactly(ONE, THREE);
+}
+
+@Test void shouldNotGiveUpAReplicaThatHasRecords() {
         assertThat(lost(List.of(), empty(1).setLastIndex(9), empty(2).setHighWatermark(5), empty(3)))
                 .containsExactly(THREE);
     }
@@ -47,12 +56,11 @@ final class PartitionRecoveryTest {
         return RecoverableReplica.newBuilder().setBrokerId(brokerId).setLastIndex(-1);
     }
 
-    private static List<PeerId> lost(List<PeerId> closed, RecoverableReplica.Builder... replicas) {
+    private List<PeerId> lost(List<PeerId> closed, RecoverableReplica.Builder... replicas) {
         Job.Recover job =
                 new Job.Recover(new PartitionId(new UUID(1, 1), 0), ONE, List.of(TWO, THREE), 1, closed, false);
         return PartitionRecovery.withEmptyLogsAsLost(
-                        job,
-                        List.of(ONE, TWO, THREE),
+                        job, assignment,
                         Stream.of(replicas)
                                 .map(RecoverableReplica.Builder::build)
                                 .toList())

@@ -4,6 +4,7 @@ import io.flotilla.raftlog.raft.ratis.net.Message;
 import io.flotilla.raftlog.raft.ratis.rpc.Responder;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -30,7 +31,10 @@ public final class RequestVoteHandler {
     public void requestVote(RaftPeerId from, Message request) throws IOException {
         RequestVoteRequestProto vote = (RequestVoteRequestProto) request.part();
         RaftServer.Division member = responder.memberOf(from, request.group(), vote.getServerRequest());
-        MessageLite reply = ((RaftServerProtocol) member).requestVote(vote);
+        RequestVoteReplyProto decided = ((RaftServerProtocol) member).requestVote(vote);
+        MessageLite reply = member.getStateMachine() instanceof EmptyLogVotes.Member voter
+                ? EmptyLogVotes.sent(voter, decided)
+                : decided;
         responder.reply(from, request, member, CompletableFuture.completedFuture(reply));
     }
 

@@ -2,6 +2,7 @@ package io.flotilla.raftlog.raft.ratis.transport;
 
 import io.flotilla.raftlog.background.SerialTaskExecutor;
 import io.flotilla.raftlog.raft.RaftSettings;
+import io.flotilla.raftlog.raft.ratis.election.EmptyLogVotes;
 import io.flotilla.raftlog.raft.ratis.election.FastFailover;
 import io.flotilla.raftlog.raft.ratis.election.FastFailoverRules;
 import io.flotilla.raftlog.raft.ratis.liveness.HostHeartbeat;
@@ -155,12 +156,17 @@ final class TransportRpc
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
         // A candidate's vote for itself must be durable before any peer learns of it.
         requireDurable(request.getServerRequest());
-        return await(call(
+        RequestVoteReplyProto response = await(call(
                 request.getServerRequest(),
                 MessageType.VOTE,
                 MessageType.VOTE_REPLY,
                 request,
                 RequestVoteReplyProto.class));
+        RaftServer.Division member = server.getDivision(
+                ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId()));
+        return member.getStateMachine() instanceof EmptyLogVotes.Member candidate
+                ? EmptyLogVotes.received(candidate, request, response)
+                : response;
     }
 
     @Override
