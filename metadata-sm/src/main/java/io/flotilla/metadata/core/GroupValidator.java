@@ -175,7 +175,6 @@ final class GroupValidator {
 
     /** Validates a commit, whoever sends it. */
     Optional<Rejected> validateOffsets(GroupEntry entry, GroupCommand.Commit commit) {
-
         if (commit.kafka().isPresent()) { // the listener has checked the metadata against its setting
             return validateKafkaGroup(entry);
         }

@@ -37,23 +37,27 @@ class RealReplicasTest {
     }
 
     @Test
-void shouldRememberThatAReplicaIsRecreatedButNotThatItIsNew(@TempDir Path data) throws IOException {
-PartitionId fresh = new PartitionId(new UUID(1, 1), 0);
-PartitionId recreated = new PartitionId(new UUID(1, 1), 1);
-try (PartitionHost partitions = PartitionHost.open(data, StorageSettings.DEFAULT);
-RatisHost raft = RatisHost.open(RaftSettings.in(data.resolve("raft")), SELF, partitions::stateOf)) {
-raft.start();
-partitions.attach(raft);
-partitions.create(fresh, PartitionSettings.DEFAULT, List.of(raft.peer()), MemberOrigin.NEW);
-partitions.create(recreated, PartitionSettings.DEFAULT, List.of(raft.peer()), MemberOrigin.RECREATED);
-}
+    void shouldRememberThatAReplicaIsRecreatedButNotThatItIsNew(@TempDir Path data) throws IOException {
+        PartitionId fresh = new PartitionId(new UUID(1, 1), 0);
+        PartitionId recreated = new PartitionId(new UUID(1, 1), 1);
+        try (PartitionHost partitions = PartitionHost.open(data, StorageSettings.DEFAULT);
+                RatisHost raft = RatisHost.open(RaftSettings.in(data.resolve("raft")), SELF, partitions::stateOf)) {
+            raft.start();
+            partitions.attach(raft);
+            partitions.create(fresh, PartitionSettings.DEFAULT, List.of(raft.peer()), MemberOrigin.NEW);
+            partitions.create(recreated, PartitionSettings.DEFAULT, List.of(raft.peer()), MemberOrigin.RECREATED);
+        }
 
-try (PartitionHost restarted = PartitionHost.open(data, StorageSettings.DEFAULT)) {
-assertThat(Stream.of(fresh, recreated).map(id -> restarted.stateOf(id.groupId()).orElseThrow().origin())).containsExactly(MemberOrigin.UNKNOWN, MemberOrigin.RECREATED);
-}
-}
+        try (PartitionHost restarted = PartitionHost.open(data, StorageSettings.DEFAULT)) {
+            assertThat(Stream.of(fresh, recreated).map(id -> restarted
+                            .stateOf(id.groupId())
+                            .orElseThrow()
+                            .origin()))
+                    .containsExactly(MemberOrigin.UNKNOWN, MemberOrigin.RECREATED);
+        }
+    }
 
-@Test
+    @Test
     void shouldCreateReportAndDeleteReplicas(@TempDir Path data) throws IOException {
         FakeMetadata metadata = new FakeMetadata();
         try (PartitionHost partitions = PartitionHost.open(data, StorageSettings.DEFAULT);

@@ -36,7 +36,7 @@ final class ReplicaDirectories {
 
     private static final String DELETED_MARK = "deleted";
     private static final String JOINED_MARK = "joined";
-private static final String RECREATED_MARK = "recreated";
+    private static final String RECREATED_MARK = "recreated";
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final Pattern NAME = Pattern.compile("([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})-(\\d{1,9})");
@@ -125,13 +125,17 @@ private static final String RECREATED_MARK = "recreated";
     }
 
     /** Being new is not stored, because a restore could bring that back after the replica has acknowledged entries. */
-void storeOrigin(PartitionId id, MemberOrigin origin) throws IOException {
-if (origin == MemberOrigin.RECREATED && origin(id) != origin) { DurableFiles.createEmpty(of(id).resolve(RECREATED_MARK)); }
-}
+    void storeOrigin(PartitionId id, MemberOrigin origin) throws IOException {
+        if (origin == MemberOrigin.RECREATED && origin(id) != origin) {
+            DurableFiles.createEmpty(of(id).resolve(RECREATED_MARK));
+        }
+    }
 
-MemberOrigin origin(PartitionId id) { return Files.exists(of(id).resolve(RECREATED_MARK)) ? MemberOrigin.RECREATED : MemberOrigin.UNKNOWN; }
+    MemberOrigin origin(PartitionId id) {
+        return Files.exists(of(id).resolve(RECREATED_MARK)) ? MemberOrigin.RECREATED : MemberOrigin.UNKNOWN;
+    }
 
-private boolean isDeleted(PartitionId id) {
+    private boolean isDeleted(PartitionId id) {
         return Files.exists(of(id).resolve(DELETED_MARK));
     }
 

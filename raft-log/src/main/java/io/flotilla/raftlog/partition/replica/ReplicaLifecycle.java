@@ -117,7 +117,8 @@ final class ReplicaLifecycle implements AutoCloseable {
             int incarnation = 0;
             try {
                 incarnation = directories.incarnation(id).incarnation();
-                add(id, incarnation, CheckpointFile.read(directories.of(id), id).settings()).setOrigin(directories.origin(id));
+                add(id, incarnation, CheckpointFile.read(directories.of(id), id).settings())
+                        .setOrigin(directories.origin(id));
             } catch (IOException untrusted) {
                 add(id, incarnation, PartitionSettings.DEFAULT).failed(untrusted);
             }
@@ -271,7 +272,7 @@ final class ReplicaLifecycle implements AutoCloseable {
     private void createMember(PartitionReplica replica, List<Peer> peers, RaftHost host) throws IOException {
         try {
             directories.storeOrigin(replica.id(), replica.origin());
-join(replica, host.create(replica.groupId(), peers));
+            join(replica, host.create(replica.groupId(), peers));
         } catch (DamagedMember forgotten) { // the replica's directory was lost, but it had joined its group
             replica.failed(forgotten);
         } catch (IOException | RuntimeException failure) {

@@ -110,7 +110,8 @@ public final class PartitionRecovery {
     }
 
     /** Once a partition has had a leader, the vote of a member with an empty log may not count, because it may have lost its files. */
-    static Job.Recover withEmptyLogsAsLost(Job.Recover job, PartitionAssignment assignment, List<RecoverableReplica> replicas) {
+    static Job.Recover withEmptyLogsAsLost(
+            Job.Recover job, PartitionAssignment assignment, List<RecoverableReplica> replicas) {
         List<RecoverableReplica> open = replicas.stream()
                 .filter(replica -> replica.getUnknownBecause().isEmpty()
                         && replica.getFailure().isEmpty())

@@ -18,7 +18,7 @@ final class PartitionRecoveryTest {
     private static final PeerId TWO = new PeerId("2-d2");
     private static final PeerId THREE = new PeerId("3-d3");
 
-private PartitionAssignment assignment = PartitionAssignment.leaderless(0, List.of(ONE, TWO, THREE));
+    private PartitionAssignment assignment = PartitionAssignment.leaderless(0, List.of(ONE, TWO, THREE));
 
     @Test
     void shouldGiveUpAnEmptyReplicaIfAnotherHasEntries() {
@@ -34,12 +34,14 @@ private PartitionAssignment assignment = PartitionAssignment.leaderless(0, List.
 
     @Test
     void shouldGiveUpEmptyReplicasOfAPartitionThatHasHadALeader() {
-assignment = assignment.ledBy(2, 1);
+        assignment = assignment.ledBy(2, 1);
 
-assertThat(lost(List.of(), empty(1), empty(2).setUnknownBecause("no response"), empty(3))).containsExactly(ONE, THREE);
-}
+        assertThat(lost(List.of(), empty(1), empty(2).setUnknownBecause("no response"), empty(3)))
+                .containsExactly(ONE, THREE);
+    }
 
-@Test void shouldNotGiveUpAReplicaThatHasRecords() {
+    @Test
+    void shouldNotGiveUpAReplicaThatHasRecords() {
         assertThat(lost(List.of(), empty(1).setLastIndex(9), empty(2).setHighWatermark(5), empty(3)))
                 .containsExactly(THREE);
     }
@@ -60,7 +62,8 @@ assertThat(lost(List.of(), empty(1), empty(2).setUnknownBecause("no response"), 
         Job.Recover job =
                 new Job.Recover(new PartitionId(new UUID(1, 1), 0), ONE, List.of(TWO, THREE), 1, closed, false);
         return PartitionRecovery.withEmptyLogsAsLost(
-                        job, assignment,
+                        job,
+                        assignment,
                         Stream.of(replicas)
                                 .map(RecoverableReplica.Builder::build)
                                 .toList())
