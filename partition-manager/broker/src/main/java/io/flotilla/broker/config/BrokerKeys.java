@@ -296,7 +296,7 @@ public final class BrokerKeys {
             0,
             3_600_000,
             "0",
-            "How long in milliseconds a thread may be stuck, the heap exhausted or a listener closed before the broker exits. 0 disables the watchdog, and other values count as at least 1000.");
+            "How long in milliseconds a thread may be stuck or the heap exhausted before the broker exits. A closed listener gets a third of it. 0 disables the watchdog, and other values count as at least 1000.");
 
     static final ConfigKey REPLICAS_MAX = integer(
             "replicas.max",

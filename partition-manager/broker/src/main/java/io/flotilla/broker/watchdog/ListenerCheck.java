@@ -15,6 +15,9 @@ import java.util.List;
  * Unlike a connection, that test does not depend on load or connection limits, and leaves nothing in the audit log.
  */
 final class ListenerCheck {
+    /** A third of the timeout, because no load explains a closed socket. */
+    static final int CLOSED_ROUNDS_MAX = Watchdog.ROUNDS / 3;
+
     private final InetSocketAddress address;
     private final Symptom symptom;
 
@@ -23,22 +26,21 @@ final class ListenerCheck {
 
     private int closedRounds;
 
-    ListenerCheck(String name, HostPort bound, boolean essential) {
+    ListenerCheck(String name, HostPort bound) {
         this.address = bound.isWildcard()
                 ? new InetSocketAddress(bound.port())
                 : new InetSocketAddress(bound.host(), bound.port());
         this.symptom = new Symptom(
-                new Alarm(Alarm.Kind.LISTENER_DOWN, "the " + name + " listener no longer listens on " + bound),
-                essential);
+                new Alarm(Alarm.Kind.LISTENER_DOWN, "the " + name + " listener no longer listens on " + bound), true);
     }
 
     static List<ListenerCheck> of(Listeners listeners) {
         List<ListenerCheck> checks = new ArrayList<>();
-        checks.add(new ListenerCheck("GRPC", listeners.grpc(), true));
-        checks.add(new ListenerCheck("INTERNAL", listeners.internal(), true));
-        listeners.kafkaListeners().forEach(kafka -> checks.add(new ListenerCheck(kafka.name(), kafka.address(), true)));
-        listeners.http().ifPresent(http -> checks.add(new ListenerCheck("HTTP", http, false)));
-        listeners.https().ifPresent(https -> checks.add(new ListenerCheck("HTTPS", https, false)));
+        checks.add(new ListenerCheck("GRPC", listeners.grpc()));
+        checks.add(new ListenerCheck("INTERNAL", listeners.internal()));
+        listeners.kafkaListeners().forEach(kafka -> checks.add(new ListenerCheck(kafka.name(), kafka.address())));
+        listeners.http().ifPresent(http -> checks.add(new ListenerCheck("HTTP", http)));
+        listeners.https().ifPresent(https -> checks.add(new ListenerCheck("HTTPS", https)));
         return checks;
     }
 
@@ -52,7 +54,7 @@ final class ListenerCheck {
             hasListened |= failure instanceof BindException;
             reset();
         }
-        return closedRounds < Watchdog.ROUNDS ? List.of() : List.of(symptom);
+        return closedRounds < CLOSED_ROUNDS_MAX ? List.of() : List.of(symptom);
     }
 
     void reset() {

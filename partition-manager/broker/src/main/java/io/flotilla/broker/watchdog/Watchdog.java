@@ -11,6 +11,7 @@ import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -42,6 +42,7 @@ public final class Watchdog {
     private static final long TIMEOUT_MILLIS_MIN = 1_000;
     private static final int SLOT_CYCLE_ROUNDS = 5;
     private static final int CONNECT_MILLIS_MAX = 1_000;
+    private static final int CLOSE_MILLIS_MAX = 150;
 
     private final int self;
     private final long intervalMillis;
@@ -49,7 +50,7 @@ public final class Watchdog {
     private final Supplier<MetadataImage> image;
     private final ThreadCheck threads;
     private final List<ListenerCheck> listeners;
-    private final HeapCheck heap = new HeapCheck(Runtime.getRuntime().maxMemory());
+    private final HeapCheck heap;
     private final ProcessExit exit = new ProcessExit();
 
     /** The "Cycles" of ZGC and Shenandoah are concurrent. */
@@ -58,8 +59,8 @@ public final class Watchdog {
             .toList();
 
     /** Logs for the watchdog's thread. It drops lines while the logger blocks. */
-    private final Executor logging = new ThreadPoolExecutor(
-            0,
+    private final ThreadPoolExecutor logging = new ThreadPoolExecutor(
+            1,
             1,
             1,
             TimeUnit.MINUTES,
@@ -77,6 +78,7 @@ public final class Watchdog {
         this.health = health;
         this.image = image;
         this.threads = new ThreadCheck(Duration.ofMillis(intervalMillis));
+        this.heap = new HeapCheck(Runtime.getRuntime().maxMemory(), Duration.ofMillis(intervalMillis));
         this.listeners = ListenerCheck.of(config.listeners());
     }
 
@@ -89,6 +91,7 @@ public final class Watchdog {
         if (!config.watchdogTimeout().isZero()) {
             Watchdog watchdog = new Watchdog(config, health, image);
             watchdog.listeners.forEach(ListenerCheck::check);
+            watchdog.logging.prestartCoreThread(); // a limit on threads must not look like a full heap
             health.addAlarms(() -> watchdog.alarms);
             DaemonThreads.named("watchdog").newThread(watchdog::run).start();
         }
@@ -107,6 +110,8 @@ public final class Watchdog {
             }
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
+        } finally {
+            logging.shutdown();
         }
     }
 
@@ -171,7 +176,7 @@ public final class Watchdog {
     }
 
     private void publish(List<Alarm> next) {
-        boolean changed = next.size() != alarms.size();
+        boolean changed = !kinds(next).equals(kinds(alarms));
         alarms = next;
         if (changed) {
             logging.execute(() -> LOG.warn(
@@ -180,14 +185,28 @@ public final class Watchdog {
         }
     }
 
+    private static List<Alarm.Kind> kinds(List<Alarm> alarms) {
+        return alarms.stream().map(Alarm::kind).toList();
+    }
+
     /** Uses a plain socket, because this broker's event loops and its view of who is fenced may be what has failed. */
     private static boolean acceptsConnections(BrokerRegistration broker) {
         try (Socket socket = new Socket()) {
             socket.connect(
                     new InetSocketAddress(broker.raft().host(), broker.raft().port()), CONNECT_MILLIS_MAX);
-            return true;
+            return staysOpen(socket);
         } catch (IOException down) {
             return false;
+        }
+    }
+
+    /** A broker with a stalled disk, or a proxy for a dead one, accepts a connection and then closes it. */
+    private static boolean staysOpen(Socket socket) throws IOException {
+        socket.setSoTimeout(CLOSE_MILLIS_MAX);
+        try {
+            return socket.getInputStream().read() >= 0;
+        } catch (SocketTimeoutException open) {
+            return true;
         }
     }
 }

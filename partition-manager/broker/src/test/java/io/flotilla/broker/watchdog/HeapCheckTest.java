@@ -2,11 +2,12 @@ package io.flotilla.broker.watchdog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class HeapCheckTest {
-    private final HeapCheck heap = new HeapCheck(100L << 20);
+    private final HeapCheck heap = new HeapCheck(100L << 20, Duration.ofSeconds(1));
 
     private boolean alarmsAfter(int rounds, long pausedMillis, long usedMib) {
         List<Symptom> found = List.of();
@@ -21,6 +22,12 @@ final class HeapCheckTest {
         assertThat(alarmsAfter(150, 10, 99)).isFalse();
         assertThat(alarmsAfter(150, 900, 50)).isFalse();
         assertThat(alarmsAfter(1, 600_000, 99)).isFalse();
+    }
+
+    @Test
+    void shouldAlarmWithinTheTimeoutAlthoughPausesDelayTheRounds() {
+        assertThat(alarmsAfter(4, 2_900, 99)).isFalse();
+        assertThat(alarmsAfter(1, 2_900, 99)).isTrue();
     }
 
     @Test

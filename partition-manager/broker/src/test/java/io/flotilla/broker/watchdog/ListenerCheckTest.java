@@ -18,7 +18,7 @@ final class ListenerCheckTest {
     void shouldAlarmOnlyAfterASocketHasListenedAndClosedAlthoughItsConnectionsRemain() throws IOException {
         int port = FreePorts.ofProcess().find(1, Set.of()).get(0);
         InetAddress loopback = InetAddress.getLoopbackAddress();
-        ListenerCheck check = new ListenerCheck("KAFKA", new HostPort(loopback.getHostAddress(), port), true);
+        ListenerCheck check = new ListenerCheck("KAFKA", new HostPort(loopback.getHostAddress(), port));
         assertThat(duringATimeout(check)).isEmpty();
 
         try (Socket client = new Socket()) {
@@ -40,7 +40,7 @@ final class ListenerCheckTest {
 
     private static List<Symptom> duringATimeout(ListenerCheck check) {
         return Stream.generate(check::check)
-                .limit(Watchdog.ROUNDS)
+                .limit(ListenerCheck.CLOSED_ROUNDS_MAX)
                 .flatMap(List::stream)
                 .toList();
     }

@@ -79,6 +79,7 @@ final class WatchdogTest {
                 .map(Thread::getName)
                 .toList();
         assertThat(ThreadRules.ESSENTIAL)
+                .filteredOn(pattern -> !pattern.pattern().startsWith("raft-elections")) // they end when idle
                 .allMatch(pattern -> names.stream().anyMatch(pattern.asMatchPredicate()), "one of " + names);
         peers.get(1).kill();
 
