@@ -3,6 +3,7 @@ package io.flotilla.broker.health;
 import io.flotilla.raftlog.background.DaemonThreads;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
@@ -52,8 +53,8 @@ public final class ReportExecutor implements AutoCloseable {
                 if (hasCriticalAlarm()) {
                     return fallback.get();
                 }
-            } catch (ExecutionException bug) {
-                throw new IllegalStateException("a report has failed: " + bug.getCause(), bug);
+            } catch (ExecutionException failed) {
+                throw new CompletionException(failed.getCause());
             } catch (InterruptedException closing) {
                 Thread.currentThread().interrupt();
                 return fallback.get();
