@@ -14,6 +14,7 @@ import io.flotilla.client.ClusterDescription;
 import io.flotilla.protocol.error.LogException;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -86,9 +87,17 @@ final class HealthWaiter {
         }
     }
 
-    /** Returns the status of each broker that responds. A fenced one may know why it is fenced. */
+    /**
+     * Returns the status of each broker that responds. A fenced one may know why it is fenced, but may also take a whole
+     * timeout, so only the one that was fenced last is asked.
+     */
     private static List<BrokerStatus> statuses(Admin admin, ClusterDescription cluster) {
+        Optional<Instant> lastFence = cluster.brokers().stream()
+                .flatMap(broker -> broker.availability().fencedSince().stream())
+                .max(Instant::compareTo);
         return cluster.brokers().stream()
+                .filter(broker -> broker.availability().fencedSince().isEmpty()
+                        || broker.availability().fencedSince().equals(lastFence))
                 .flatMap(broker -> status(admin, broker).stream())
                 .toList();
     }
