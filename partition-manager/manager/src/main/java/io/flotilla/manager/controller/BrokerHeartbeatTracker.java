@@ -5,6 +5,7 @@ import io.flotilla.metadata.MetadataCommand.FenceBroker;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.raftlog.raft.PeerId;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -54,11 +55,24 @@ public final class BrokerHeartbeatTracker {
             Optional<FenceBroker> change = broker.status().isFenced()
                     ? unfence(broker, nowMillis)
                     : fence(broker, nowMillis, clusterMillis, sessionTimeoutMillis);
-            if (change.isPresent()) {
+            if (change.isPresent()
+                    && (broker.status().isFenced() || hearsMajority(image, nowMillis - sessionTimeoutMillis / 2))) {
                 return change;
             }
         }
         return Optional.empty();
+    }
+
+    /**
+     * A majority of the voters runs while this broker leads. If their heartbeats do not arrive, its own listener is at fault,
+     * and fencing them would leave Kafka's clients with no other broker.
+     */
+    private boolean hearsMajority(MetadataImage image, long sinceMillis) {
+        List<PeerId> voters = image.metadataVoters().voters();
+        long silent = voters.stream()
+                .filter(voter -> heartbeatAtMillis.getOrDefault(voter, Long.MIN_VALUE) < sinceMillis)
+                .count();
+        return 2 * silent <= voters.size();
     }
 
     private Optional<FenceBroker> fence(

@@ -3,8 +3,11 @@ package io.flotilla.manager.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.manager.FakeMetadata;
+import io.flotilla.metadata.MetadataCommand.ChangeMetadataVoters;
 import io.flotilla.metadata.MetadataCommand.FenceBroker;
+import io.flotilla.metadata.MetadataVoters;
 import io.flotilla.raftlog.raft.PeerId;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,6 +41,20 @@ class BrokerHeartbeatTrackerTest {
 
         assertThat(changeAt(13_999)).isEmpty();
         assertThat(changeAt(14_000)).contains(new FenceBroker(2, "d2", WALL + 5_000));
+    }
+
+    @Test
+    void shouldFenceNobodyWhileItMissesTheHeartbeatsOfMostVoters() {
+        List<PeerId> voters = List.of(PeerId.of(1, "d1"), PeerId.of(2, "d2"), PeerId.of(3, "d3"));
+        metadata.submit(new ChangeMetadataVoters(new MetadataVoters(voters, List.of())))
+                .join();
+        hear(2_000, 3);
+        hear(9_000, 1);
+        assertThat(changeAt(9_000)).isEmpty();
+
+        hear(60_000, 1, 3);
+
+        assertThat(changeAt(60_000)).contains(new FenceBroker(2, "d2", WALL));
     }
 
     @Test
