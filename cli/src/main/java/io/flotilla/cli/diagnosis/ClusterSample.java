@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
  * What the cluster reported in one round of requests.
@@ -54,9 +55,17 @@ public record ClusterSample(
         return broker(id).current().flatMap(BrokerStatus::statistics);
     }
 
-    /** Returns the alarms that a broker reported in this round. */
+    /** Returns the alarms that a broker reported in this round, except the one that {@link #isIsolated} interprets. */
     public List<BrokerAlarm> alarms(int id) {
-        return broker(id).current().map(BrokerStatus::alarms).orElse(List.of());
+        return allAlarms(id).filter(alarm -> !isIsolation(alarm)).toList();
+    }
+
+    private Stream<BrokerAlarm> allAlarms(int id) {
+        return broker(id).current().stream().flatMap(status -> status.alarms().stream());
+    }
+
+    private static boolean isIsolation(BrokerAlarm alarm) {
+        return alarm.kind().equals("broker_isolated");
     }
 
     /** Returns whether a broker reports that it cannot serve, which explains whatever else it lacks. */
@@ -81,7 +90,9 @@ public record ClusterSample(
     /** Returns whether a broker responds to clients, but has no contact with a metadata leader that other brokers know. */
     public boolean isIsolated(int id) {
         return statistics(id)
-                        .filter(report -> report.metadataLeaderBrokerId().isEmpty() || isFenced(id))
+                        .filter(report -> report.metadataLeaderBrokerId().isEmpty()
+                                || isFenced(id)
+                                || allAlarms(id).anyMatch(ClusterSample::isIsolation))
                         .isPresent()
                 && metadataLeader().isPresent();
     }

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -119,6 +120,17 @@ class DiagnosisTest {
 
         assertThat(findings()).extracting(Finding::cause).containsExactly(Cause.DISK_STALLED, Cause.BROKER_ALARM);
         assertThat(findings().get(0).evidence()).containsExactly("It reports: a sync hangs.");
+    }
+
+    @Test
+    void shouldFindABrokerThatKnowsTheMetadataLeaderButGetsNoResponse() {
+        BrokerStatus usual = Objects.requireNonNull(brokers.get(3)).current().orElseThrow();
+        List<BrokerAlarm> alarms = List.of(new BrokerAlarm("broker_isolated", "no response", false));
+        brokers.put(
+                3,
+                Observation.of(new BrokerStatus(3, "c", "0.4.0", usual.replicas(), usual.statistics(), alarms), NOW));
+
+        assertThat(findings()).extracting(Finding::cause).containsExactly(Cause.BROKER_ISOLATED);
     }
 
     @Test

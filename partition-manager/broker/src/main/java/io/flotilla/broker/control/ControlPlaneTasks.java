@@ -99,6 +99,7 @@ public final class ControlPlaneTasks implements AutoCloseable {
                 client,
                 track,
                 () -> eligibility.disk().get().isolated(),
+                eligibility.contact(),
                 clock,
                 config.control().heartbeatInterval(),
                 timer);

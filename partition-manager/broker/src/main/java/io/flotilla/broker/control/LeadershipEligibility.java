@@ -1,6 +1,7 @@
 package io.flotilla.broker.control;
 
 import io.flotilla.broker.disk.DiskHealth;
+import io.flotilla.broker.peer.heartbeat.MetadataContact;
 import io.flotilla.broker.peer.state.PeerStates;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.raftlog.raft.PeerId;
@@ -15,13 +16,16 @@ import java.util.stream.Collectors;
  * Decides which brokers should lead, from what the metadata does not show: a broker is in service from its registration on,
  * before it serves clients, and whatever the speed of its disk.
  */
-public record LeadershipEligibility(PeerId self, Supplier<DiskHealth> disk, PeerStates peers) {
+public record LeadershipEligibility(PeerId self, Supplier<DiskHealth> disk, MetadataContact contact, PeerStates peers) {
     private static final long CONFIRM_MILLIS_MAX = 500;
 
     /** Returns whether this broker may keep its leaderships, or another broker may get some. Does not block. */
     boolean isEligible(PeerId peer) {
         if (!peer.equals(self)) {
             return peers.acceptsLeadership(peer.nodeId());
+        }
+        if (contact.isLost()) { // it is fenced, so Kafka's clients do not find its partitions
+            return false;
         }
         // A stall is left to the isolation, so that nothing moves when all disks stall and resume together.
         DiskHealth.State state = disk.get().state();

@@ -13,6 +13,7 @@ public record Alarm(Kind kind, String message) {
     public enum Kind {
         DISK_STALLED(true),
         DISK_SLOW(false),
+        BROKER_ISOLATED(false),
         REPLICA_DIVERGED(false),
         THREAD_STUCK(true),
         BACKGROUND_THREAD_STUCK(false),

@@ -62,7 +62,15 @@ final class AdminWiring {
         PartitionRecovery recovery = new PartitionRecovery(requests, joined.replicaClient, joined.survey);
         return List.of(
                 new TopicEndpoint(
-                        metadata, replicas, descriptions, joined.survey, changes, joined.clock, errors, executor),
+                        metadata,
+                        joined.contact,
+                        replicas,
+                        descriptions,
+                        joined.survey,
+                        changes,
+                        joined.clock,
+                        errors,
+                        executor),
                 new ClusterEndpoint(metadata, describer, requests, errors, executor),
                 new PartitionEndpoint(requests, recovery, errors, executor),
                 new SettingsEndpoint(self, metadata, new SettingsAdmin(config, metadata), errors, executor),

@@ -19,6 +19,7 @@ import io.flotilla.broker.peer.address.PeerLocator;
 import io.flotilla.broker.peer.files.RemoteReplicas;
 import io.flotilla.broker.peer.files.ReplicaFilesService;
 import io.flotilla.broker.peer.heartbeat.HeartbeatService;
+import io.flotilla.broker.peer.heartbeat.MetadataContact;
 import io.flotilla.broker.peer.membership.ChangePeerService;
 import io.flotilla.broker.peer.membership.RemotePeerChanges;
 import io.flotilla.broker.peer.metadata.MetadataClient;
@@ -69,6 +70,7 @@ public final class JoinedBroker implements Stage {
     final PeerId self;
     final PeerServer peerServer;
     final PeerStates peerStates;
+    final MetadataContact contact;
     final SwitchingMetadata metadata;
     final ClusterClock clock;
     final PartitionHost partitions;
@@ -100,10 +102,14 @@ public final class JoinedBroker implements Stage {
         self = directory.identity().peerId();
         peerServer = new PeerServer(broker.internal, membership.clusterId());
         metadata = SwitchingMetadata.empty(membership.clusterId());
+        contact = new MetadataContact(
+                config.control().heartbeatInterval(),
+                config.control().controller().sessionTimeout());
+        broker.health().addAlarms(contact::alarms);
         peerStates = new PeerStates(config.nodeId(), metadata::image, broker.peerClient);
-        peerServer.serve(
-                InternalServiceGrpc.getGetBrokerStateMethod(),
-                request -> broker.stalls.state(broker.health().isServing()).toResponse());
+        peerServer.serve(InternalServiceGrpc.getGetBrokerStateMethod(), request -> broker.stalls
+                .state(broker.health().isServing() && contact.isStable())
+                .toResponse());
 
         GroupId metadataGroup = MetadataReplica.groupIdOf(membership.clusterId());
         MetadataClient client = new MetadataClient(broker.peerClient);

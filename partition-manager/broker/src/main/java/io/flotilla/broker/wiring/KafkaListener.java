@@ -67,6 +67,10 @@ final class KafkaListener implements AutoCloseable {
         opener.open(metadata.image());
     }
 
+    void disconnectClients() {
+        server.disconnectClients();
+    }
+
     void collect(Samples samples) {
         samples.add(Metric.KAFKA_CONNECTIONS, server.connections());
         samples.add(Metric.FETCH_IN_FLIGHT, fetchBudget.bytesTaken());

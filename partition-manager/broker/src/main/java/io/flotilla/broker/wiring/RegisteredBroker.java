@@ -1,6 +1,7 @@
 package io.flotilla.broker.wiring;
 
 import io.flotilla.broker.config.BrokerConfig;
+import io.flotilla.broker.control.ClientDisconnector;
 import io.flotilla.broker.control.ControlPlaneTasks;
 import io.flotilla.broker.control.FeatureLevelUpdater;
 import io.flotilla.broker.control.LeadershipEligibility;
@@ -23,6 +24,7 @@ import io.flotilla.metadata.MetadataCommand.FenceBroker;
 import io.flotilla.metadata.Outcome;
 import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.replica.MetadataReplica;
+import io.flotilla.raftlog.background.BackgroundTask;
 import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.partition.replica.PartitionHost;
 import io.flotilla.raftlog.raft.Leadership;
@@ -35,6 +37,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -80,7 +84,7 @@ public final class RegisteredBroker implements Stage {
         controlPlane = joined.own(new ControlPlaneTasks(
                 config,
                 joined.self,
-                new LeadershipEligibility(joined.self, broker.stalls::health, joined.peerStates),
+                new LeadershipEligibility(joined.self, broker.stalls::health, joined.contact, joined.peerStates),
                 metadata,
                 joined.role,
                 joined.partitions,
@@ -162,6 +166,7 @@ public final class RegisteredBroker implements Stage {
             OffsetCommitHandler commits = groups.addKafkaHandlers(handlers, kafka);
             transactions.addKafkaHandlers(handlers, data.services, commits);
             kafka.open(metadata, handlers);
+            startDisconnector(kafka);
         }
         LOG.info(
                 "broker ready node={} cluster={} grpc={} raft={} replicasMax={}",
@@ -172,6 +177,23 @@ public final class RegisteredBroker implements Stage {
                 registrationOf(config.nodeId())
                         .map(BrokerRegistration::replicasMax)
                         .orElse(0));
+    }
+
+    private void startDisconnector(KafkaListener kafka) {
+        ClientDisconnector disconnector = new ClientDisconnector(
+                joined.contact,
+                LocalReplicas.of(joined.partitions),
+                config.control().controller().sessionTimeout(),
+                kafka::disconnectClients);
+        long millis = config.control().heartbeatInterval().toMillis();
+        ScheduledFuture<?> polling = broker.threads
+                .timer()
+                .scheduleWithFixedDelay(
+                        new BackgroundTask("checking for isolation", disconnector::poll),
+                        millis,
+                        millis,
+                        TimeUnit.MILLISECONDS);
+        kafka.<AutoCloseable>own(() -> polling.cancel(false));
     }
 
     @Override

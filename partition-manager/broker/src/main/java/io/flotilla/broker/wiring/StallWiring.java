@@ -61,7 +61,7 @@ final class StallWiring implements AutoCloseable {
                 : List.of(new Alarm(Alarm.Kind.DISK_SLOW, disk.reason()));
     }
 
-    /** @param serving whether the broker has started, and is not stopping */
+    /** @param serving whether the broker has started, is not stopping, and has contact with the metadata leader */
     BrokerState state(boolean serving) {
         return new BrokerState(
                 serving && alarms().isEmpty(),

@@ -5,6 +5,7 @@ import io.flotilla.broker.grpc.auth.CallAuthorizer;
 import io.flotilla.broker.grpc.wire.ErrorResponses;
 import io.flotilla.broker.grpc.wire.UnaryResponder;
 import io.flotilla.broker.grpc.wire.WireTimes;
+import io.flotilla.broker.peer.heartbeat.MetadataContact;
 import io.flotilla.broker.peer.replica.ReplicaSurvey;
 import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.broker.replica.ReplicaLookup;
@@ -12,6 +13,8 @@ import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.metadata.DeletedTopic;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Topic;
+import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.v1.AddPartitionsRequest;
 import io.flotilla.protocol.v1.AddPartitionsResponse;
 import io.flotilla.protocol.v1.AlterTopicConfigRequest;
@@ -42,6 +45,7 @@ import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -50,6 +54,7 @@ import java.util.function.Function;
 /** Implements {@code flotilla.v1.TopicService}. */
 public final class TopicEndpoint extends TopicServiceImplBase {
     private final ClusterMetadata metadata;
+    private final MetadataContact contact;
     private final ReplicaLookup replicas;
     private final TopicDescriptions topicDescriptions;
     private final ReplicaSurvey survey;
@@ -60,6 +65,7 @@ public final class TopicEndpoint extends TopicServiceImplBase {
     /** @param clock measures how long deleted topics are still kept */
     public TopicEndpoint(
             ClusterMetadata metadata,
+            MetadataContact contact,
             ReplicaLookup replicas,
             TopicDescriptions topicDescriptions,
             ReplicaSurvey survey,
@@ -68,6 +74,7 @@ public final class TopicEndpoint extends TopicServiceImplBase {
             ErrorResponses errors,
             Executor executor) {
         this.metadata = metadata;
+        this.contact = contact;
         this.replicas = replicas;
         this.topicDescriptions = topicDescriptions;
         this.survey = survey;
@@ -208,7 +215,7 @@ public final class TopicEndpoint extends TopicServiceImplBase {
             List<Topic> topics = request.getNamesCount() == 0
                     ? visibleTopics(image)
                     : request.getNamesList().stream()
-                            .map(name -> PartitionName.topicIn(image, name))
+                            .map(name -> topicIn(image, name))
                             .toList();
             if (!request.getAskReplicas()) {
                 return CompletableFuture.completedFuture(
@@ -218,6 +225,18 @@ public final class TopicEndpoint extends TopicServiceImplBase {
                     .thenApply(reports ->
                             response(image, topics, topic -> TopicDescriptions.describe(topic, image, reports)));
         });
+    }
+
+    /** Clients do not retry UNKNOWN_TOPIC, and the topic may be newer than the image of a broker that is cut off. */
+    private Topic topicIn(MetadataImage image, String name) {
+        if (image.topic(name).isEmpty() && contact.isLost()) {
+            throw new Refused(
+                    ErrorCode.NO_QUORUM,
+                    "this broker knows no topic '" + name
+                            + "', but has no contact with a leader of the metadata and may be out of date; ask another broker",
+                    Map.of("topic", name));
+        }
+        return PartitionName.topicIn(image, name);
     }
 
     /** An unresponsive broker must not make the whole call miss its deadline. */

@@ -207,9 +207,7 @@ public final class SocketServer implements AutoCloseable, ClientGate.Listener {
         suspended = true;
         // One by one, because a group that is closed stays closed.
         ports.forEach(port -> port.close().awaitUninterruptibly(CLOSE_TIMEOUT.toMillis()));
-        for (Channel client : clients) {
-            var unused = client.close();
-        }
+        disconnectClients();
         // The kernel releases a port only when its selector runs again.
         acceptLoop.schedule(() -> {}, 1, TimeUnit.MILLISECONDS).awaitUninterruptibly(CLOSE_TIMEOUT.toMillis());
         for (ClientListener listener : listening) {
@@ -227,6 +225,13 @@ public final class SocketServer implements AutoCloseable, ClientGate.Listener {
         suspended = false;
         for (Map.Entry<ClientListener, Handlers> listener : Map.copyOf(opened).entrySet()) {
             open(listener.getKey(), listener.getValue());
+        }
+    }
+
+    /** Closes the connections without waiting. */
+    public void disconnectClients() {
+        for (Channel client : clients) {
+            var unused = client.close();
         }
     }
 

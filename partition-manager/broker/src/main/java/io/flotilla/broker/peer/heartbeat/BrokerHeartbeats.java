@@ -36,21 +36,30 @@ public final class BrokerHeartbeats implements AutoCloseable {
             HeartbeatClient client,
             Consumer<PeerId> own,
             BooleanSupplier suspended,
+            MetadataContact contact,
             ClusterClock clock,
             Duration interval,
             ScheduledExecutorService timer) {
         BackgroundTask beat = new BackgroundTask("sending a heartbeat to the metadata leader", () -> {
+            if (suspended.getAsBoolean()) {
+                return;
+            }
+            contact.heartbeatDue();
             Optional<Integer> leader = metadata.quorum().leader();
-            if (leader.isEmpty() || suspended.getAsBoolean()) {
+            if (leader.isEmpty()) {
                 return;
             }
             if (leader.get() == self.nodeId()) {
                 own.accept(self);
+                contact.leaderResponded();
             } else {
                 long sentNanos = System.nanoTime();
-                var unused = client.heartbeat(leader.get(), metadata.image(), self, interval)
-                        .thenAccept(time -> time.ifPresent(
-                                millis -> clock.follow(millis, Duration.ofNanos(System.nanoTime() - sentNanos))));
+                var unused = client.heartbeat(leader.get(), metadata.image(), self, contact.deadline())
+                        .thenAccept(time -> {
+                            contact.leaderResponded();
+                            time.ifPresent(
+                                    millis -> clock.follow(millis, Duration.ofNanos(System.nanoTime() - sentNanos)));
+                        });
             }
         });
         long millis = interval.toMillis();

@@ -68,10 +68,11 @@ public final class ReplicaService {
                 .thenComposeAsync(
                         accepts -> accepts
                                 ? transferLeadership(id, successor)
-                                : CompletableFuture.failedFuture(new Refused(
-                                        ErrorCode.LEADER_NOT_READY,
-                                        "broker " + successor.nodeId()
-                                                + " does not serve clients yet, or its disk is slow; try again")),
+                                : CompletableFuture.failedFuture(
+                                        new Refused(
+                                                ErrorCode.LEADER_NOT_READY,
+                                                "broker " + successor.nodeId()
+                                                        + " does not serve clients yet, is cut off, or has a slow disk; try again")),
                         requests);
     }
 
