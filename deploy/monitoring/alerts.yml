@@ -139,6 +139,13 @@ groups:
         annotations:
           summary: "Leaderships on {{ $labels.instance }} come and go."
 
+      - alert: FlotillaHistoryConflict
+        expr: flotilla_raft_history_conflicts_total > 0 unless flotilla_raft_history_conflicts_total == flotilla_raft_history_conflicts_total offset 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: "A replica on {{ $labels.instance }} conflicted with its leader, as after a restore from snapshots."
+
       - alert: FlotillaNetworkDamagesData
         expr: increase(flotilla_raft_refused_total{reason="damaged"}[1h]) > 0
         labels:

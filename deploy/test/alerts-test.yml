@@ -95,3 +95,18 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, group: billing, topic: orders}
             exp_annotations: {summary: Group billing is more than ten minutes behind in topic orders.}
+
+  - name: a history conflict alerts for an hour, even if it precedes the first scrape
+    interval: 1m
+    input_series:
+      - series: flotilla_raft_history_conflicts_total{instance="broker-1"}
+        values: 0x70
+      - series: flotilla_raft_history_conflicts_total{instance="broker-3"}
+        values: 2x70
+    alert_rule_test:
+      - alertname: FlotillaHistoryConflict
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: broker-3}
+            exp_annotations: {summary: "A replica on broker-3 conflicted with its leader, as after a restore from snapshots."}
+      - {alertname: FlotillaHistoryConflict, eval_time: 65m, exp_alerts: []}

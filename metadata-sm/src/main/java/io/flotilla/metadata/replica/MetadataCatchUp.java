@@ -3,6 +3,7 @@ package io.flotilla.metadata.replica;
 import io.flotilla.metadata.store.Snapshot;
 import io.flotilla.metadata.store.SnapshotFile;
 import io.flotilla.raftlog.raft.CatchUp;
+import io.flotilla.raftlog.raft.DivergedMember;
 import io.flotilla.raftlog.raft.LogPosition;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,6 +27,9 @@ final class MetadataCatchUp implements CatchUp {
     interface Installer {
         /** Installs the fetched snapshot if it is newer, and returns the position of the snapshot then in use. */
         LogPosition install() throws IOException;
+
+        /** Returns the state in use. */
+        Snapshot current();
 
         /** Returns the position of the snapshot in use if it was fetched, and otherwise NONE. */
         LogPosition fetchedPosition();
@@ -75,6 +79,15 @@ final class MetadataCatchUp implements CatchUp {
             throw new IOException("the metadata offered is that of cluster "
                     + snapshot.image().clusterId() + " at index " + position.index() + ", but " + clusterId + " at "
                     + minIndex + " was requested");
+        }
+        Snapshot own = state.current();
+        if (position.index() >= own.position().index()
+                && snapshot.image().version() < own.image().version()) {
+            throw new DivergedMember(
+                    "its group",
+                    "it has version " + own.image().version() + " of the metadata, but the later snapshot at index "
+                            + position.index() + " has version "
+                            + snapshot.image().version());
         }
         SnapshotFile.in(directory)
                 .writeFetched(

@@ -26,6 +26,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One voter of the metadata group.
@@ -36,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: every method may be called by any thread and returns immediately.
  */
 public final class MetadataReplica implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(MetadataReplica.class);
+
     private final Path directory;
     private final MetadataStateMachine state;
     private final SteadyClock clock;
@@ -153,6 +157,12 @@ public final class MetadataReplica implements AutoCloseable {
         return opened == null ? Leadership.UNKNOWN : opened.leadership();
     }
 
+    /** Returns whether this replica knows a leader and has applied an entry of its term, so that it shares its history. */
+    public boolean hasAppliedCurrentTerm() {
+        Leadership now = leadership();
+        return now.leader().isPresent() && state.current().position().term() == now.term();
+    }
+
     /** Returns the cause if the replica has stopped by itself, for example after a disk failure. */
     public Optional<Throwable> failure() {
         return state.failure();
@@ -178,13 +188,15 @@ public final class MetadataReplica implements AutoCloseable {
     }
 
     /**
-     * Quarantines a damaged snapshot, so that the state machine opens empty. Only for a replica whose member rejoins
+     * Quarantines the snapshot, so that the state machine opens empty. Only for a replica whose member rejoins
      * its group.
      *
-     * @param place the destination, which must not exist
+     * @param quarantine the directory to which it is moved
      */
-    public void quarantineSnapshot(Path place) throws IOException {
-        SnapshotFile.in(directory).quarantine(place);
+    public void quarantineSnapshot(Path quarantine) throws IOException {
+        SnapshotFile.in(directory)
+                .quarantine(quarantine)
+                .ifPresent(place -> LOG.warn("moved the snapshot of the metadata to {}", place));
     }
 
     /** Makes the Raft host's close skip the final snapshot, as a killed process would. */

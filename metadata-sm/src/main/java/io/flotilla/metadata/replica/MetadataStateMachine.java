@@ -58,8 +58,8 @@ final class MetadataStateMachine implements ReplicatedState, MetadataCatchUp.Ins
         return current.groups();
     }
 
-    /** The newest image and groups with their position. */
-    Snapshot current() {
+    @Override
+    public Snapshot current() {
         return current;
     }
 
@@ -200,7 +200,7 @@ final class MetadataStateMachine implements ReplicatedState, MetadataCatchUp.Ins
     @Override
     public void failed(Throwable cause) {
         failure = cause;
-        LOG.error("the metadata replica stopped; restart the broker when the cause is gone", cause);
+        LOG.error("the metadata replica stopped; unless it rejoins, restart the broker when the cause is gone", cause);
     }
 
     /** Makes {@link #close} skip the final snapshot, as if the process had been killed. */

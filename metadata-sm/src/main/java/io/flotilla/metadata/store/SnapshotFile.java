@@ -2,6 +2,7 @@ package io.flotilla.metadata.store;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.flotilla.raftlog.io.DurableFiles;
+import io.flotilla.raftlog.io.Quarantine;
 import io.flotilla.raftlog.raft.DamagedState;
 import io.flotilla.raftlog.raft.LogPosition;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -125,14 +127,16 @@ public final class SnapshotFile {
         Files.deleteIfExists(fetched);
     }
 
-    /** Moves the snapshot, if there is one, to a destination that must not exist. */
-    public void quarantine(Path place) throws IOException {
-        if (Files.exists(file)) {
-            Path directory = place.resolveSibling(".").normalize();
-            DurableFiles.createDirectory(directory);
-            Files.move(file, place, StandardCopyOption.ATOMIC_MOVE);
-            DurableFiles.syncDirectory(directory);
-            DurableFiles.syncDirectory(file.resolveSibling("."));
+    /** Moves the snapshot into a directory and returns its new path; empty if there is none. */
+    public Optional<Path> quarantine(Path directory) throws IOException {
+        dropFetched();
+        if (!Files.exists(file)) {
+            return Optional.empty();
         }
+        Path place = Quarantine.reserve(directory, NAME, Instant.now());
+        Files.move(file, place, StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.syncDirectory(directory);
+        DurableFiles.syncDirectory(file.resolveSibling("."));
+        return Optional.of(place);
     }
 }

@@ -170,7 +170,7 @@ class MetadataCatchUpTest {
         byte[] bytes = Files.readAllBytes(snapshot);
         bytes[bytes.length / 2] ^= 1;
         Files.write(snapshot, bytes);
-        Path quarantine = directory.resolve("quarantine").resolve("metadata.snapshot-1");
+        Path quarantine = directory.resolve("quarantine");
 
         try (MetadataReplica replica = behind();
                 ReplicatedState state = replica.state()) {
@@ -178,7 +178,8 @@ class MetadataCatchUpTest {
             replica.quarantineSnapshot(quarantine);
 
             assertThat(state.open()).isEqualTo(LogPosition.NONE);
-            assertThat(quarantine).hasBinaryContent(bytes);
+            assertThat(quarantine.toFile().listFiles()).singleElement().satisfies(kept -> assertThat(kept)
+                    .hasBinaryContent(bytes));
         }
     }
 }

@@ -51,6 +51,7 @@ final class ReplicaFetch {
                     + manifest.position().index() + ", but " + group + " at " + request.minIndex() + " was requested");
         }
         long endOffset = request.check().endOffsetOf(manifest);
+        KeptPrefixCheck.require(request.staged().directory(), offer);
         request.staged().begin();
         request.staged().verified().retainOnly(manifest.segments());
         CatchUpPlan plan = CatchUpPlan.of(manifest.segments(), localSegments(manifest), manifest.known());

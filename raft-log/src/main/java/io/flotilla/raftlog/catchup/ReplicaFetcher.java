@@ -1,6 +1,7 @@
 package io.flotilla.raftlog.catchup;
 
 import io.flotilla.raftlog.catchup.plan.Throttler;
+import io.flotilla.raftlog.raft.DivergedMember;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.LogPosition;
 import java.io.IOException;
@@ -157,7 +158,9 @@ public final class ReplicaFetcher implements AutoCloseable {
 
         private void retry(Exception failure) {
             attempts = progress ? 1 : attempts + 1;
-            if (closed || ((replicaStopped || attempts >= settings.attemptsMax()) && !request.repair())) {
+            if (closed
+                    || failure instanceof DivergedMember
+                    || ((replicaStopped || attempts >= settings.attemptsMax()) && !request.repair())) {
                 result.completeExceptionally(failure);
                 return;
             }

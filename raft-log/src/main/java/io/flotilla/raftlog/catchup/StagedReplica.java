@@ -17,6 +17,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -176,6 +177,11 @@ public final class StagedReplica {
      */
     public boolean isRepair() {
         return Files.exists(fetched.resolve(REPAIR));
+    }
+
+    /** Returns when the repair was fetched, which is the same for every attempt to install it. */
+    public Instant repairTime() throws IOException {
+        return Files.getLastModifiedTime(fetched.resolve(REPAIR)).toInstant();
     }
 
     /** Returns the position of the last installed checkpoint, or {@link LogPosition#NONE}. */

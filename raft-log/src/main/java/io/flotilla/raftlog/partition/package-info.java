@@ -51,6 +51,8 @@
  * <tr><td>{@code partitions/<topic id>-<partition>/incarnation}</td>
  *     <td>which of the partition's Raft groups the replica belongs to; none for the first</td>
  *     <td>before the member of another one is abandoned</td></tr>
+ * <tr><td>{@code partitions/<topic id>-<partition>/diverged}</td>
+ *     <td>marks a replica that must not rejoin with its own segments</td><td>before it leaves its group</td></tr>
  * <tr><td>{@code partitions/<topic id>-<partition>/recreated}</td>
  *     <td>marks a replica that may have existed before, and does not vote while its log is empty</td>
  *     <td>before its member is created</td></tr>

@@ -24,4 +24,7 @@ public interface RaftObserver {
      * @param reason one of a dozen names in lower case, such as {@code wrong_certificate}
      */
     default void refused(String reason) {}
+
+    /** A member has stopped because it has diverged from its group, or has lost entries that it acknowledged. */
+    default void historyConflict() {}
 }

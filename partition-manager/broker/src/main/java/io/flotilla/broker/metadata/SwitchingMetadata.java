@@ -51,6 +51,14 @@ public final class SwitchingMetadata implements BrokerMetadata {
         return before;
     }
 
+    /** Like {@link #switchTo}, but the source may have an older image. Only for a broker that has not acted on its image. */
+    public BrokerMetadata resetTo(BrokerMetadata next) {
+        synchronized (this) {
+            newestVersion = 0;
+        }
+        return switchTo(next);
+    }
+
     private synchronized void received(MetadataImage image) {
         // An image of the same version replaces one from a diverged history.
         if (image.version() >= newestVersion) {

@@ -106,6 +106,11 @@ public final class VoterMetadata implements BrokerMetadata {
         return replica.leadership();
     }
 
+    /** See {@link MetadataReplica#hasAppliedCurrentTerm}. */
+    public boolean hasAppliedCurrentTerm() {
+        return replica.hasAppliedCurrentTerm();
+    }
+
     /** Returns why the local replica has failed, if it has. */
     public Optional<Throwable> failure() {
         return replica.failure();

@@ -275,6 +275,11 @@ public enum Metric {
             HISTOGRAM,
             "seconds",
             "Time of one flush of a Raft log, including the write and the fsync."),
+    RAFT_HISTORY_CONFLICTS(
+            "flotilla_raft_history_conflicts_total",
+            COUNTER,
+            "1",
+            "Replicas that stopped because they had diverged from their leader or lost acknowledged entries."),
     RAFT_REFUSALS(
             "flotilla_raft_refused_total",
             COUNTER,

@@ -19,6 +19,7 @@ final class RaftMetrics implements RaftObserver {
     private final LongAdder gained = new LongAdder();
     private final LongAdder lost = new LongAdder();
     private final LongAdder elections = new LongAdder();
+    private final LongAdder historyConflicts = new LongAdder();
 
     /** By reason. All are created up front, so that the first refusal shows as an increase. */
     private final Map<String, LongAdder> refusals = RatisHost.refusalReasons().stream()
@@ -46,11 +47,17 @@ final class RaftMetrics implements RaftObserver {
         Objects.requireNonNull(refusals.get(reason)).increment(); // there is one for each
     }
 
+    @Override
+    public void historyConflict() {
+        historyConflicts.increment();
+    }
+
     void collect(Samples samples) {
         samples.add(Metric.RAFT_FLUSH, flushes);
         samples.add(Metric.LEADERSHIP_CHANGES, gained.sum(), "gained");
         samples.add(Metric.LEADERSHIP_CHANGES, lost.sum(), "lost");
         samples.add(Metric.ELECTIONS, elections.sum());
+        samples.add(Metric.RAFT_HISTORY_CONFLICTS, historyConflicts.sum());
         refusals.forEach((reason, count) -> samples.add(Metric.RAFT_REFUSALS, count.sum(), reason));
     }
 }

@@ -1,5 +1,6 @@
 package io.flotilla.broker.observability;
 
+import io.flotilla.broker.health.Alarm;
 import io.flotilla.broker.health.Problem;
 import io.flotilla.broker.health.ReplicaHealth;
 import io.flotilla.broker.metadata.BrokerMetadata;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The health checks of a broker's Raft members. Threading: thread-safe. */
@@ -42,6 +44,21 @@ public final class ClusterHealthChecks {
                 .failure()
                 .map(reason -> new Problem(METADATA, "this broker's replica has failed: " + reason.getMessage()))
                 .stream()
+                .toList();
+    }
+
+    /** Returns an alarm for each local Raft member that has diverged from its group, until it is a voter again. */
+    public List<Alarm> alarms() {
+        MetadataImage image = metadata.image();
+        Stream<String> replicas = partitions.diverged().stream()
+                .map(id -> "partition "
+                        + image.topic(id.topicId())
+                                .map(topic -> topic.name() + "-" + id.partition())
+                                .orElseGet(id::toString));
+        return Stream.concat(role.hasDiverged() ? Stream.of("the metadata") : Stream.empty(), replicas)
+                .map(name -> new Alarm(
+                        Alarm.Kind.REPLICA_DIVERGED,
+                        "its replica of " + name + " has diverged from the leader's and is being replaced"))
                 .toList();
     }
 

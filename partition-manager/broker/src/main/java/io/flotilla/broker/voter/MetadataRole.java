@@ -1,5 +1,6 @@
 package io.flotilla.broker.voter;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.flotilla.broker.group.GroupStore;
 import io.flotilla.broker.identity.Membership;
 import io.flotilla.broker.metadata.BrokerMetadata;
@@ -12,6 +13,8 @@ import io.flotilla.broker.peer.metadata.MetadataClient;
 import io.flotilla.broker.peer.metadata.RemoteVoters;
 import io.flotilla.manager.controller.MetadataGroup;
 import io.flotilla.metadata.MetadataImage;
+import io.flotilla.raftlog.raft.DamagedMember;
+import io.flotilla.raftlog.raft.DivergedMember;
 import io.flotilla.raftlog.raft.Leadership;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerId;
@@ -51,6 +54,11 @@ public final class MetadataRole implements MetadataGroup, AutoCloseable {
     /** How long a new voter waits to apply the version that this broker already had. */
     private static final Duration CAUGHT_UP_MAX = Duration.ofMinutes(1);
 
+    /** How long a starting broker waits for the leader to reach its voter, and how often it checks. */
+    private static final Duration CONFIRMATION_MAX = Duration.ofSeconds(15);
+
+    private static final Duration CONFIRMATION_INTERVAL = Duration.ofMillis(10);
+
     /** How long closing waits for a step. Closing the host ends any remaining wait. */
     private static final Duration CLOSE_MAX = Duration.ofSeconds(3);
 
@@ -68,6 +76,11 @@ public final class MetadataRole implements MetadataGroup, AutoCloseable {
     private final Thread thread;
     private volatile @Nullable VoterMetadata voter;
     private volatile @Nullable Throwable failure;
+    private volatile boolean diverged;
+
+    /** Whether the broker acts on its image, which from then on must not be replaced by an older one. */
+    @GuardedBy("this")
+    private boolean imageInUse;
 
     // Confined to the thread.
     private long leaderSeenNanos = System.nanoTime();
@@ -143,9 +156,37 @@ public final class MetadataRole implements MetadataGroup, AutoCloseable {
                         .map(voting -> voting.id().nodeId())
                         .toList()
                 : contacts.brokerIds();
-        FollowedMetadata followed = new FollowedMetadata(self.nodeId(), from, known, contacts, client, timer, requests);
+        FollowedMetadata followed = new FollowedMetadata(
+                self.nodeId(), from, known, contacts, client, timer, requests, reason -> failure = reason);
         var unused = followed.start(); // registration waits for the voters anyway
         return followed;
+    }
+
+    /**
+     * Waits until the local voter, if there is one, shares the leader's history or has been discarded. A starting broker
+     * calls this before it acts on its image. A voter that turns out to have diverged afterward is a {@link #failure}.
+     */
+    public void confirmHistory() throws InterruptedException {
+        long deadline = System.nanoTime() + CONFIRMATION_MAX.toNanos();
+        boolean ended = false;
+        while (!beginUsingImage(ended)) {
+            ended = stop.await(CONFIRMATION_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)
+                    || System.nanoTime() - deadline > 0;
+        }
+    }
+
+    private synchronized boolean beginUsingImage(boolean unconfirmed) {
+        imageInUse |= voter().map(VoterMetadata::hasAppliedCurrentTerm).orElse(true);
+        if (unconfirmed && !imageInUse) {
+            LOG.warn("starting with metadata that no leader has confirmed; check the connections to the Raft port");
+            imageInUse = true;
+        }
+        return imageInUse;
+    }
+
+    /** Returns whether the local voter has diverged from its group and is not a voter again yet. */
+    public boolean hasDiverged() {
+        return diverged;
     }
 
     /** Returns the local metadata replica, while this broker is a voter. */
@@ -158,7 +199,7 @@ public final class MetadataRole implements MetadataGroup, AutoCloseable {
         return new VoterGroupStore(this::voter, metadata);
     }
 
-    /** Returns why the local voter has failed, unless the reason is its removal from the group. */
+    /** Returns why this broker's metadata has failed, unless the reason is its voter's removal from the group. */
     public Optional<Throwable> failure() {
         return Optional.ofNullable(failure);
     }
@@ -202,11 +243,30 @@ public final class MetadataRole implements MetadataGroup, AutoCloseable {
         }
         List<Integer> known = metadata.quorum().voters();
         Optional<List<PeerId>> voters = remote.committed(image, known);
-        if (voters.isPresent() && !voters.get().contains(self)) {
+        diverged = present.failure().flatMap(DivergedMember::in).isPresent();
+        boolean damaged =
+                present.failure().filter(DamagedMember.class::isInstance).isPresent()
+                        && voters.orElse(List.of()).contains(self);
+        if ((diverged || damaged) && discardUnused(present)) {
+            host.suspend(localVoter.group()); // closing writes a last snapshot
+            join();
+        } else if (!diverged && voters.isPresent() && !voters.get().contains(self)) {
             leave(present, voters.get());
         } else {
             checkFailure(present, voters.isPresent() || List.of(self.nodeId()).equals(known));
         }
+    }
+
+    /** Follows the other voters from an empty image, unless the broker has acted on that of its voter. */
+    private synchronized boolean discardUnused(VoterMetadata present) {
+        if (imageInUse) {
+            return false;
+        }
+        metadata.resetTo(follow(MetadataImage.empty(membership.clusterId())));
+        voter = null;
+        failing = false;
+        present.retire();
+        return true;
     }
 
     private void checkFailure(VoterMetadata present, boolean known) {
@@ -231,6 +291,7 @@ public final class MetadataRole implements MetadataGroup, AutoCloseable {
         } catch (NotAVoterException refused) {
             LOG.info("this broker will stop being a metadata voter: {}", refused.getMessage());
             host.remove(localVoter.group());
+            diverged = false;
             return;
         }
         try {
@@ -242,6 +303,7 @@ public final class MetadataRole implements MetadataGroup, AutoCloseable {
         leaderSeenNanos = System.nanoTime();
         BrokerMetadata followed = metadata.switchTo(joined);
         voter = joined;
+        diverged = false;
         followed.close();
         LOG.info(
                 "this broker is now a metadata voter version={}",
@@ -251,6 +313,9 @@ public final class MetadataRole implements MetadataGroup, AutoCloseable {
     private void leave(VoterMetadata present, List<PeerId> voters) throws IOException {
         LOG.info("this broker is no longer a metadata voter voters={}", voters);
         localVoter.leave(host);
+        if (discardUnused(present)) {
+            return; // no leader has compared its history
+        }
         FollowedMetadata followed = follow(present.image());
         metadata.switchTo(followed);
         voter = null;

@@ -55,7 +55,7 @@ final class VoterAdmission {
     }
 
     /**
-     * @param quarantine the directory to which a damaged snapshot is moved
+     * @param quarantine the directory to which the old snapshot is moved
      * @param admitted records that this broker is a voter
      * @param discovery called after a failed attempt
      * @param stop ends the attempts when it reaches zero
@@ -110,15 +110,10 @@ final class VoterAdmission {
         });
     }
 
+    /** The snapshot is never kept. It may be damaged, or of another history, which could not be detected without the log. */
     private ReplicatedGroup reopenEmpty() throws IOException {
-        try {
-            return host.rejoin(group);
-        } catch (DamagedState damage) {
-            Path place = quarantine.resolve("metadata.snapshot-" + System.currentTimeMillis());
-            LOG.error("the snapshot of the metadata is damaged and is moved to {}", place, damage);
-            replica.quarantineSnapshot(place);
-            return host.rejoin(group);
-        }
+        replica.quarantineSnapshot(quarantine);
+        return host.rejoin(group);
     }
 
     private <T> T untilDone(Attempt<T> attempt) throws IOException {

@@ -218,6 +218,7 @@ public final class JoinedBroker implements Stage {
         ClusterHealthChecks checks = new ClusterHealthChecks(self, metadata, role, partitions);
         broker.health().addLivenessCheck(checks::liveness);
         broker.health().addReadinessCheck(checks::readiness);
+        broker.health().addAlarms(checks::alarms);
         broker.observability.addCollector(
                 new ClusterMetricsCollector(broker.config, metadata, role, partitions, disk, survey)::collect);
     }

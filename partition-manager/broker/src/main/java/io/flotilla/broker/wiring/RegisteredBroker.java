@@ -115,6 +115,7 @@ public final class RegisteredBroker implements Stage {
      */
     private long register(Registration registration, CountDownLatch stop) throws IOException, InterruptedException {
         long version = registration.register(stop, joined.discovery::requireOwnCluster);
+        joined.role.confirmHistory(); // the versions of another history mean nothing
         try {
             long seen =
                     ImageAwaiter.atLeast(metadata, version, IMAGE_TIMEOUT).get().version();

@@ -29,6 +29,12 @@ public interface Repairable<K> {
     /** Fetches files that include the Raft log up to an index, retrying until some replica provides them. */
     CompletableFuture<LogPosition> fetch(long minIndex);
 
+    /** Durably records that its files are of another history than its group's. */
+    void markDiverged() throws IOException;
+
+    /** Returns whether it is marked as diverged, and no files have been fetched to replace its own. */
+    boolean hasDivergedFiles();
+
     /** Opens the replica again from its files. */
     void reopen() throws IOException;
 

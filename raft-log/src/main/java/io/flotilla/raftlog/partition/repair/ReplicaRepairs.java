@@ -1,6 +1,7 @@
 package io.flotilla.raftlog.partition.repair;
 
 import io.flotilla.raftlog.background.LogThrottle;
+import io.flotilla.raftlog.raft.DivergedMember;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.raft.PeerChanges;
 import io.flotilla.raftlog.raft.RaftHost;
@@ -30,6 +31,7 @@ import org.slf4j.LoggerFactory;
  *   <li>A Raft member that has lost its log, vote or configuration leaves its group, so that its earlier votes and
  *       acknowledgments no longer count. It reopens empty, catches up as a learner and is promoted to voter. If its
  *       segments are damaged too, they are fetched while it is out of the group, without a minimum index.
+ *   <li>A replica that has diverged from its group rejoins in the same way, and always fetches the group's segments.
  *   <li>A replica that has stopped although its files are intact is reopened; see {@link ReopenAttempts}.
  * </ul>
  *
@@ -61,6 +63,7 @@ public final class ReplicaRepairs<K> implements AutoCloseable {
     private final ThreadPoolExecutor threads;
     private final Map<K, Stage> rejoining = new ConcurrentHashMap<>();
     private final Set<K> inProgress = ConcurrentHashMap.newKeySet();
+    private final Set<K> diverged = ConcurrentHashMap.newKeySet();
 
     /** For replicas whose last attempt failed. */
     private final Map<K, LogThrottle> throttles = new ConcurrentHashMap<>();
@@ -114,11 +117,17 @@ public final class ReplicaRepairs<K> implements AutoCloseable {
         return rejoining.containsKey(id);
     }
 
+    /** Returns the replicas that rejoin because they have diverged. */
+    public Set<K> diverged() {
+        return Set.copyOf(diverged);
+    }
+
     /** Discards the state of a replica that was removed. */
     public void forget(K id) {
         rejoining.remove(id);
         throttles.remove(id);
         reopenings.remove(id);
+        diverged.remove(id);
     }
 
     /** Starts a repair if the replica needs one and none is in progress. */
@@ -285,7 +294,11 @@ public final class ReplicaRepairs<K> implements AutoCloseable {
                     id,
                     replica.failure().map(Throwable::toString).orElse(""));
         }
+        boolean hasDivergedFiles = recordDivergence(replica);
         peers.remove(replica.groupId());
+        if (hasDivergedFiles) {
+            return replaceDiverged(replica, host);
+        }
         try {
             if (!openEmptyMember(replica, host)) {
                 return CompletableFuture.completedFuture(null);
@@ -299,6 +312,33 @@ public final class ReplicaRepairs<K> implements AutoCloseable {
         }
         becomeVoter(replica, host);
         return CompletableFuture.completedFuture(null);
+    }
+
+    /** Precedes the removal, after which no leader would show the conflict to a replica that restarts. */
+    private boolean recordDivergence(Repairable<K> replica) throws IOException {
+        synchronized (lifecycle) {
+            if (!replica.isCurrent()) {
+                return false;
+            }
+            if (replica.failure().flatMap(DivergedMember::in).isPresent()) {
+                replica.markDiverged();
+            }
+            boolean hasDivergedFiles = replica.hasDivergedFiles();
+            if (hasDivergedFiles) {
+                diverged.add(replica.id());
+            }
+            return hasDivergedFiles;
+        }
+    }
+
+    private CompletableFuture<?> replaceDiverged(Repairable<K> replica, RaftHost host) throws IOException {
+        synchronized (lifecycle) {
+            if (!replica.isCurrent()) {
+                return CompletableFuture.completedFuture(null);
+            }
+            host.retire(replica.groupId()); // first, or a restart would apply its log to the fetched files
+        }
+        return replica.fetch(LogPosition.NONE.index());
     }
 
     /** Returns whether the replica still exists. */
@@ -321,6 +361,7 @@ public final class ReplicaRepairs<K> implements AutoCloseable {
         synchronized (lifecycle) {
             if (replica.isCurrent()) {
                 host.rejoined(replica.groupId());
+                diverged.remove(id);
                 rejoining.remove(id);
                 log.warn("a replica's member has joined its group and votes partition={}", id);
             }

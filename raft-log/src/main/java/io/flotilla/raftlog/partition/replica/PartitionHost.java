@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -358,6 +359,11 @@ public final class PartitionHost implements AutoCloseable {
     /** Returns the replicas that have failed or are joining their groups, for which {@link #repair} may have work. */
     public List<Partition> unhealthy() {
         return lifecycle.unhealthy();
+    }
+
+    /** Returns the replicas that have diverged from their groups and are not voters again yet. Does not block. */
+    public Set<PartitionId> diverged() {
+        return lifecycle.diverged();
     }
 
     /** Returns every replica, including failed ones, in no particular order. */

@@ -2,6 +2,7 @@ package io.flotilla.raftlog.partition.replica;
 
 import io.flotilla.raftlog.catchup.InsufficientSpace;
 import io.flotilla.raftlog.catchup.ReplicaFetcher;
+import io.flotilla.raftlog.catchup.StagedReplica;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.repair.IncompleteReplica;
 import io.flotilla.raftlog.partition.repair.Repairable;
@@ -65,6 +66,17 @@ record RepairableReplica(
     }
 
     @Override
+    public void markDiverged() throws IOException {
+        directories.markDiverged(id());
+    }
+
+    @Override
+    public boolean hasDivergedFiles() {
+        return directories.hasDiverged(id())
+                && !new StagedReplica(directories.of(id()), CheckpointFile.NAME).isRepair();
+    }
+
+    @Override
     public void reopen() throws IOException {
         lifecycle.reopen(id());
     }
@@ -77,9 +89,13 @@ record RepairableReplica(
     @Override
     public void rejoin(RaftHost host) throws IOException {
         directories.markJoined(id());
+        if (directories.hasDiverged(id())) {
+            lifecycle.forgetSegments(id());
+        }
         replica.clearFailure();
         try {
             replica.attach(host.rejoin(groupId()));
+            directories.clearDiverged(id());
             reloadSettings();
         } catch (IOException | RuntimeException failure) {
             replica.failed(failure);

@@ -36,6 +36,7 @@ final class ReplicaDirectories {
 
     private static final String DELETED_MARK = "deleted";
     private static final String JOINED_MARK = "joined";
+    private static final String DIVERGED_MARK = "diverged";
     private static final String RECREATED_MARK = "recreated";
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -121,6 +122,23 @@ final class ReplicaDirectories {
     void markJoined(PartitionId id) throws IOException {
         if (!hasJoined(id)) {
             DurableFiles.createEmpty(of(id).resolve(JOINED_MARK));
+        }
+    }
+
+    boolean hasDiverged(PartitionId id) {
+        return Files.exists(of(id).resolve(DIVERGED_MARK));
+    }
+
+    /** From now on the replica must not rejoin with its own segments. */
+    void markDiverged(PartitionId id) throws IOException {
+        if (!hasDiverged(id)) {
+            DurableFiles.createEmpty(of(id).resolve(DIVERGED_MARK));
+        }
+    }
+
+    void clearDiverged(PartitionId id) throws IOException {
+        if (Files.deleteIfExists(of(id).resolve(DIVERGED_MARK))) {
+            DurableFiles.syncDirectory(of(id));
         }
     }
 

@@ -12,6 +12,7 @@ import io.flotilla.raftlog.partition.StorageSettings;
 import io.flotilla.raftlog.partition.repair.ReplicaRepairs;
 import io.flotilla.raftlog.partition.state.CheckpointFile;
 import io.flotilla.raftlog.raft.DamagedMember;
+import io.flotilla.raftlog.raft.DivergedMember;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.MemberOrigin;
 import io.flotilla.raftlog.raft.Peer;
@@ -145,8 +146,12 @@ final class ReplicaLifecycle implements AutoCloseable {
             repairs.attach(host, changes);
             for (PartitionReplica replica : List.copyOf(replicas.all())) {
                 PartitionId id = replica.id();
-                Optional<ReplicatedGroup> group = host.group(replica.groupId());
                 Optional<IOException> refusal = host.refusal(replica.groupId());
+                if (directories.hasDiverged(id)) {
+                    host.suspend(replica.groupId());
+                    refusal = Optional.of(new DivergedMember("its group", "a conflict was found before the restart"));
+                }
+                Optional<ReplicatedGroup> group = host.group(replica.groupId());
                 if (group.isPresent()) {
                     uncleanRecovery.finish(replica);
                     join(replica, group.get());
@@ -217,6 +222,11 @@ final class ReplicaLifecycle implements AutoCloseable {
         }
     }
 
+    /** As {@link PartitionHost#diverged}. */
+    Set<PartitionId> diverged() {
+        return repairs.diverged();
+    }
+
     /** As {@link PartitionHost#repair}. */
     void repair(PartitionId id) {
         PartitionReplica replica = findUnlessDeleting(id);
@@ -259,6 +269,12 @@ final class ReplicaLifecycle implements AutoCloseable {
         synchronized (lock) {
             return add(id, 0, partitionSettings);
         }
+    }
+
+    /** Drops the index and the cached checksums of a closed replica, because its new segments may have the same sizes. */
+    void forgetSegments(PartitionId id) throws IOException {
+        exports.forget(id);
+        invalidateIndex(id);
     }
 
     /** Removes the index of an earlier replica. An index without a mark is cleared when its log is opened. */

@@ -62,6 +62,7 @@ final class UncleanRecovery {
                 before.highWatermark());
         IncarnationMarker begun =
                 new IncarnationMarker(incarnation, mark.sourceIncarnation(), IncarnationMarker.UNKNOWN);
+        directories.clearDiverged(id); // the operator has chosen its history
         begun.write(directories.of(id));
         host.suspend(lost); // first, so that its last checkpoint is that of a healthy replica
         before.pause(new IOException("its partition continues as incarnation " + incarnation));

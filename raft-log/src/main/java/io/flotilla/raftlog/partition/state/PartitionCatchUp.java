@@ -7,8 +7,10 @@ import io.flotilla.raftlog.catchup.StagedReplica;
 import io.flotilla.raftlog.catchup.plan.KnownPrefix;
 import io.flotilla.raftlog.catchup.plan.SegmentSummary;
 import io.flotilla.raftlog.index.LogIndex;
+import io.flotilla.raftlog.io.Quarantine;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.raft.CatchUp;
+import io.flotilla.raftlog.raft.DivergedMember;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.segment.CleanedFiles;
@@ -18,12 +20,9 @@ import io.flotilla.raftlog.segment.SegmentFileCache;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -107,7 +106,13 @@ public final class PartitionCatchUp implements CatchUp {
         fetching.incrementAndGet();
         Supplier<KnownPrefix> known = () -> repair || !bySuffix.getAsBoolean() ? KnownPrefix.NONE : ownPrefix();
         return fetcher.fetch(new FetchRequest(
-                        group, minIndex, known, staged, this::endOffsetOf, PartitionCatchUp::isCompacted, repair))
+                        group,
+                        minIndex,
+                        known,
+                        staged,
+                        manifest -> endOffsetOf(manifest, repair),
+                        PartitionCatchUp::isCompacted,
+                        repair))
                 .whenComplete((position, failure) -> {
                     fetchedNanos = System.nanoTime();
                     fetching.decrementAndGet();
@@ -137,7 +142,7 @@ public final class PartitionCatchUp implements CatchUp {
         return new KnownPrefix(end.activeBase(), end.activeBytes(), end.endOffset());
     }
 
-    private long endOffsetOf(ReplicaManifest manifest) throws IOException {
+    private long endOffsetOf(ReplicaManifest manifest, boolean repair) throws IOException {
         Checkpoint checkpoint;
         try {
             checkpoint = CheckpointFile.decode(manifest.checkpoint());
@@ -161,7 +166,25 @@ public final class PartitionCatchUp implements CatchUp {
                     + checkpoint.position() + " from offset " + checkpoint.logStartOffset() + " to " + end
                     + ", does not fit its manifest at " + manifest.position() + " with last segment " + last);
         }
+        if (!repair && ownPosition().isPresent()) {
+            requireSameHistory(CheckpointFile.read(directory, partition), checkpoint);
+        }
         return end.endOffset();
+    }
+
+    /** A later checkpoint has all records of an earlier one, in the same epochs, even if the partition is compacted. */
+    private static void requireSameHistory(Checkpoint own, Checkpoint offered) throws DivergedMember {
+        long last = own.end().endOffset() - 1;
+        OptionalInt here = own.state().epochs().at(last);
+        OptionalInt there = offered.state().epochs().at(last);
+        boolean differs =
+                offered.end().endOffset() <= last || (here.isPresent() && there.isPresent() && !here.equals(there));
+        if (differs && offered.position().index() >= own.position().index()) {
+            throw new DivergedMember(
+                    "its group",
+                    "the checkpoint at index " + offered.position().index() + " does not have its record at offset "
+                            + last);
+        }
     }
 
     @Override
@@ -242,16 +265,9 @@ public final class PartitionCatchUp implements CatchUp {
         return CheckpointFile.decode(manifest.checkpoint()).isCompacted();
     }
 
-    private Path quarantine() {
-        String time = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS", Locale.ROOT)
-                .withZone(ZoneOffset.UTC)
-                .format(Instant.now());
-        return directory
-                .resolveSibling("..")
-                .normalize()
-                .resolve("quarantine")
-                .resolve("partitions")
-                .resolve(partition + "-" + time);
+    private Path quarantine() throws IOException {
+        Path partitions = directory.resolveSibling("../quarantine/partitions").normalize();
+        return Quarantine.reserve(partitions, partition + "-replaced", staged.repairTime());
     }
 
     /**

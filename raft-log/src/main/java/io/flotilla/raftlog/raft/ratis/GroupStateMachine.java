@@ -8,6 +8,7 @@ import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.ReplicatedState;
 import io.flotilla.raftlog.raft.ratis.election.EmptyLogVotes;
 import io.flotilla.raftlog.raft.ratis.follower.InstallSnapshotFetcher;
+import io.flotilla.raftlog.raft.ratis.history.HistoryCheck;
 import io.flotilla.raftlog.raft.ratis.mapping.RatisErrors;
 import io.flotilla.raftlog.raft.ratis.replication.PendingProposals;
 import io.flotilla.raftlog.raft.ratis.storage.CheckpointSnapshotInfo;
@@ -51,7 +52,8 @@ import org.slf4j.LoggerFactory;
  * <p>Threading: entries are applied on one thread at a time and checkpoints are taken on another; a lock serializes the
  * calls to the state, as its contract promises. The observer is called under Ratis's locks and only hands work off.
  */
-final class GroupStateMachine extends BaseStateMachine implements HostedStateMachine, EmptyLogVotes.Member {
+final class GroupStateMachine extends BaseStateMachine
+        implements HostedStateMachine, HistoryCheck.Owner, EmptyLogVotes.Member {
     private static final Logger LOG = LoggerFactory.getLogger(GroupStateMachine.class);
 
     /** Receives the group's events. It must not block or call Ratis or the state. */
@@ -74,6 +76,9 @@ final class GroupStateMachine extends BaseStateMachine implements HostedStateMac
 
         /** The member has failed and must stop. May be called several times; the first cause counts. */
         void broken(Throwable cause);
+
+        /** The member's history conflicts with its group's, so it must stop. May be called several times. */
+        void historyConflict(Throwable cause);
 
         /** The member's log or vote could not be made durable, so it must stop. May be called several times. */
         @Override
@@ -107,6 +112,8 @@ final class GroupStateMachine extends BaseStateMachine implements HostedStateMac
     /** Null for a state that cannot fetch a snapshot. */
     private final @Nullable InstallSnapshotFetcher snapshotFetcher;
 
+    private final long proposer;
+    private volatile @Nullable HistoryCheck history;
     private final PendingProposals proposals;
     private final MemberStorage memberStorage;
     private volatile boolean paused;
@@ -120,17 +127,20 @@ final class GroupStateMachine extends BaseStateMachine implements HostedStateMac
             GroupId group,
             ReplicatedState state,
             List<Peer> initialPeers,
+            long proposer,
             PendingProposals proposals,
             MemberStorage memberStorage,
             Observer observer) {
         this.memberStorage = memberStorage;
+        this.proposer = proposer;
         this.proposals = proposals;
         this.group = group;
         this.initialPeers = List.copyOf(initialPeers);
         this.state = state;
         this.observer = observer;
         this.snapshotFetcher = state.catchUp()
-                .map(catchUp -> new InstallSnapshotFetcher(group, catchUp))
+                .map(catchUp -> new InstallSnapshotFetcher(
+                        group, catchUp, found -> history().onStateConflict(found)))
                 .orElse(null);
         LogPosition opened = memberStorage.durable();
         if (!opened.isNone()) {
@@ -145,12 +155,32 @@ final class GroupStateMachine extends BaseStateMachine implements HostedStateMac
         storage = raftStorage;
         RaftServer.Division opening = server.getDivision(id);
         division = opening;
+        history = new HistoryCheck(new HistoryCheck.Member(
+                opening.getMemberId().toString(),
+                proposer,
+                opening.getRaftConf().getAllPeers().isEmpty(),
+                opening::getRaftLog,
+                index -> memberStorage.externalLog().flatMap(log -> log.sideloadedAt(index)),
+                this::applied,
+                () -> opening.getInfo().getCurrentTerm(),
+                () -> opening.getInfo().getLeaderId() != null,
+                observer::historyConflict));
         RatisInternals.shareThreads(opening);
         memberStorage.initialize(raftStorage, opening, failure -> notifyLogFailed(failure, null));
         observer.opening(opening);
         // Ratis starts one member at a time and creates its log next. "In memory" selects GroupLog.
         RaftServerConfigKeys.Log.setUseMemory(
                 server.getProperties(), memberStorage.externalLog().isPresent());
+    }
+
+    private LogPosition applied() {
+        TermIndex last = getLastAppliedTermIndex();
+        return new LogPosition(last.getTerm(), last.getIndex());
+    }
+
+    @Override
+    public HistoryCheck history() {
+        return Objects.requireNonNull(history);
     }
 
     @Override

@@ -57,6 +57,11 @@ final class InProcessRequests {
         return EntryOwner.clientId(group.value(), proposer);
     }
 
+    /** Identifies this process in those client ids. */
+    long proposer() {
+        return proposer;
+    }
+
     long nextCallId() {
         return callIds.incrementAndGet();
     }

@@ -42,6 +42,7 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
     private final GroupId id;
     private final RaftSettings settings;
     private final HostThreads threads;
+    private final RaftObserver observer;
     private final MemberLifecycle lifecycle;
     private final LeadershipTracker leadership;
     private final LeaderRequests asLeader;
@@ -74,6 +75,7 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
         this.id = id;
         this.settings = settings;
         this.threads = threads;
+        this.observer = observer;
         this.storage = storage;
         this.lifecycle = new MemberLifecycle(id, state, threads);
         this.leadership = new LeadershipTracker(id, self, state, lifecycle, threads, firstElections, observer);
@@ -81,7 +83,8 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
                 id, requests, barrier, settings.elections().timeoutMax(), leadership::current, lifecycle::working);
         this.proposer = new Proposer(
                 id, settings.log().entryBytesMax(), requests, proposals, lifecycle, leadership, storage, threads);
-        this.stateMachine = new GroupStateMachine(id, state, initialPeers, proposals, storage, this);
+        this.stateMachine =
+                new GroupStateMachine(id, state, initialPeers, requests.proposer(), proposals, storage, this);
         this.checkpointer = new Checkpointer(id, settings, state, stateMachine, lifecycle, storage, threads);
         this.polls = threads.polls()
                 .newItem(new BackgroundTask("checking the member of group " + id, () -> tick(System.nanoTime())));
@@ -224,6 +227,14 @@ final class RatisMember implements ReplicatedGroup, GroupStateMachine.Observer, 
 
     @Override
     public void broken(Throwable failure) {
+        lifecycle.fail(failure);
+    }
+
+    @Override
+    public void historyConflict(Throwable failure) {
+        if (!lifecycle.hasFailed()) {
+            observer.historyConflict();
+        }
         lifecycle.fail(failure);
     }
 

@@ -84,6 +84,14 @@ class ReplicaRepairsTest {
         public void reloadSettings() {}
 
         @Override
+        public void markDiverged() {}
+
+        @Override
+        public boolean hasDivergedFiles() {
+            return false;
+        }
+
+        @Override
         public void rejoin(RaftHost host) {}
     }
 

@@ -9,6 +9,7 @@ import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome;
 import io.flotilla.metadata.store.ImageFormat;
 import io.flotilla.raftlog.partition.Partition.Listening;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -44,6 +45,7 @@ public final class FollowedMetadata implements BrokerMetadata, MetadataFeed {
     private final VoterContacts contacts;
     private final ScheduledExecutorService timer;
     private final CommandForwarder forwarder;
+    private final Consumer<Throwable> failed;
     private final Set<Listener> listeners = ConcurrentHashMap.newKeySet();
     private final CompletableFuture<Void> known = new CompletableFuture<>();
     private volatile MetadataImage image;
@@ -60,6 +62,7 @@ public final class FollowedMetadata implements BrokerMetadata, MetadataFeed {
      * @param self this broker's id, which is never followed
      * @param image the image to continue from; version 0 if nothing is known yet
      * @param voters the presumed voters' broker ids, at least one; the stream corrects them
+     * @param failed called if the image has changes that the voters have lost, so that the broker must stop
      */
     public FollowedMetadata(
             int self,
@@ -68,7 +71,9 @@ public final class FollowedMetadata implements BrokerMetadata, MetadataFeed {
             VoterContacts contacts,
             MetadataClient client,
             ScheduledExecutorService timer,
-            Executor executor) {
+            Executor executor,
+            Consumer<Throwable> failed) {
+        this.failed = failed;
         this.self = self;
         this.client = client;
         this.contacts = contacts;
@@ -161,6 +166,13 @@ public final class FollowedMetadata implements BrokerMetadata, MetadataFeed {
                 image.version(),
                 reason);
         onDivergence = true;
+    }
+
+    @Override
+    public void onRollback(int brokerId, long version) {
+        failed.accept(new IOException("this broker's metadata has diverged from that of leader " + brokerId
+                + ": it has version " + image.version() + ", but the leader has only " + version
+                + ". The voters were probably restored from a backup while this broker ran; start it again"));
     }
 
     @Override

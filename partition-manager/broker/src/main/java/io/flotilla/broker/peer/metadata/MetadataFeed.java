@@ -14,6 +14,9 @@ public interface MetadataFeed {
     /** Reports an update that does not apply to the local image. The next stream must start with a full image. */
     void onDivergence(int brokerId, String reason);
 
+    /** Reports that the leader has confirmed an older version than the local one, so the voters have lost changes. */
+    void onRollback(int brokerId, long version);
+
     /** Reports that the stream has ended. Called once for each stream. */
     void onEnd(int brokerId, String reason);
 }

@@ -56,6 +56,12 @@ final class MetadataReader implements StreamObserver<FollowMetadataResponse> {
             stop.run();
             return;
         }
+        if (next.version() < version) {
+            feed.onRollback(brokerId, next.version());
+            end("it has an older version than " + version);
+            stop.run();
+            return;
+        }
         version = next.version();
         image = Optional.of(next);
         feed.onImage(next);
@@ -67,12 +73,7 @@ final class MetadataReader implements StreamObserver<FollowMetadataResponse> {
                     () -> new IllegalArgumentException("received a delta instead of the requested full image"));
             return DeltaFormat.decode(response.getDelta().toByteArray()).applyTo(before);
         }
-        MetadataImage whole = ImageFormat.decode(response.getImage().toByteArray());
-        if (whole.version() < version) {
-            throw new IllegalArgumentException(
-                    "received a full image of version " + whole.version() + ", which is older than version " + version);
-        }
-        return whole;
+        return ImageFormat.decode(response.getImage().toByteArray());
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.flotilla.metadata.MetadataImage;
 import io.flotilla.raftlog.partition.Partition.Listening;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -39,6 +40,7 @@ final class MetadataStream implements OpenStreams.Stream {
     // Confined to the task.
     private final MetadataUpdates updates;
 
+    private @Nullable CompletableFuture<Void> barrier;
     private boolean ended;
     private long usefulUntilNanos = System.nanoTime();
 
@@ -81,6 +83,7 @@ final class MetadataStream implements OpenStreams.Stream {
             release();
             return;
         }
+        confirmIfBehind(); // before the image is read
         Quorum quorum = source.quorum();
         MetadataImage image = source.image();
         if (quorum.leader().isPresent() && !updates.isBehind(image)) {
@@ -94,6 +97,16 @@ final class MetadataStream implements OpenStreams.Stream {
         }
         if (call.isReady()) {
             updates.next(image, quorum).ifPresent(call::onNext);
+        }
+    }
+
+    /** A leader that is behind its follower uses ReadIndex to find out whether it has been deposed or rolled back. */
+    private void confirmIfBehind() {
+        CompletableFuture<Void> begun = barrier;
+        if (begun == null && source.isReadyLeader() && updates.isBehind(source.image())) {
+            barrier = source.readBarrier();
+        } else if (begun != null && begun.isDone() && !begun.isCompletedExceptionally()) {
+            updates.confirmCurrent();
         }
     }
 

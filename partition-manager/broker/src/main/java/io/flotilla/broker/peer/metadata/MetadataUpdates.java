@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class MetadataUpdates {
     private final FollowMetadataRequest request;
     private final LongFunction<Optional<MetadataImage>> recent;
+    private boolean current;
     private boolean begun;
     private @Nullable MetadataImage imageThere;
     private @Nullable Quorum quorumThere;
@@ -35,7 +36,15 @@ final class MetadataUpdates {
 
     /** Returns whether the follower is ahead of this voter, which then has nothing to send yet. */
     boolean isBehind(MetadataImage newest) {
-        return newest.version() < request.getKnownVersion();
+        return !current && newest.version() < request.getKnownVersion();
+    }
+
+    /**
+     * Records that this voter has everything that was committed before the stream began. A follower that is still ahead
+     * has another history, and learns that from a full image.
+     */
+    void confirmCurrent() {
+        current = true;
     }
 
     /** Returns the next update and marks it as sent; empty if nothing has changed. */

@@ -154,7 +154,7 @@ class MetadataUpdatesTest {
         assertThat(follower.images).isEmpty();
         assertThat(follower.events)
                 .anySatisfy(event -> assertThat(event).contains("instead of the requested full image"))
-                .anySatisfy(event -> assertThat(event).contains("older than version 4"));
+                .anySatisfy(event -> assertThat(event).isEqualTo("rolled back to 3"));
     }
 
     private static FollowMetadataResponse delta(MetadataImage from, MetadataImage to) {
@@ -185,6 +185,11 @@ class MetadataUpdatesTest {
         @Override
         public void onDivergence(int brokerId, String reason) {
             events.add("diverged from " + brokerId + ": " + reason);
+        }
+
+        @Override
+        public void onRollback(int brokerId, long version) {
+            events.add("rolled back to " + version);
         }
 
         @Override

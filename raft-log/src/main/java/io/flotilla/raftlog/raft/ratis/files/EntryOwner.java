@@ -39,6 +39,12 @@ public final class EntryOwner {
         return ClientId.valueOf(new UUID(mark(group), proposer));
     }
 
+    /** Returns the proposer in a client id, or 0 if the id does not come from {@link #clientId}. */
+    public static long proposerOf(ByteString client) {
+        ByteBuffer id = client.asReadOnlyByteBuffer();
+        return client.size() == UUID_BYTES && (id.getLong() & VERSION_MASK) == VERSION_8 ? id.getLong() : 0;
+    }
+
     private static long mark(UUID group) {
         long mixed = mix(mix(group.getMostSignificantBits()) ^ group.getLeastSignificantBits());
         return (mixed & ~VERSION_MASK) | VERSION_8;

@@ -2,11 +2,13 @@ package io.flotilla.raftlog.raft.ratis.follower;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.flotilla.raftlog.raft.CatchUp;
+import io.flotilla.raftlog.raft.DivergedMember;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.LogPosition;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -50,8 +52,11 @@ public final class InstallSnapshotFetcher {
 
     private final GroupId group;
     private final CatchUp catchUp;
+    private final Consumer<DivergedMember> diverged;
 
-    public InstallSnapshotFetcher(GroupId group, CatchUp catchUp) {
+    /** @param diverged called if a fetch finds that the member's state is of another history */
+    public InstallSnapshotFetcher(GroupId group, CatchUp catchUp, Consumer<DivergedMember> diverged) {
+        this.diverged = diverged;
         this.group = group;
         this.catchUp = catchUp;
     }
@@ -111,7 +116,10 @@ public final class InstallSnapshotFetcher {
                 fetched = position;
             }
         }
-        if (failure != null) {
+        Optional<DivergedMember> conflict = DivergedMember.in(failure);
+        if (conflict.isPresent()) {
+            diverged.accept(conflict.get());
+        } else if (failure != null) {
             LOG.warn("could not fetch files; the leader's next request repeats it group={}: {}", group, failure + "");
         }
         failPending(

@@ -1,5 +1,6 @@
 package io.flotilla.raftlog.raft.ratis.follower;
 
+import io.flotilla.raftlog.raft.ratis.history.HistoryCheck;
 import io.flotilla.raftlog.raft.ratis.net.Message;
 import io.flotilla.raftlog.raft.ratis.rpc.Responder;
 import java.io.IOException;
@@ -61,6 +62,7 @@ public final class InstallSnapshotHandler {
         InstallSnapshotRequestProto install = (InstallSnapshotRequestProto) request.part();
         RaftServer.Division member = responder.memberOf(from, request.group(), install.getServerRequest());
         MemberStartedCheck.require(member);
+        HistoryCheck.of(member).verify(install.getServerRequest(), install.getLeaderTerm());
         MessageLite reply = ((RaftServerProtocol) member).installSnapshot(install);
         responder.reply(from, request, member, CompletableFuture.completedFuture(reply));
     }

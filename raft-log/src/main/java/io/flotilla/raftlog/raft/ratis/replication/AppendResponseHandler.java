@@ -102,6 +102,7 @@ final class AppendResponseHandler {
             return; // it says nothing about entries
         }
         inFlightAppends.acknowledged();
+        appender.history().onAcknowledged(reply.getMatchIndex());
         if (follower.updateMatchIndex(reply.getMatchIndex())) {
             follower.updateNextIndex(reply.getMatchIndex() + 1);
             appender.getLeaderState().onFollowerSuccessAppendEntries(follower);
@@ -144,6 +145,7 @@ final class AppendResponseHandler {
         long oldestLost = inFlightAppends.oldest().map(Sent::firstIndex).orElse(Long.MAX_VALUE);
         inFlightAppends.clear();
         installSnapshots.reset();
+        appender.history().reset();
         FollowerInfo follower = appender.getFollower();
         if (oldestLost != Long.MAX_VALUE) {
             follower.computeNextIndex(next -> NextIndexRules.nextAfterLoss(oldestLost, next, follower.getMatchIndex()));

@@ -81,6 +81,7 @@ final class FollowerListing implements FollowerHost.Appender {
 
     /** Goes back to the group's own heartbeats. */
     void remove() {
+        appender.history().reset();
         if (listing != null) {
             listing.remove();
             listing = null;

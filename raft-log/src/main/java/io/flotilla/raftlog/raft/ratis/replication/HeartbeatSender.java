@@ -147,7 +147,7 @@ final class HeartbeatSender {
             follower.updateLastRpcSendTime(true);
             entriesSentSince = false;
             unansweredSince = Timestamp.currentTime();
-            return Optional.of(request);
+            return Optional.of(appender.history().addTo(request));
         } catch (IOException | RuntimeException failure) {
             if (appender.isRunning()) {
                 LOG.warn("{} could not create a heartbeat", appender, failure);

@@ -65,6 +65,7 @@ public final class PipelinedAppender extends LogAppenderBase implements Monitore
     private final HeartbeatSender heartbeats;
     private final InstallSnapshotSender installSnapshots;
     private final AppendEntriesRequestFactory requests;
+    private final HistorySender history;
     private final FollowerListing listing;
     private final AppendResponseHandler responses;
     private final Queue<Event> events = new ConcurrentLinkedQueue<>();
@@ -80,11 +81,16 @@ public final class PipelinedAppender extends LogAppenderBase implements Monitore
         this.budget = context.budgetOf(follower.getId());
         this.inFlightAppends = new InFlightAppends(context.requestsInFlightMax(), context.bytesInFlightMax(), budget);
         this.requests = new AppendEntriesRequestFactory(this);
+        this.history = new HistorySender(this);
         this.listing = new FollowerListing(this, context.appenders().hostOf(follower.getId()));
         this.installSnapshots = new InstallSnapshotSender(this, listing);
         this.heartbeats = new HeartbeatSender(this, context, listing);
         this.responses =
                 new AppendResponseHandler(this, context, inFlightAppends, heartbeats, installSnapshots, listing);
+    }
+
+    HistorySender history() {
+        return history;
     }
 
     UUID group() {
@@ -329,7 +335,7 @@ public final class PipelinedAppender extends LogAppenderBase implements Monitore
             return;
         }
         long call = context.callIds().next();
-        AppendEntriesRequestProto request = requests.create(entries, previous, call);
+        AppendEntriesRequestProto request = history.addTo(requests.create(entries, previous, call));
         long last = next + entries.size() - 1;
         Sent sent = new Sent(next - 1, last, request.getSerializedSize(), now);
         inFlightAppends.add(call, sent);
@@ -356,10 +362,15 @@ public final class PipelinedAppender extends LogAppenderBase implements Monitore
         HardStateCheck.requireDurable(getServer());
         getFollower().updateLastRpcSendTime(false);
         context.runBlocking(() -> {
-            if (isRunning()) {
-                MessageLite installSnapshot = newInstallSnapshotNotificationRequest(firstAvailable);
+            if (!isRunning()) {
+                return;
+            }
+            try {
+                MessageLite installSnapshot = history.addTo(newInstallSnapshotNotificationRequest(firstAvailable));
                 boolean unused = context.wire()
                         .send(getFollowerId(), Message.of(MessageType.SNAPSHOT_NOTICE, group, call, installSnapshot));
+            } catch (IOException | IllegalStateException ended) {
+                LOG.info("{} did not send InstallSnapshot: {}", this, ended.toString());
             }
         });
     }

@@ -1,6 +1,7 @@
 package io.flotilla.raftlog.raft.ratis.storage;
 
 import io.flotilla.raftlog.io.DurableFiles;
+import io.flotilla.raftlog.io.Quarantine;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.ratis.files.LogFile;
 import java.io.IOException;
@@ -8,8 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -48,8 +47,6 @@ public final class GroupDirectories {
     private static final String CONFIGURATION = "raft-meta.conf";
     private static final String GONE = ".gone";
     private static final Path SET_ASIDE = Path.of("quarantine", "raft");
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS").withZone(ZoneOffset.UTC);
 
     private final Path directory;
     private final Path quarantine;
@@ -146,8 +143,7 @@ public final class GroupDirectories {
                 Objects.requireNonNull(directory.toAbsolutePath().getParent()).resolve(SET_ASIDE);
         for (Path groupDirectory : List.of(of(group), quarantineOf(group))) {
             if (Files.exists(groupDirectory)) {
-                DurableFiles.createDirectory(target);
-                Path to = target.resolve(group + "-" + TIME.format(Instant.now()));
+                Path to = Quarantine.reserve(target, group.toString(), Instant.now());
                 if (Files.exists(to)) { // both within one millisecond
                     to = to.resolveSibling(to.getFileName() + "-second");
                 }

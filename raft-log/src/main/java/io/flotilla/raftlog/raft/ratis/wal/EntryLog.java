@@ -2,6 +2,7 @@ package io.flotilla.raftlog.raft.ratis.wal;
 
 import io.flotilla.raftlog.raft.LogPosition;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -53,6 +54,9 @@ public interface EntryLog {
     /** Returns an entry, or null if the log does not have it. A needed one that cannot be read fails the log. */
     @Nullable
     LogEntryProto read(long index) throws IOException;
+
+    /** Returns a sideloaded entry with a pointer instead of its data, without reading the disk; empty for other entries. */
+    Optional<LogEntryProto> sideloadedAt(long index);
 
     /**
      * Appends the next entry.

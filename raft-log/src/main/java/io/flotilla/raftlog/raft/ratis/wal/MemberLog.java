@@ -210,6 +210,14 @@ public final class MemberLog implements EntryLog {
         }
     }
 
+    @Override
+    public Optional<LogEntryProto> sideloadedAt(long index) {
+        synchronized (state) {
+            Slot slot = index > previous().index() && index < tailStart ? state.at(index) : null;
+            return slot == null ? Optional.empty() : Optional.ofNullable(slot.pointer);
+        }
+    }
+
     /** Returns empty if the slot is no longer that of the entry. */
     private Optional<LogEntryProto> load(long index, Slot slot) throws IOException {
         try {

@@ -20,8 +20,9 @@ class InstallSnapshotFetcherTest {
 
     private final List<Long> asked = new ArrayList<>();
     private final List<CompletableFuture<LogPosition>> fetches = new ArrayList<>();
-    private final InstallSnapshotFetcher notices =
-            new InstallSnapshotFetcher(new GroupId(new UUID(1, 1)), new CatchUp() {
+    private final InstallSnapshotFetcher notices = new InstallSnapshotFetcher(
+            new GroupId(new UUID(1, 1)),
+            new CatchUp() {
                 @Override
                 public CompletableFuture<LogPosition> fetch(long minIndex) {
                     asked.add(minIndex);
@@ -39,7 +40,8 @@ class InstallSnapshotFetcherTest {
                 public LogPosition fetchedPosition() {
                     return LogPosition.NONE;
                 }
-            });
+            },
+            diverged -> {});
 
     private void complete(int fetch, long index) {
         fetches.get(fetch).complete(new LogPosition(3, index));
