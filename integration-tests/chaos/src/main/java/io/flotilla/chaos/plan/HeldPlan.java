@@ -23,8 +23,12 @@ import java.util.stream.IntStream;
 public final class HeldPlan {
     public static final String NAME = "held";
 
+    /** The topic to which the probes append. */
+    public static final String TOPIC = "probed";
+
     /** Turns on the detection of stalled disks and the watchdog, and frees the topics that the probes delete. */
-    public static final Map<String, String> BROKER_SETTINGS = Map.of("topic.delete.grace.ms", "0");
+    public static final Map<String, String> BROKER_SETTINGS =
+            Map.of("watchdog.timeout.ms", "15000", "topic.delete.grace.ms", "0");
 
     /** So many consecutive seeds block a thread of every pool. */
     private static final int SEEDS_FOR_ALL_POOLS = 10;
@@ -79,6 +83,8 @@ public final class HeldPlan {
             case IO_ERROR -> List.of(with(drawn, "files", "raft-log"));
             case NEW_ADDRESSES -> List.of(drawn, new FaultSpec(kind, Target.of(Role.ALL), drawn.parameters()));
             case ROLLING_RESTART, RESTORE_ALL -> List.of(new FaultSpec(kind, Target.of(Role.ALL), drawn.parameters()));
+            // The probes delete some of the other topics.
+            case MEMBERSHIP -> List.of(with(drawn, "topic", TOPIC));
             case METADATA_LOSS -> List.of(with(drawn, "how", select(List.of("pause", "kill"), seed)));
             case SCARCE_RESOURCES -> List.of(with(drawn, "what", select(List.of("cpu", "descriptors", "gc"), seed)));
             case DEAD_LISTENER -> List.of(with(drawn, "listener", select(LISTENERS, seed)));

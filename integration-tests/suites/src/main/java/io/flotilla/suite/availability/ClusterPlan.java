@@ -61,14 +61,13 @@ record ClusterPlan(long seed, boolean netns, List<PlannedFault> faults) {
         var withAgent = new ClusterPlan(seed, seed % 2 == 0, new ArrayList<>());
         List<PlannedFault> anywhere = new ArrayList<>();
         for (FaultId kind : FaultId.values()) {
-            List<PlannedFault> usual = HeldPlan.faults(seed, kind, hold);
-            List<PlannedFault> faults = new ArrayList<>(usual);
+            List<PlannedFault> faults = new ArrayList<>(HeldPlan.faults(seed, kind, hold));
             if (HELD_LONG.stream().anyMatch(list -> list.get(Math.floorMod(seed, list.size())) == kind)) {
                 faults.set(0, HeldPlan.faults(seed, kind, longHold).get(0));
             }
             if (ON_BOTH.contains(kind)) {
                 local.faults.addAll(faults);
-                netns.faults.add(usual.get(0));
+                netns.faults.add(HeldPlan.faults(~seed, kind, hold).get(0)); // with other parameters
             } else if (kind == FaultId.DAMAGED_LINK) {
                 local.faults.addAll(faults);
             } else if (Failpoints.provides(kind)) {

@@ -22,8 +22,8 @@ import java.util.TreeSet;
 
 /**
  * N21: changes voters under load. It moves the replicas of {@code partitions} partitions, 1 to 64 and 4 by default, to
- * other brokers. If every broker already has a replica, one is removed and added back at the end. The target is
- * ignored.
+ * other brokers. If every broker already has a replica, one is removed and added back at the end. {@code topic} limits
+ * the choice to one topic. The target is ignored.
  */
 public final class ReplicaMoves implements SlowRecoveryFault {
     private static final Duration PROOF_TIMEOUT = Duration.ofSeconds(60);
@@ -33,6 +33,7 @@ public final class ReplicaMoves implements SlowRecoveryFault {
     private final FaultContext faultContext;
     private final Random random;
     private final int count;
+    private final List<String> topics;
     /** The replicas of each partition before the move. */
     private final Map<TopicPartition, List<Integer>> before = new LinkedHashMap<>();
 
@@ -43,13 +44,15 @@ public final class ReplicaMoves implements SlowRecoveryFault {
         this.random = new Random(seed);
         Parameters parameters = Parameters.of(spec);
         this.count = (int) parameters.number("partitions", 4, 1, 64);
+        String topic = parameters.text("topic", "");
+        this.topics = topic.isEmpty() ? List.of() : List.of(topic);
         parameters.requireAllKnown();
     }
 
     @Override
     public List<Integer> arm() {
         List<PartitionDescription> all = new ArrayList<>();
-        admin().describeTopics(List.of()).forEach(topic -> all.addAll(topic.partitions()));
+        admin().describeTopics(topics).forEach(topic -> all.addAll(topic.partitions()));
         all.removeIf(partition ->
                 partition.isMoving() || partition.replicaBrokerIds().size() < REPLICAS_MIN);
         Collections.shuffle(all, random);

@@ -1,6 +1,7 @@
 package io.flotilla.chaos.workload.probe;
 
 import io.flotilla.chaos.history.PartitionName;
+import io.flotilla.chaos.plan.HeldPlan;
 import io.flotilla.chaos.port.AdminPort;
 import io.flotilla.chaos.port.CallResult;
 import io.flotilla.chaos.port.ClientKind;
@@ -23,13 +24,13 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Probes a cluster's availability. The clients of each library append to every partition of {@link #TOPIC}, read it in a
- * group, commit, and recreate a topic; they are never restarted. New clients join another group.
+ * group, commit, list offsets, and recreate a topic; they are never restarted. New clients join another group.
  *
  * <p>Threading: confined; each probe has its own thread, so that one that waits delays no other.
  */
 public final class ProbeWorkload implements AutoCloseable {
     /** The topic of the appends and reads. Its records are not in the history. */
-    public static final Topic TOPIC = new Topic("probed", 7, 3, Map.of());
+    public static final Topic TOPIC = new Topic(HeldPlan.TOPIC, 7, 3, Map.of());
 
     /** The topic of the new members. It stays empty, so that a join transfers no records. */
     public static final Topic EMPTY_TOPIC = new Topic("probed-empty", 1, 3, Map.of());
@@ -103,7 +104,7 @@ public final class ProbeWorkload implements AutoCloseable {
         }
 
         void startMember(Map<PartitionName, Probe> reads) {
-            var member = new ProbeMember(client, "probe-" + name, TOPIC);
+            var member = new ProbeMember(client, group(), TOPIC);
             Probe commit = probe("commit");
             repeat(commit, DATA_PAUSE.dividedBy(2), () -> {
                 member.poll().forEach(partition -> Objects.requireNonNull(reads.get(partition))
@@ -117,8 +118,11 @@ public final class ProbeWorkload implements AutoCloseable {
             repeat(join, CONTROL_PAUSE, () -> {
                 try (ClientPort newClient = context.connect()) {
                     var member = new ProbeMember(newClient, "probe-join-" + name, EMPTY_TOPIC);
-                    join.complete(member.join(JOIN_TIMEOUT));
-                    member.leave();
+                    CallResult<Boolean> joined = member.join(JOIN_TIMEOUT);
+                    join.complete(joined);
+                    if (joined.isOk()) { // otherwise leaving would time out too, and the thread would count as stuck
+                        member.leave();
+                    }
                 }
             });
         }
@@ -132,6 +136,15 @@ public final class ProbeWorkload implements AutoCloseable {
                 admin.delete(topic);
                 recreate.complete(admin.create(topic, 1, TOPIC.replicas(), Map.of()));
             });
+            PartitionName partition = TOPIC.partitionNames().get(1);
+            Probe endOffset = probe("end offset");
+            repeat(endOffset, CONTROL_PAUSE, () -> endOffset.complete(admin.logEnd(partition)));
+            Probe committed = probe("committed offset");
+            repeat(committed, CONTROL_PAUSE, () -> committed.complete(admin.committed(group(), partition)));
+        }
+
+        private String group() {
+            return "probe-" + name;
         }
 
         private Probe probe(String request) {
