@@ -200,8 +200,8 @@ public final class LoopDisk implements AutoCloseable {
      */
     public synchronized void freeze() throws IOException {
         SystemCommand.run("mountpoint", mountPoint.toString());
+        frozen = true; // first, since the kernel finishes a freeze whose command has timed out
         SystemCommand.run("fsfreeze", "--freeze", mountPoint.toString());
-        frozen = true;
     }
 
     /** Lets writes continue. Does nothing unless the disk is frozen. */
@@ -212,8 +212,9 @@ public final class LoopDisk implements AutoCloseable {
         }
     }
 
+    /** Also succeeds if the disk is not frozen, which fsfreeze reports as EINVAL. */
     List<String> thawCommand() {
-        return List.of("sh", "-c", "mountpoint \"$0\" && fsfreeze --unfreeze \"$0\"", mountPoint.toString());
+        return List.of("sh", "-c", "mountpoint \"$0\" && ! LC_ALL=C fsfreeze --unfreeze \"$0\" 2>&1 | grep -v 'Invalid argument'", mountPoint.toString());
     }
 
     /** Whether the disk refuses writes, as one without power does. */
