@@ -30,6 +30,9 @@ public final class HeldPlan {
     public static final Map<String, String> BROKER_SETTINGS =
             Map.of("watchdog.timeout.ms", "15000", "topic.delete.grace.ms", "0");
 
+    /** How long a cluster has to become healthy after a fault. */
+    public static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(2);
+
     /** So many consecutive seeds block a thread of every pool. */
     private static final int SEEDS_FOR_ALL_POOLS = 10;
 

@@ -22,7 +22,6 @@ import java.util.Optional;
  */
 final class HeldPlanRunner {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
-    private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(2);
 
     /** How long {@code cluster show} waits during an outage. */
     private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(3);
@@ -73,11 +72,14 @@ final class HeldPlanRunner {
 
     /** Returns whether the cluster has become healthy. The doctor runs too, since C25 needs to see it succeed. */
     private boolean awaitHealthy() {
-        watch(Duration.ZERO, recorder.nanos());
-        Optional<String> problem = health.awaitHealthy(RECOVERY_TIMEOUT);
+        long healedNanos = recorder.nanos();
+        watch(Duration.ZERO, healedNanos);
+        Optional<String> problem = health.awaitHealthy(HeldPlan.RECOVERY_TIMEOUT);
         problem.ifPresent(
                 output -> context.remark("the plan was stopped, since the cluster did not recover: " + output));
         health.doctor();
+        // The next fault must not prolong a wait that began during the recovery.
+        watch(Duration.ZERO, healedNanos);
         List<String> waiting = probes.waitingSince(recorder.nanos() - Outage.LIMIT.toNanos());
         if (!waiting.isEmpty()) {
             context.remark("the plan was stopped, since these probes are not served without a fault: " + waiting);

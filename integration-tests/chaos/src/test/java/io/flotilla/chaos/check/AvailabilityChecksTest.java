@@ -38,11 +38,11 @@ final class AvailabilityChecksTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"OK, 139, VALID", "OK, 141, INVALID", "INFO, 129, VALID", "INFO, 131, INVALID"})
+    @CsvSource({"OK, 110, VALID", "INFO, 129, VALID", "INFO, 131, INVALID", "FAIL, 131, INVALID"})
     void shouldFindAProbeThatIsNeverServedAgain(Outcome last, int end, Status expected) {
-        probe(100, 110, last);
+        probe(100, end, last);
 
-        assertThat(statusAt(end, CheckId.C24)).isEqualTo(expected);
+        assertThat(statusAt(200, CheckId.C24)).isEqualTo(expected);
     }
 
     @ParameterizedTest

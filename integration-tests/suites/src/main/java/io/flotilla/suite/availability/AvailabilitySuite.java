@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
         description =
                 "Holds each fault of the chaos harness. Checks that clients are served within 30 s while one broker"
                         + " is broken, and that the health commands report longer outages.")
-@Listing(duration = "15 min a seed", needs = "root, 6 GiB")
+@Listing(duration = "hours", needs = "root")
 public final class AvailabilitySuite extends Suite {
     @Option(
             names = "--seeds",
@@ -52,8 +52,8 @@ public final class AvailabilitySuite extends Suite {
     @Option(
             names = "--parallel",
             paramLabel = "N",
-            description = "Number of clusters at a time; a seed has up to three; default ${DEFAULT-VALUE}.")
-    private int parallel = 3;
+            description = "Number of clusters at a time; a seed has up to three; default one for every two cores.")
+    private int parallel = Math.max(1, Math.min(3, Runtime.getRuntime().availableProcessors() / 2));
 
     @Option(
             names = "--hold",

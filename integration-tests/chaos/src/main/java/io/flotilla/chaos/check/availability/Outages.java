@@ -13,25 +13,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Collects the outages of a history's probes, up to the phase {@code healed}. */
+/** Collects the outages of a history's probes. */
 public final class Outages implements Check {
     /** Shorter waits are not kept, so that memory grows with the outages and not with the requests. */
     private static final Duration LENGTH_MIN = Duration.ofMillis(500);
 
     private final Map<String, Probed> latest = new TreeMap<>();
     private final List<Outage> outages = new ArrayList<>();
-    private long lastNanos;
-    private boolean healed;
 
     @Override
     public void accept(Event event) {
-        if (healed) {
-            return;
-        }
-        lastNanos = event.nanos();
-        if (event instanceof Event.PhaseBegan began) {
-            healed = began.phase().equals("healed");
-        } else if (event instanceof Probed probed) {
+        if (event instanceof Probed probed) {
             Probed before = latest.put(probed.probe(), probed);
             if (probed.outcome() == Outcome.OK && probed.nanos() - probed.startNanos() >= LENGTH_MIN.toNanos()) {
                 outages.add(new Outage(
@@ -40,16 +32,11 @@ public final class Outages implements Check {
         }
     }
 
-    /** Adds the outages that never ended. An attempt that hangs leaves no event, so a long silence is one too. */
+    /** Adds the outages that never ended. A probe that still waits when it is stopped records that as its last attempt. */
     @Override
     public void end() {
-        for (Probed last : latest.values()) {
-            boolean served = last.outcome() == Outcome.OK;
-            var open = new Outage(last.probe(), served ? last.nanos() : last.startNanos(), lastNanos, last.error());
-            if (!served || open.exceedsLimit()) {
-                outages.add(open);
-            }
-        }
+        latest.values().stream().filter(last -> last.outcome() != Outcome.OK)
+            .forEach(last -> outages.add(new Outage(last.probe(), last.startNanos(), last.nanos(), last.error())));
     }
 
     List<Outage> all() {

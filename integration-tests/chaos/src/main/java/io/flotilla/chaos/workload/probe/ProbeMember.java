@@ -27,6 +27,7 @@ final class ProbeMember implements MemberListener {
 
     private final Set<PartitionName> owned = new HashSet<>();
     private final Map<PartitionName, Long> nextOffsets = new HashMap<>();
+    private final Map<PartitionName, Long> highestOffsets = new HashMap<>();
     private final MemberPort port;
 
     ProbeMember(ClientPort client, String group, Topic topic) {
@@ -34,12 +35,15 @@ final class ProbeMember implements MemberListener {
                 new MemberOptions(group, Set.of(topic.name()), group, SESSION_TIMEOUT, POLL_INTERVAL_MAX), this);
     }
 
-    /** Returns the partitions that had records. */
+    /** Returns the partitions that had new records; those read again after a rebalance do not count. */
     Set<PartitionName> poll() {
         try {
             Set<PartitionName> read = new HashSet<>();
             for (ReceivedRecord record : port.poll(POLL_TIMEOUT)) {
-                read.add(record.partition());
+                if (record.offset() > highestOffsets.getOrDefault(record.partition(), -1L)) {
+highestOffsets.put(record.partition(), record.offset());
+read.add(record.partition());
+}
                 nextOffsets.put(record.partition(), record.offset() + 1);
             }
             return read;

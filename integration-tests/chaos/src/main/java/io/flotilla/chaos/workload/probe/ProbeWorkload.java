@@ -167,6 +167,7 @@ public final class ProbeWorkload implements AutoCloseable {
     public void close() {
         threads.forEach(ClientThreads.ClientThread::end);
         stopped.countDown();
+        probes.forEach(probe -> probe.complete(CallResult.info("it still waited at the end")));
         threads.forEach(ClientThreads.ClientThread::await);
         clients.forEach(ClientPort::close);
     }
