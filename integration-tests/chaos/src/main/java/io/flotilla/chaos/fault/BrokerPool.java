@@ -41,7 +41,12 @@ public enum BrokerPool {
     RAFT_ELECTIONS("raft-elections-.*"),
     CATCH_UP("flotilla-catch-up-\\d+"),
     THROTTLED_CATCH_UP("flotilla-catch-up-throttled-.*"),
-    RAFT_FAILOVER(".*-raft-lost-.*");
+    RAFT_FAILOVER(".*-raft-lost-.*"),
+    SPACE_CLEANUP("space-cleanup-.*"),
+    STALL_DETECTOR("disk-stall-detector-.*"),
+    HEALTH_REPORTS("health-reports-.*"),
+    LOG_WRITER("log-writer-.*"),
+    STATUS("broker-\\d+-status-.*");
 
     private final String threadNames;
 

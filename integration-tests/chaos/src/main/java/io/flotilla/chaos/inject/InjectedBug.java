@@ -13,6 +13,7 @@ import static io.flotilla.chaos.check.core.CheckId.C19;
 import static io.flotilla.chaos.check.core.CheckId.C2;
 import static io.flotilla.chaos.check.core.CheckId.C21;
 import static io.flotilla.chaos.check.core.CheckId.C23;
+import static io.flotilla.chaos.check.core.CheckId.C24;
 import static io.flotilla.chaos.check.core.CheckId.C3;
 import static io.flotilla.chaos.check.core.CheckId.C4;
 import static io.flotilla.chaos.check.core.CheckId.C5;
@@ -58,7 +59,8 @@ public enum InjectedBug {
     P26("the offsets of an aborted transaction count", List.of("P26-stage"), Set.of(C13)),
     P27("a new producer does not fence the former one", List.of("P27-init"), Set.of(C13)),
     P28("a delayed EndTxn ends the next transaction", List.of("P28-order"), Set.of(C13)),
-    P29("a hibernating group never wakes", List.of("P29-wake"), Set.of(C18));
+    P29("a hibernating group never wakes", List.of("P29-wake"), Set.of(C18)),
+    P30("a stalled disk is not detected", List.of("P30-check"), Set.of(C24));
 
     private final String description;
 

@@ -28,7 +28,7 @@ public final class HeldPlan {
 
     /** Turns on the detection of stalled disks and the watchdog, and frees the topics that the probes delete. */
     public static final Map<String, String> BROKER_SETTINGS =
-            Map.of("watchdog.timeout.ms", "15000", "topic.delete.grace.ms", "0");
+            Map.of("disk.stall.timeout.ms", "5000", "watchdog.timeout.ms", "15000", "topic.delete.grace.ms", "0");
 
     /** How long a cluster has to become healthy after a fault. */
     public static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(2);

@@ -1,5 +1,6 @@
 package io.flotilla.chaos.run;
 
+import io.flotilla.chaos.plan.HeldPlan;
 import io.flotilla.chaos.check.availability.Outage;
 import io.flotilla.chaos.fault.FaultException;
 import io.flotilla.chaos.plan.Episode;

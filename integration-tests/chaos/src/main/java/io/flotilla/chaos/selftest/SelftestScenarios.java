@@ -149,6 +149,10 @@ final class SelftestScenarios {
             case P29 ->
                 SelftestScenario.of(FaultTemplate.of(FaultId.KILL, LEADER, 4_000, 1_000))
                         .orDeadAfter(DEAD);
+            case P30 ->
+                SelftestScenario.of(FaultTemplate.of(FaultId.FROZEN_DISK, CONTROLLER, 0, 10_000))
+                        .holding()
+                        .onDisks();
         };
     }
 }

@@ -30,7 +30,8 @@ import java.util.Optional;
 record AvailabilityScenario(ClusterPlan cluster) implements SuiteScenario {
     @Override
     public LocalBackend open(LocalSettings usual) throws IOException {
-        LocalSettings settings = usual.with(HeldPlan.BROKER_SETTINGS).enabling(cluster.kinds()).awaiting(HeldPlan.RECOVERY_TIMEOUT);
+        LocalSettings settings =
+                usual.with(HeldPlan.BROKER_SETTINGS).enabling(cluster.kinds()).awaiting(HeldPlan.RECOVERY_TIMEOUT);
         // One at a time, since nine JVMs that start together on two cores exceed their timeouts.
         synchronized (AvailabilityScenario.class) {
             return cluster.netns()

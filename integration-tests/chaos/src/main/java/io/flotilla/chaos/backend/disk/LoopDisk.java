@@ -214,7 +214,11 @@ public final class LoopDisk implements AutoCloseable {
 
     /** Also succeeds if the disk is not frozen, which fsfreeze reports as EINVAL. */
     List<String> thawCommand() {
-        return List.of("sh", "-c", "mountpoint \"$0\" && ! LC_ALL=C fsfreeze --unfreeze \"$0\" 2>&1 | grep -v 'Invalid argument'", mountPoint.toString());
+        return List.of(
+                "sh",
+                "-c",
+                "mountpoint \"$0\" && ! LC_ALL=C fsfreeze --unfreeze \"$0\" 2>&1 | grep -v 'Invalid argument'",
+                mountPoint.toString());
     }
 
     /** Whether the disk refuses writes, as one without power does. */

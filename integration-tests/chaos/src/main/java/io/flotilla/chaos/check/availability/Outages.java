@@ -35,8 +35,9 @@ public final class Outages implements Check {
     /** Adds the outages that never ended. A probe that still waits when it is stopped records that as its last attempt. */
     @Override
     public void end() {
-        latest.values().stream().filter(last -> last.outcome() != Outcome.OK)
-            .forEach(last -> outages.add(new Outage(last.probe(), last.startNanos(), last.nanos(), last.error())));
+        latest.values().stream()
+                .filter(last -> last.outcome() != Outcome.OK)
+                .forEach(last -> outages.add(new Outage(last.probe(), last.startNanos(), last.nanos(), last.error())));
     }
 
     List<Outage> all() {

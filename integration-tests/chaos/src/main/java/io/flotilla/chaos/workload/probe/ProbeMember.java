@@ -41,9 +41,9 @@ final class ProbeMember implements MemberListener {
             Set<PartitionName> read = new HashSet<>();
             for (ReceivedRecord record : port.poll(POLL_TIMEOUT)) {
                 if (record.offset() > highestOffsets.getOrDefault(record.partition(), -1L)) {
-highestOffsets.put(record.partition(), record.offset());
-read.add(record.partition());
-}
+                    highestOffsets.put(record.partition(), record.offset());
+                    read.add(record.partition());
+                }
                 nextOffsets.put(record.partition(), record.offset() + 1);
             }
             return read;
