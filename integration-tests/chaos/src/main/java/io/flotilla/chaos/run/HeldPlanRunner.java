@@ -1,9 +1,9 @@
 package io.flotilla.chaos.run;
 
-import io.flotilla.chaos.plan.HeldPlan;
 import io.flotilla.chaos.check.availability.Outage;
 import io.flotilla.chaos.fault.FaultException;
 import io.flotilla.chaos.plan.Episode;
+import io.flotilla.chaos.plan.HeldPlan;
 import io.flotilla.chaos.plan.Plan;
 import io.flotilla.chaos.port.ClientKind;
 import io.flotilla.chaos.port.grpc.GrpcClientFactory;
