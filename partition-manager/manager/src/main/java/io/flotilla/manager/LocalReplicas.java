@@ -62,6 +62,9 @@ public interface LocalReplicas {
     /** Returns the log end offset with which a replica bootstrapped its incarnation, or empty if it did not. */
     OptionalLong recoveredEndOffset(PartitionId id);
 
+    /** Returns a replica's high watermark, or 0 for an unknown replica. */
+    long highWatermark(PartitionId id);
+
     /** Stops a replica and quarantines its files for the operator. Unknown replicas are ignored. */
     void quarantine(PartitionId id) throws IOException;
 
@@ -146,6 +149,11 @@ public interface LocalReplicas {
             @Override
             public OptionalLong recoveredEndOffset(PartitionId id) {
                 return host.recoveredEndOffset(id);
+            }
+
+            @Override
+            public long highWatermark(PartitionId id) {
+                return host.find(id).map(Partition::highWatermark).orElse(0L);
             }
 
             @Override

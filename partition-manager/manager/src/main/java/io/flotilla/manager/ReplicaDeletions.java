@@ -2,35 +2,58 @@ package io.flotilla.manager;
 
 import io.flotilla.manager.ReplicaChanges.Change;
 import io.flotilla.metadata.MetadataImage;
+import io.flotilla.metadata.PartitionAssignment;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.raft.PeerId;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.UUID;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Deletes the replicas that the image no longer assigns to this broker. It deletes one per step: each may take as long
  * as its member needs to stop, and meanwhile a newer image may assign the next one again.
  *
+ * <p>After a cluster recovery or a restore from snapshots, the metadata can be older than this broker's disk. So a replica that
+ * is already unassigned when the broker starts is deleted only if its topic is known to be purged, or if a voter has at least as
+ * many records. Otherwise it is quarantined.
+ *
  * <p>Threading: not thread-safe; the owner runs one step at a time, and other threads may create replicas meanwhile.
  */
 final class ReplicaDeletions {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaDeletions.class);
     private static final int PER_STEP = 1;
 
     private final LocalReplicas replicas;
+    private final RemoteOffsets remote;
     private final PeerId self;
     private final Runnable onDeleted;
     private final ReplicaChanges changes;
     private final ChangeTracker tracker = new ChangeTracker();
     private final long intervalMillis;
 
+    /** The replicas that no image has assigned to this broker since it started, and whose topics are not known to be purged. */
+    private final Set<PartitionId> unexplained;
+
     /**
      * @param onDeleted called after each deletion, since a partition that was assigned again meanwhile can now be
      *     created
      */
-    ReplicaDeletions(LocalReplicas replicas, PeerId self, ReplicaReconcilerSettings settings, Runnable onDeleted) {
+    ReplicaDeletions(
+            LocalReplicas replicas,
+            RemoteOffsets remote,
+            PeerId self,
+            ReplicaReconcilerSettings settings,
+            Runnable onDeleted) {
         this.replicas = replicas;
+        this.remote = remote;
+        this.unexplained = new HashSet<>(replicas.present());
         this.self = self;
         this.onDeleted = onDeleted;
         this.changes = new ReplicaChanges(PER_STEP, settings, Runnable::run);
@@ -49,15 +72,50 @@ final class ReplicaDeletions {
             return intervalMillis;
         }
         Map<PartitionId, Integer> present = replicas.incarnations();
-        List<Change> unwanted = ReplicaPlan.deletes(newest.get(), self, present).stream()
-                .map(id -> new Change("delete", id, () -> delete(id)))
+        MetadataImage image = newest.get();
+        List<PartitionId> unassigned = ReplicaPlan.deletes(image, self, present);
+        unexplained.retainAll(new HashSet<>(unassigned));
+        Set<UUID> purged = new HashSet<>(image.usedIds().ids());
+        unexplained.removeIf(id -> purged.contains(id.topicId()));
+        List<Change> unwanted = unassigned.stream()
+                .map(id -> new Change("delete", id, () -> remove(image, id, present.getOrDefault(id, 0))))
                 .toList();
         tracker.passed(unwanted.isEmpty());
         return changes.execute(unwanted, nowMillis);
     }
 
-    private void delete(PartitionId id) throws IOException {
-        replicas.delete(id);
+    private void remove(MetadataImage image, PartitionId id, int incarnation) throws IOException {
+        if (!unexplained.contains(id) || isOnAVoter(image, id, incarnation)) {
+            replicas.delete(id);
+        } else {
+            LOG.error(
+                    "quarantining a replica that the metadata does not assign to this broker; the metadata may be older than"
+                            + " this disk, so export its records if you need them partition={}",
+                    id);
+            replicas.quarantine(id);
+        }
         onDeleted.run();
+    }
+
+    /** @throws IOException if that depends on a voter that does not respond */
+    private boolean isOnAVoter(MetadataImage image, PartitionId id, int incarnation) throws IOException {
+        List<PeerId> voters = image.keptPartition(id)
+                .filter(assigned -> assigned.incarnation() == incarnation)
+                .map(PartitionAssignment::voters)
+                .orElse(List.of());
+        int responses = 0;
+        for (PeerId voter : voters) {
+            OptionalLong theirs = voter.nodeId() == self.nodeId()
+                    ? OptionalLong.empty()
+                    : remote.highWatermark(voter.nodeId(), id.groupId(incarnation));
+            if (theirs.isPresent() && theirs.getAsLong() >= replicas.highWatermark(id)) {
+                return true;
+            }
+            responses += theirs.isPresent() ? 1 : 0;
+        }
+        if (!voters.isEmpty() && responses <= voters.size() / 2) {
+            throw new IOException("it is kept until one of the voters " + voters + " confirms that it has the records");
+        }
+        return false;
     }
 }

@@ -54,6 +54,7 @@ public final class ReplicaReconciler implements AutoCloseable {
     public static ReplicaReconciler start(
             ClusterMetadata metadata,
             LocalReplicas replicas,
+            RemoteOffsets remote,
             PeerId self,
             String clusterId,
             long registrationVersion,
@@ -75,7 +76,7 @@ public final class ReplicaReconciler implements AutoCloseable {
                 (nowMillis, wake) -> mayDecide(metadata.image(), clusterId, registrationVersion)
                         ? replicaCreations.step(nowMillis, wake)
                         : intervalMillis);
-        ReplicaDeletions deletions = new ReplicaDeletions(replicas, self, settings, loop::wake);
+        ReplicaDeletions deletions = new ReplicaDeletions(replicas, remote, self, settings, loop::wake);
         StepLoop cleanup = StepLoop.start(
                 "replica-deletions",
                 intervalMillis,

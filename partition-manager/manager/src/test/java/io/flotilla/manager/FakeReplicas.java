@@ -134,4 +134,9 @@ final class FakeReplicas implements LocalReplicas {
         led.remove(id);
         return answer;
     }
+
+    @Override
+    public long highWatermark(PartitionId id) {
+        return 100;
+    }
 }

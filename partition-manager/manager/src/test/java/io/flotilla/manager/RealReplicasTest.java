@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -69,7 +70,13 @@ class RealReplicasTest {
             LocalReplicas replicas = LocalReplicas.of(partitions);
 
             try (ReplicaReconciler replicaReconciler = ReplicaReconciler.start(
-                            metadata, replicas, SELF, FakeMetadata.CLUSTER, 1, ReplicaReconcilerSettings.DEFAULT);
+                            metadata,
+                            replicas,
+                            (broker, group) -> OptionalLong.empty(),
+                            SELF,
+                            FakeMetadata.CLUSTER,
+                            1,
+                            ReplicaReconcilerSettings.DEFAULT);
                     LeaderReporter reporter =
                             LeaderReporter.start(metadata, replicas, 1, LeaderReporterSettings.DEFAULT)) {
                 Topic topic = metadata.create("t", 2, 1);

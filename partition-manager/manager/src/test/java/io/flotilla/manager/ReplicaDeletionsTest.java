@@ -5,12 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Topic;
 import io.flotilla.protocol.time.Backoff;
+import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerId;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReplicaDeletionsTest {
     private static final long INTERVAL_MILLIS = 5_000;
@@ -20,8 +25,16 @@ class ReplicaDeletionsTest {
     private final FakeMetadata metadata = FakeMetadata.withThreeBrokers();
     private final FakeReplicas replicas = new FakeReplicas();
     private final AtomicInteger deleted = new AtomicInteger();
-    private final ReplicaDeletions deletions =
-            new ReplicaDeletions(replicas, new PeerId("1-d1"), SETTINGS, deleted::incrementAndGet);
+    private final ReplicaDeletions deletions = started(OptionalLong.empty());
+
+    private ReplicaDeletions started(OptionalLong remoteHighWatermark) {
+        return new ReplicaDeletions(
+                replicas,
+                (broker, group) -> remoteHighWatermark,
+                new PeerId("1-d1"),
+                SETTINGS,
+                deleted::incrementAndGet);
+    }
 
     private long stepAt(long nowMillis) {
         return deletions.step(metadata::image, nowMillis);
@@ -77,5 +90,41 @@ class ReplicaDeletionsTest {
 
         assertThat(replicas.calls).isEmpty();
         assertThat(replicas.present()).hasSize(1);
+    }
+
+    @Test
+    void shouldQuarantineReplicasThatAreNewerThanTheMetadata() {
+        replicas.peers.put(given("grown", 1).partitionId(1), List.of());
+        replicas.peers.put(new PartitionId(new UUID(7, 7), 0), List.of());
+        ReplicaDeletions restarted = started(OptionalLong.empty());
+
+        restarted.step(metadata::image, 0);
+        restarted.step(metadata::image, 0);
+
+        assertThat(replicas.present()).hasSize(1);
+        assertThat(replicas.calls).hasSize(2).noneMatch(call -> call.startsWith("delete"));
+    }
+
+    @Test
+    void shouldDeleteAReplicaWhoseTopicWasPurgedWhileTheBrokerWasDown() {
+        given("gone", 1);
+        metadata.delete("gone");
+
+        started(OptionalLong.empty()).step(metadata::image, 0);
+
+        assertThat(replicas.calls).singleElement().asString().startsWith("delete");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "1, false"})
+    void shouldDeleteAReplicaThatIsAssignedElsewhereOnlyIfAVoterHasItsRecords(int voterLag, boolean isDeleted) {
+        PartitionId elsewhere = metadata.create("moved", 3, 1).partitionId(1);
+        replicas.peers.put(elsewhere, List.of());
+
+        started(OptionalLong.empty()).step(metadata::image, 0);
+        assertThat(replicas.calls).isEmpty();
+        started(OptionalLong.of(replicas.highWatermark(elsewhere) - voterLag)).step(metadata::image, 0);
+
+        assertThat(replicas.calls).map(call -> call.startsWith("delete")).containsExactly(isDeleted);
     }
 }

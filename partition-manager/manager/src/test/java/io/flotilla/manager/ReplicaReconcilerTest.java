@@ -10,6 +10,7 @@ import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.raft.PeerId;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,13 @@ class ReplicaReconcilerTest {
 
     private ReplicaReconciler start(long registrationVersion) {
         return ReplicaReconciler.start(
-                metadata, replicas, new PeerId("1-d1"), FakeMetadata.CLUSTER, registrationVersion, WOKEN_ONLY);
+                metadata,
+                replicas,
+                (broker, group) -> OptionalLong.empty(),
+                new PeerId("1-d1"),
+                FakeMetadata.CLUSTER,
+                registrationVersion,
+                WOKEN_ONLY);
     }
 
     @Test

@@ -135,7 +135,13 @@ public final class RegisteredBroker implements Stage {
         String clusterId = joined.membership.clusterId();
         LocalReplicas replicas = LocalReplicas.of(partitions);
         joined.own(ReplicaReconciler.start(
-                metadata, replicas, joined.self, clusterId, registeredAt, ReplicaReconcilerSettings.DEFAULT));
+                metadata,
+                replicas,
+                (brokerId, group) -> joined.replicaClient.awaitHighWatermark(brokerId, metadata.image(), group),
+                joined.self,
+                clusterId,
+                registeredAt,
+                ReplicaReconcilerSettings.DEFAULT));
         joined.own(partitions.startScrubbing(config.scrubbing(), List.of(MetadataReplica.groupIdOf(clusterId))));
         joined.own(partitions.startRetention(
                 id -> metadata.image().topic(id.topicId()).map(Topic::retention)));

@@ -105,7 +105,7 @@ final class UncleanRecovery {
         replica.pause(new IOException("its partition continues without it"));
         Path quarantine = directories.quarantine(id); // first: without the replica the Raft files are orphans
         log.warn(
-                "a replica was abandoned when its partition was recovered from another one;"
+                "a replica was abandoned, and its partition continues without it;"
                         + " its files are moved to {} partition={} highWatermark={}",
                 quarantine,
                 id,

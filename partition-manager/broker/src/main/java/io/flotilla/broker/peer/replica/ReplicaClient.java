@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
@@ -40,6 +41,16 @@ public final class ReplicaClient {
                 .build();
         return peerClient.call(
                 brokerId, image, PeerClient.SHORT_DEADLINE, InternalServiceGrpc.getDescribeMemberMethod(), request);
+    }
+
+    /** Waits for the high watermark of a broker's replica; empty if it has no open one or does not respond. */
+    public OptionalLong awaitHighWatermark(int brokerId, MetadataImage image, GroupId group) {
+        return describeMember(brokerId, image, group)
+                .thenApply(member -> member.getFailure().isEmpty()
+                        ? OptionalLong.of(member.getHighWatermark())
+                        : OptionalLong.empty())
+                .exceptionally(noResponse -> OptionalLong.empty())
+                .join();
     }
 
     /** Asks a broker for the state of its replicas of these topics; empty if its release does not report that. */
