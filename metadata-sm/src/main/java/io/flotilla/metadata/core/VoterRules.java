@@ -73,11 +73,13 @@ public final class VoterRules {
         List<PeerId> intended = reported.target().isEmpty() ? reported.voters() : reported.target();
         int size = reported.target().isEmpty() ? Math.max(voters.size(), brokerCount(intended)) : intended.size();
         List<PeerId> wanted = new VoterRules(image, voters, id -> isLeaving(image, id)).wanted(size);
+        // Several voters are missing after a cluster recovery, which is no reason for a smaller quorum.
+        int sizeMin = voters.size() + 1 < size ? size : Math.min(VOTERS_MIN, size);
         // An unavailable peer that nobody can replace stays in the target, which is the only record of the size.
         intended.stream()
                 .filter(peer -> !isLeaving(image, peer.nodeId()))
                 .filter(peer -> wanted.stream().noneMatch(chosen -> chosen.nodeId() == peer.nodeId()))
-                .limit(Math.max(0, Math.min(VOTERS_MIN, size) - wanted.size()))
+                .limit(Math.max(0, sizeMin - wanted.size()))
                 .toList()
                 .forEach(wanted::add);
         return PartitionAssignment.sameMembers(wanted, voters) ? List.of() : List.copyOf(wanted);

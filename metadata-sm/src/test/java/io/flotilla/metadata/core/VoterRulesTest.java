@@ -183,6 +183,13 @@ class VoterRulesTest {
     }
 
     @Test
+    void shouldStillWantFiveVotersAfterARecoveryFromTwo() {
+        MetadataImage image = imageAfter(cluster(5, 5), fenced(1), fenced(2), fenced(3));
+
+        assertThat(reported(image, ids(4), ids(4, 5)).metadataVoters().target()).hasSize(5);
+    }
+
+    @Test
     void shouldWantAVoterBackThatWasRemovedToRepairItsFiles() {
         MetadataImage image = imageAfter(cluster(3, 5), voting(1, 2, 5));
 
