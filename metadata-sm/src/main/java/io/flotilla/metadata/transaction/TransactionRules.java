@@ -39,6 +39,24 @@ public final class TransactionRules implements TransactionCommand.Cases<Transact
         this.atMillis = atMillis;
     }
 
+    /**
+     * Fences every producer, because partitions may know higher epochs and transaction numbers than this state does. Idle ids are
+     * forgotten. The others get new producer ids, and their open transactions abort.
+     *
+     * @param firstProducerId the first of as many unused ids as there are active transactions
+     */
+    public static Transactions afterLostEntries(Transactions before, long firstProducerId) {
+        Transactions after = Transactions.NONE;
+        for (Transaction active : before.active()) {
+            Transaction ended = active.state().isPrepared()
+                    ? active
+                    : prepare(active, false, active.producer().next());
+            after = after.with(ended.withProducer(new ProducerEpoch(firstProducerId + after.size(), (short) 0))
+                    .withPrevious(ProducerEpoch.NONE));
+        }
+        return after;
+    }
+
     /** Returns the state after the commands so far. */
     public Transactions transactions() {
         return transactions;

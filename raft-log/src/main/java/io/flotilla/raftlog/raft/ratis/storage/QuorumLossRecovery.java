@@ -4,8 +4,10 @@ import io.flotilla.raftlog.io.DurableFiles;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.raft.Peer;
+import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.raft.ReplicatedState;
 import io.flotilla.raftlog.raft.ratis.mapping.RatisPeers;
+import io.flotilla.raftlog.raft.ratis.mapping.RatisProfile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -40,6 +42,21 @@ public final class QuorumLossRecovery {
         this.entryBytesMax = entryBytesMax;
     }
 
+    /** Returns the recovery for the groups of a host that have a directory of their own. */
+    public static QuorumLossRecovery of(RaftSettings settings) throws IOException {
+        return new QuorumLossRecovery(
+                new GroupDirectories(settings.directory()), RatisProfile.appendBytesMax(settings));
+    }
+
+    /** Opens a state machine and applies a member's log to it, committed or not. This changes no Raft file, so the member may be open. */
+    public void replay(GroupId group, ReplicatedState state) throws IOException {
+        LogPosition durable = state.open();
+        Path current = GroupDirectories.current(directories.of(group));
+        if (Files.isDirectory(current)) {
+            UncommittedLogReplay.apply(group, current, entryBytesMax, durable, state);
+        }
+    }
+
     /**
      * @param states creates the group's state machine; called each time it is opened
      * @param termMin the first leader gets a higher term
@@ -58,7 +75,7 @@ public final class QuorumLossRecovery {
                     .map(VoteFile::term)
                     .orElse(0L);
             warnOfLoss(lost, oldDirectory, end);
-            write(successor, self, end, Math.max(termMin, Math.max(voted, end.term())));
+            bootstrap(successor, self, end, Math.max(termMin, Math.max(voted, end.term())));
             LOG.warn("group {} continues from this member's log of group {}, up to {}", successor, lost, end);
         }
         directories.setAside(lost);
@@ -95,7 +112,8 @@ public final class QuorumLossRecovery {
         }
     }
 
-    private void write(GroupId successor, Peer self, LogPosition base, long term) throws IOException {
+    /** Creates the files of a group whose only voter is this host, and whose state machine is durable up to {@code base}. */
+    public void bootstrap(GroupId successor, Peer self, LogPosition base, long term) throws IOException {
         Path unfinished = directories.directory().resolve(successor + UNFINISHED);
         DurableFiles.deleteDirectory(unfinished); // left by an earlier crash
         DurableFiles.createDirectory(GroupDirectories.current(unfinished));

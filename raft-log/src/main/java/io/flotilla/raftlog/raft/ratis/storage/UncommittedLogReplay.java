@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the log of a permanently closed member to its state machine, up to the first gap, for
+ * Applies the log of a member to a state machine, up to the first gap, for
  * {@link QuorumLossRecovery}. Uncommitted entries are applied too, because no quorum remains to commit them.
  */
 final class UncommittedLogReplay {
