@@ -127,7 +127,7 @@ final class ArchitectureTest {
                         || Stream.of(AtomicReference.class, CompletableFuture.class)
                                 .anyMatch(field.getRawType()::isAssignableTo))
                 .map(field -> field.getOwner().getSimpleName() + "." + field.getName())
-                .containsExactlyInAnyOrder("Broker.stage", "Broker.ready", "UnaryObserver.future");
+                .containsExactlyInAnyOrder("Broker.run", "Broker.stage", "Broker.ready", "UnaryObserver.future");
     }
 
     /** A third-party library, or legacy code, and the only packages that may import it. */

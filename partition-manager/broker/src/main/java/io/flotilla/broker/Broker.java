@@ -36,19 +36,31 @@ public final class Broker implements AutoCloseable {
 
     private final BrokerConfig config;
     private final BiConsumer<Broker, Throwable> fatal;
-    private final ListeningBroker listening;
+    private final BrokerNetwork network;
+    private final boolean ownsProcess;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
-    private final CountDownLatch stop = new CountDownLatch(1);
     private final CountDownLatch closed = new CountDownLatch(1);
     private final AtomicBoolean closing = new AtomicBoolean();
-    private final Thread starter;
+    private volatile Run run;
     private volatile Stage stage = Stage.DISCOVERING;
 
-    private Broker(BrokerConfig config, BrokerNetwork network, BiConsumer<Broker, Throwable> fatal) throws IOException {
+    /** One pass through the stages. A cluster recovery ends it and begins another. */
+    private record Run(ListeningBroker listening, CountDownLatch stop, Thread starter) {}
+
+    private Broker(BrokerConfig config, BrokerNetwork network, boolean ownsProcess, BiConsumer<Broker, Throwable> fatal)
+            throws IOException {
         this.config = config;
         this.fatal = fatal;
-        this.listening = new ListeningBroker(config, network, () -> stage);
-        this.starter = new Thread(this::startStages, "broker-" + config.nodeId() + "-start");
+        this.network = network;
+        this.ownsProcess = ownsProcess;
+        this.run = listen();
+    }
+
+    private Run listen() throws IOException {
+        return new Run(
+                new ListeningBroker(config, network, () -> stage),
+                new CountDownLatch(1),
+                new Thread(this::startStages, "broker-" + config.nodeId() + "-start"));
     }
 
     /**
@@ -60,28 +72,29 @@ public final class Broker implements AutoCloseable {
      * @throws IOException if the data directory cannot be used or a port is taken; the message names the remedy
      */
     public static Broker start(BrokerConfig config) throws IOException {
-        return start(config, Broker::closeAfter);
+        return start(config, BrokerNetwork.PLAIN);
     }
 
     /** Starts a broker whose connections go through {@code network}. */
     public static Broker start(BrokerConfig config, BrokerNetwork network) throws IOException {
-        return start(config, network, Broker::closeAfter);
+        return start(config, network, false, Broker::closeAfter);
     }
 
     /**
-     * Starts a broker with a custom reaction to fatal errors.
+     * Starts the only broker of this process. It has a watchdog, which examines the whole JVM and may halt it.
      *
      * @param fatal called with the reason when the broker can no longer trust its disk or its metadata; the default closes the
      *     broker
      */
     static Broker start(BrokerConfig config, BiConsumer<Broker, Throwable> fatal) throws IOException {
-        return start(config, BrokerNetwork.PLAIN, fatal);
+        return start(config, BrokerNetwork.PLAIN, true, fatal);
     }
 
-    private static Broker start(BrokerConfig config, BrokerNetwork network, BiConsumer<Broker, Throwable> fatal)
+    private static Broker start(
+            BrokerConfig config, BrokerNetwork network, boolean ownsProcess, BiConsumer<Broker, Throwable> fatal)
             throws IOException {
-        Broker broker = new Broker(config, network, fatal);
-        broker.starter.start();
+        Broker broker = new Broker(config, network, ownsProcess, fatal);
+        broker.run.starter.start();
         return broker;
     }
 
@@ -92,31 +105,63 @@ public final class Broker implements AutoCloseable {
 
     /** Runs on the start thread. Failures are reported through {@link #ready()}. */
     private void startStages() {
+        Run current = run;
+        ListeningBroker listening = current.listening;
+        CountDownLatch stop = current.stop;
+        Runnable restart = () -> new Thread(() -> restart(current), "broker-" + nodeId() + "-restart").start();
         try {
-            JoinedBroker joined = new JoinedBroker(listening, stop, this::fatal);
+            JoinedBroker joined = new JoinedBroker(listening, stop, this::fatal, restart);
             stage = joined;
             listening.health().enter(BrokerHealth.State.REGISTERING);
             RegisteredBroker registered = new RegisteredBroker(joined, stop);
             stage = registered;
             registered.serveClients();
             listening.health().enter(BrokerHealth.State.SERVING);
+            if (ownsProcess) {
+                Watchdog.start(
+                        config, listening.health(), registered.currentMetadata().orElseThrow()::image);
+            }
             ready.complete(null);
         } catch (InterruptedException stopped) {
-            ready.completeExceptionally(new IOException("the broker was stopped before it was ready", stopped));
+            startFailed(new IOException("the broker was stopped before it was ready", stopped));
         } catch (IOException | RuntimeException | Error failure) { // every failure must reach those who wait
-            listening.health().failed(failure);
+            startFailed(failure);
+        }
+    }
+
+    private void startFailed(Throwable failure) {
+        if (closing.get()) {
             ready.completeExceptionally(failure);
+        } else if (run.stop.getCount() > 0) { // otherwise a restart has interrupted this start
+            run.listening.health().failed(failure);
+            if (!ready.completeExceptionally(failure)) {
+                fatal(failure);
+            }
+        }
+    }
+
+    /** Closes all stages and starts them again, because every component may hold state of the abandoned metadata. */
+    private synchronized void restart(Run ending) {
+        if (closing.get() || ending.stop.getCount() == 0) {
+            return;
+        }
+        LOG.warn("broker restarting to join the recovered cluster node={}", nodeId());
+        try {
+            ending.listening.markStopping();
+            stopStarter();
+            ending.listening.close();
+            stage = Stage.DISCOVERING;
+            run = listen();
+            run.starter.start();
+        } catch (IOException | RuntimeException | Error failure) { // a broker without its stages must not stay up
+            ready.completeExceptionally(failure);
+            fatal(failure);
         }
     }
 
     private void fatal(Throwable reason) {
-        listening.health().failed(reason);
+        run.listening.health().failed(reason);
         fatal.accept(this, reason);
-    }
-
-    /** Starts the watchdog of a broker that is ready. It examines the whole JVM and may halt it, so embedded brokers have none. */
-    void startWatchdog() {
-        Watchdog.start(config, listening.health(), stage.currentMetadata().orElseThrow()::image);
     }
 
     /** Completes once the broker serves clients. If it fails, the broker can only be closed. */
@@ -185,7 +230,7 @@ public final class Broker implements AutoCloseable {
 
     /** Returns why the closed broker could not close its storage, if so. The next start then recovers as after a crash. */
     public Optional<Exception> closeFailure() {
-        return listening.closeFailure();
+        return run.listening.closeFailure();
     }
 
     /** Shuts down gracefully: transfers leaderships, sends GoAway on all streams and closes everything. May be called twice. */
@@ -200,18 +245,17 @@ public final class Broker implements AutoCloseable {
      * @param transferTimeout limit for transferring leaderships; zero skips the transfers, which is right when the whole cluster
      *     stops
      */
-    public void close(Duration transferTimeout) {
+    public synchronized void close(Duration transferTimeout) {
         if (!closing.compareAndSet(false, true)) {
             return;
         }
         LOG.info("broker stopping node={}", config.nodeId());
-        listening.markStopping();
-        stop.countDown();
-        joinStarter();
+        run.listening.markStopping();
+        stopStarter();
         if (!transferTimeout.isZero() && ready.isDone() && !ready.isCompletedExceptionally()) {
             stage.prepareShutdown(transferTimeout);
         }
-        listening.close();
+        run.listening.close();
         closed.countDown();
         LOG.info("broker stopped node={}", config.nodeId());
     }
@@ -221,22 +265,22 @@ public final class Broker implements AutoCloseable {
      * notified and no final checkpoint is written. Cut the connections first if peers and clients must receive nothing more. May
      * be called twice, and in place of {@link #close()}.
      */
-    public void kill() {
+    public synchronized void kill() {
         if (!closing.compareAndSet(false, true)) {
             return;
         }
         LOG.info("broker killed node={}", config.nodeId());
-        stop.countDown();
-        joinStarter();
+        stopStarter();
         stage.abandon();
-        listening.kill();
+        run.listening.kill();
         closed.countDown();
     }
 
-    private void joinStarter() {
+    private void stopStarter() {
+        run.stop.countDown();
         try {
-            starter.interrupt();
-            starter.join();
+            run.starter.interrupt();
+            run.starter.join();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }

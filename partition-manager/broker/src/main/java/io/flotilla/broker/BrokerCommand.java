@@ -109,7 +109,6 @@ public final class BrokerCommand {
                 Throwable failure = Objects.requireNonNullElse(notReady.getCause(), notReady);
                 return report(failure, codeOf(failure));
             }
-            broker.startWatchdog();
             broker.awaitClosed();
             return STOPPED_GRACEFULLY;
         }

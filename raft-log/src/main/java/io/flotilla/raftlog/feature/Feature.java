@@ -64,6 +64,8 @@ public enum Feature {
 
     /** A broker claims each initial replica in the metadata before it creates it. */
     REPLICA_CLAIMS(6),
+    /** A data directory can name the metadata group of a cluster recovery, which sets this format whatever the cluster's level. */
+    CLUSTER_RECOVERY(6),
     /** At the size limit of the groups, only the changes that make a group larger are rejected. */
     GROUP_GROWTH_LIMIT(6);
 

@@ -95,7 +95,10 @@ public final class Registration {
                         || !retriable.code().retriable()) {
                     throw new IOException("cannot register with the cluster: " + failure.getCause(), failure);
                 }
-                LOG.warn("not registered with the cluster yet: {}", retriable.getMessage());
+                LOG.warn(
+                        "not registered with the cluster yet: {}; if most metadata voters are lost for good, run"
+                                + " 'flotilla cluster recover'",
+                        retriable.getMessage());
             }
         }
         throw new InterruptedException("the broker was stopped before it was registered");

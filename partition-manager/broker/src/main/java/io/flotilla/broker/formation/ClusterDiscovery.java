@@ -186,16 +186,7 @@ public final class ClusterDiscovery {
                         PeerId.of(response.getNodeId(), response.getDirectoryId()),
                         response.getRaftHost(),
                         response.getRaftPort()),
-                response.hasMembership()
-                        ? Optional.of(new Membership(
-                                response.getMembership().getClusterId(),
-                                response.getMembership().getVotersList().stream()
-                                        .map(voter -> new Peer(
-                                                new PeerId(voter.getPeerId()),
-                                                voter.getRaftHost(),
-                                                voter.getRaftPort()))
-                                        .toList()))
-                        : Optional.empty(),
+                IdentifyClient.membershipIn(response),
                 response.getSeedList());
     }
 }

@@ -43,6 +43,7 @@ public final class IdentifyService {
                             .setPeerId(peer.id().value())
                             .setRaftHost(peer.host())
                             .setRaftPort(peer.port())));
+            membership.recoveries().forEach(group -> wire.addRecoveries(group.toString()));
             response.setMembership(wire);
         });
         locator.onIdentify(request, response);

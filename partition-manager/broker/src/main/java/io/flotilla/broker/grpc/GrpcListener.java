@@ -161,6 +161,11 @@ public final class GrpcListener implements AutoCloseable {
                 : new InetSocketAddress(address.host(), address.port());
     }
 
+    /** Serves one client service before {@link #open}. Until the broker knows its users, only a broker's certificate is authorized. */
+    public void openEarly(BindableService service, Supplier<MetadataImage> image) {
+        registry.add(RequiredPermissions.forClients(image).enforce(service.bindService(), errors));
+    }
+
     /**
      * Starts serving clients.
      *

@@ -232,6 +232,20 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
+    /**
+     * Durably switches to the metadata group of a cluster recovery, so that no later start opens the previous one.
+     *
+     * @return false, without a change, unless the directory is open and {@code recovered} supersedes its membership
+     */
+    public synchronized boolean adopt(Membership recovered) throws IOException {
+        if (!lockFile.isOpen()
+                || identity.membership().filter(recovered::supersedes).isEmpty()) {
+            return false;
+        }
+        change(identity.afterRecovery(recovered));
+        return true;
+    }
+
     /** Records that the directory holds a metadata voter, so that the loss of its files is detected. */
     public synchronized void metadataStarted() throws IOException {
         if (!identity.metadataStarted() || identity.metadataRetired()) {

@@ -1,5 +1,6 @@
 package io.flotilla.broker.identity;
 
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.raft.PeerId;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +46,18 @@ public record Identity(
 
     Identity withMetadata(boolean retired) {
         return new Identity(formatVersion, nodeId, directoryId, membership, true, retired, contacts);
+    }
+
+    /** The recovery has created the files of the first voter, which must never bootstrap an empty group in their place. */
+    Identity afterRecovery(Membership recovered) {
+        return new Identity(
+                Math.max(formatVersion, Feature.CLUSTER_RECOVERY.level()),
+                nodeId,
+                directoryId,
+                Optional.of(recovered),
+                recovered.isVoter(peerId()),
+                false,
+                contacts);
     }
 
     Identity withFormat(int version) {

@@ -2,6 +2,7 @@ package io.flotilla.broker.identity;
 
 import io.flotilla.metadata.FeatureLevels;
 import io.flotilla.protocol.address.HostPort;
+import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerId;
 import java.io.IOException;
@@ -11,8 +12,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +39,13 @@ final class MetaProperties {
         identity.membership().ifPresent(membership -> {
             text.append("cluster.id=").append(membership.clusterId()).append('\n');
             text.append("metadata.voters=").append(voters(membership.voters())).append('\n');
+            if (!membership.recoveries().isEmpty()) {
+                text.append("metadata.recoveries=")
+                        .append(membership.recoveries().stream()
+                                .map(GroupId::toString)
+                                .collect(Collectors.joining(",")))
+                        .append('\n');
+            }
         });
         if (identity.metadataStarted()) {
             text.append("metadata.started=true\n");
@@ -90,7 +100,19 @@ final class MetaProperties {
         String clusterId = values.get("cluster.id");
         return clusterId == null
                 ? Optional.empty()
-                : Optional.of(new Membership(clusterId, parseVoters(required(values, "metadata.voters"))));
+                : Optional.of(new Membership(
+                        clusterId,
+                        parseVoters(required(values, "metadata.voters")),
+                        parseGroups(values.get("metadata.recoveries"))));
+    }
+
+    private static List<GroupId> parseGroups(@Nullable String text) {
+        return text == null
+                ? List.of()
+                : Stream.of(text.split(",", -1))
+                        .map(UUID::fromString)
+                        .map(GroupId::new)
+                        .toList();
     }
 
     private static String required(Map<String, String> values, String key) {

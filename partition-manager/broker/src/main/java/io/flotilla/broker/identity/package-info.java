@@ -13,6 +13,8 @@
  * <tr><td>{@code cluster.id}</td><td>absent until the broker has formed or joined a cluster</td></tr>
  * <tr><td>{@code metadata.voters}</td><td>the first voters of the metadata group, with {@code cluster.id}:
  * {@code <peer id>@host:port}, separated by commas</td></tr>
+ * <tr><td>{@code metadata.recoveries}</td><td>the ids of the metadata groups that cluster recoveries have created, separated by
+ * commas; the current one is last</td></tr>
  * <tr><td>{@code metadata.started}</td><td>{@code true} once this broker has started its voter</td></tr>
  * <tr><td>{@code metadata.retired}</td><td>{@code true} while that voter has left the group</td></tr>
  * <tr><td>{@code metadata.contacts}</td><td>the voters when they were last known, and their gRPC addresses:

@@ -4,7 +4,6 @@ import io.flotilla.broker.identity.Membership;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.PartitionAssignment;
 import io.flotilla.metadata.Topic;
-import io.flotilla.metadata.replica.MetadataReplica;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerId;
@@ -42,7 +41,7 @@ public final class GroupBrokers {
         this.contacts = contacts;
         this.self = self;
         this.membership = membership;
-        this.metadataGroup = MetadataReplica.groupIdOf(membership.clusterId());
+        this.metadataGroup = membership.metadataGroup();
         this.image = image;
         this.members = members;
     }

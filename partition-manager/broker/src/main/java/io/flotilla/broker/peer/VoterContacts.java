@@ -52,6 +52,13 @@ public final class VoterContacts {
             ids.addAll(learned.keySet());
         }
         seeds.seeds().forEach(seed -> ids.add(seed.nodeId()));
+        // The broker from which the cluster was recovered need not be a seed or a former voter.
+        directory
+                .identity()
+                .membership()
+                .filter(membership -> !membership.recoveries().isEmpty())
+                .ifPresent(recovered ->
+                        recovered.voters().forEach(voter -> ids.add(voter.id().nodeId())));
         return List.copyOf(ids);
     }
 

@@ -64,7 +64,7 @@ public final class LocalVoter implements AutoCloseable {
             CountDownLatch stop) {
         this.directory = directory;
         this.membership = membership;
-        this.group = MetadataReplica.groupIdOf(membership.clusterId());
+        this.group = membership.metadataGroup();
         this.self = directory.identity().peerId();
         this.snapshots = snapshots;
         this.clock = clock;
@@ -92,8 +92,8 @@ public final class LocalVoter implements AutoCloseable {
     }
 
     private MetadataReplica openReplica() {
-        MetadataReplica opened =
-                MetadataReplica.open(directory.path().resolve("metadata"), membership.clusterId(), snapshots, clock);
+        MetadataReplica opened = MetadataReplica.open(
+                membership.metadataDirectoryIn(directory.path()), membership.clusterId(), snapshots, clock);
         replica = opened;
         return opened;
     }

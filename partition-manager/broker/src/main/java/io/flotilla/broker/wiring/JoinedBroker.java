@@ -6,6 +6,8 @@ import io.flotilla.broker.disk.DiskTimes;
 import io.flotilla.broker.disk.QuorumSpace;
 import io.flotilla.broker.disk.SpaceCleanup;
 import io.flotilla.broker.formation.ClusterDiscovery;
+import io.flotilla.broker.formation.IdentifyClient;
+import io.flotilla.broker.grpc.admin.RecoveryEndpoint;
 import io.flotilla.broker.identity.DataDirectory;
 import io.flotilla.broker.identity.Membership;
 import io.flotilla.broker.internal.v1.InternalServiceGrpc;
@@ -26,6 +28,10 @@ import io.flotilla.broker.peer.metadata.MetadataClient;
 import io.flotilla.broker.peer.metadata.MetadataService;
 import io.flotilla.broker.peer.metadata.RemoteSnapshots;
 import io.flotilla.broker.peer.metadata.RemoteVoters;
+import io.flotilla.broker.peer.recovery.ClusterRecovery;
+import io.flotilla.broker.peer.recovery.LocalSurvivor;
+import io.flotilla.broker.peer.recovery.RecoveryClient;
+import io.flotilla.broker.peer.recovery.RecoveryWatcher;
 import io.flotilla.broker.peer.replica.HighWatermarksService;
 import io.flotilla.broker.peer.replica.ReplicaClient;
 import io.flotilla.broker.peer.replica.ReplicaService;
@@ -37,7 +43,7 @@ import io.flotilla.broker.voter.LocalVoter;
 import io.flotilla.broker.voter.MetadataRole;
 import io.flotilla.manager.DiskReporter;
 import io.flotilla.metadata.BrokerRegistration;
-import io.flotilla.metadata.replica.MetadataReplica;
+import io.flotilla.protocol.address.HostPort;
 import io.flotilla.raftlog.background.BackgroundTask;
 import io.flotilla.raftlog.catchup.DiskSpace;
 import io.flotilla.raftlog.clock.ClockFile;
@@ -47,10 +53,12 @@ import io.flotilla.raftlog.partition.StorageSettings;
 import io.flotilla.raftlog.partition.replica.PartitionHost;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.Leadership;
+import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerChanges;
 import io.flotilla.raftlog.raft.PeerId;
 import io.flotilla.raftlog.raft.RaftHost;
 import io.flotilla.raftlog.raft.ReplicatedGroup;
+import io.flotilla.raftlog.raft.ratis.storage.QuorumLossRecovery;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -66,6 +74,7 @@ import java.util.function.Consumer;
 public final class JoinedBroker implements Stage {
     final ListeningBroker broker;
     final ClusterDiscovery discovery;
+    final RecoveryWatcher recoveries;
     final Membership membership;
     final PeerId self;
     final PeerServer peerServer;
@@ -87,9 +96,10 @@ public final class JoinedBroker implements Stage {
      *
      * @param stop ends the waits when it reaches zero
      * @param fatal called when this broker must stop because its disk or its metadata cannot be trusted
+     * @param restart called when a cluster recovery has replaced the metadata group
      * @throws IOException if files cannot be trusted or the port is taken
      */
-    public JoinedBroker(ListeningBroker broker, CountDownLatch stop, Consumer<Throwable> fatal)
+    public JoinedBroker(ListeningBroker broker, CountDownLatch stop, Consumer<Throwable> fatal, Runnable restart)
             throws IOException, InterruptedException {
         BrokerConfig config = broker.config;
         DataDirectory directory = broker.directory;
@@ -98,7 +108,10 @@ public final class JoinedBroker implements Stage {
         Executor requests = broker.threads.requests();
         this.broker = broker;
         discovery = new ClusterDiscovery(config, directory, broker.peerClient);
-        membership = discovery.run(stop);
+        IdentifyClient identify = new IdentifyClient(config.nodeId(), broker.peerClient);
+        recoveries = new RecoveryWatcher(directory, identify, restart);
+        membership = recoveries.checkAtStartup(discovery.run(stop));
+        broker.fence.enter(membership);
         self = directory.identity().peerId();
         peerServer = new PeerServer(broker.internal, membership.clusterId());
         metadata = SwitchingMetadata.empty(membership.clusterId());
@@ -111,7 +124,7 @@ public final class JoinedBroker implements Stage {
                 .state(broker.health().isServing() && contact.isStable())
                 .toResponse());
 
-        GroupId metadataGroup = MetadataReplica.groupIdOf(membership.clusterId());
+        GroupId metadataGroup = membership.metadataGroup();
         MetadataClient client = new MetadataClient(broker.peerClient);
         GroupBrokers brokers = new GroupBrokers(config.nodeId(), membership, contacts, metadata::image, this::memberOf);
         boolean isSeed = config.seeds().find(config.nodeId()).isPresent();
@@ -134,7 +147,7 @@ public final class JoinedBroker implements Stage {
                     config,
                     broker.stalls.links,
                     directory,
-                    membership.clusterId(),
+                    membership,
                     peer -> locator.raftAddress(peer, metadata.image()));
             host = own(raft.openHost(
                     id -> id.equals(metadataGroup) ? localVoter.state() : partitions.stateOf(id),
@@ -142,6 +155,11 @@ public final class JoinedBroker implements Stage {
             host.start();
             new ChangePeerService(host, brokers).addTo(peerServer);
             partitions.attach(host, changes);
+            // Before the role, which may wait for voters that are lost.
+            serveRecovery(raft, identify, restart);
+            repeat(
+                    new BackgroundTask("checking for a cluster recovery", () -> recoveries.poll(metadata.image())),
+                    RecoveryWatcher.INTERVAL);
 
             role = own(MetadataRole.start(
                     membership, localVoter, host, metadata, client, contacts, timer, requests, votes));
@@ -208,6 +226,23 @@ public final class JoinedBroker implements Stage {
         new ReplicaService(opened, peerStates, broker.threads.requests()).addTo(peerServer);
         new HighWatermarksService(opened::find, System::nanoTime).addTo(peerServer);
         return opened;
+    }
+
+    private void serveRecovery(RaftWiring raft, IdentifyClient identify, Runnable restart) throws IOException {
+        HostPort address = broker.config.advertised().internal();
+        Executor requests = broker.threads.requests();
+        LocalSurvivor local = new LocalSurvivor(
+                new Peer(self, address.host(), address.port()),
+                membership,
+                broker.directory,
+                host,
+                QuorumLossRecovery.of(raft.raftSettings()),
+                partitions,
+                metadata::image);
+        ClusterRecovery recovery =
+                new ClusterRecovery(local, new RecoveryClient(broker.peerClient, identify), clock, requests, restart);
+        recovery.addTo(peerServer);
+        broker.grpc.openEarly(new RecoveryEndpoint(recovery, broker.errors, requests), metadata::image);
     }
 
     private ReplicationThrottle throttle(ReplicationThrottle.Side side) {

@@ -18,10 +18,12 @@ import io.flotilla.broker.network.OutboundTls;
 import io.flotilla.broker.observability.Observability;
 import io.flotilla.broker.peer.InternalEndpoint;
 import io.flotilla.broker.peer.PeerClient;
+import io.flotilla.broker.peer.recovery.RecoveryFence;
 import io.flotilla.broker.produce.ByteBudget;
 import io.flotilla.metadata.BrokerRegistration;
 import io.flotilla.protocol.address.HostPort;
 import io.flotilla.protocol.v1.BrokerEndpoint;
+import io.grpc.ServerInterceptors;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -42,6 +44,7 @@ public final class ListeningBroker implements AutoCloseable {
     final BrokerThreads threads;
     final PeerClient peerClient;
     final OpenStreams streams = new OpenStreams();
+    final RecoveryFence fence = new RecoveryFence();
     final ErrorResponses errors;
     final InternalEndpoint internal;
     final ByteBudget appendBudget;
@@ -76,8 +79,13 @@ public final class ListeningBroker implements AutoCloseable {
             observability = opened.own(Observability.open(config, security));
             threads = opened.own(
                     new BrokerThreads(config.nodeId(), config.limits().requestThreads()));
-            peerClient = opened.own(
-                    new PeerClient(config, directory, threads.requests(), network, new OutboundTls(security)::prepare));
+            OutboundTls tls = new OutboundTls(security);
+            peerClient = opened.own(new PeerClient(
+                    config,
+                    directory,
+                    threads.requests(),
+                    network,
+                    (channel, address) -> tls.prepare(channel.intercept(fence), address)));
             stalls = opened.own(new StallWiring(config, directory.path(), network, gate, stage));
             observability.health().addAlarms(stalls::alarms);
             ClientMetrics metrics = observability.metrics().clients();
@@ -95,7 +103,7 @@ public final class ListeningBroker implements AutoCloseable {
                     network,
                     gate,
                     security,
-                    internal,
+                    () -> ServerInterceptors.intercept(internal, fence),
                     streams,
                     errors,
                     metrics,

@@ -3,7 +3,7 @@ package io.flotilla.broker.wiring;
 import io.flotilla.broker.config.BrokerConfig;
 import io.flotilla.broker.config.RaftTls;
 import io.flotilla.broker.identity.DataDirectory;
-import io.flotilla.metadata.replica.MetadataReplica;
+import io.flotilla.broker.identity.Membership;
 import io.flotilla.protocol.address.HostPort;
 import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.link.LinkObserver;
@@ -23,7 +23,11 @@ import org.slf4j.LoggerFactory;
 
 /** Opens the Raft host with the settings that follow from the broker's configuration. */
 record RaftWiring(
-        BrokerConfig config, LinkObserver links, DataDirectory directory, String clusterId, PeerResolver resolver) {
+        BrokerConfig config,
+        LinkObserver links,
+        DataDirectory directory,
+        Membership membership,
+        PeerResolver resolver) {
     private static final Logger LOG = LoggerFactory.getLogger(RaftWiring.class);
 
     RaftHost openHost(ReplicatedStateFactory states, RaftObserver observer) throws IOException {
@@ -41,8 +45,7 @@ record RaftWiring(
         if (config.raftTransport() != RaftSettings.Transport.Kind.GRPC) {
             return;
         }
-        directory.identity().membership().stream()
-                .flatMap(membership -> membership.voters().stream())
+        membership.voters().stream()
                 .filter(voter -> voter.id().equals(directory.identity().peerId()))
                 .map(voter -> new HostPort(voter.host(), voter.port()))
                 .filter(former -> !former.equals(config.advertised().internal()))
@@ -52,10 +55,10 @@ record RaftWiring(
                         former));
     }
 
-    private RaftSettings raftSettings() {
+    RaftSettings raftSettings() {
         RaftSettings.Transport plain = RaftSettings.Transport.DEFAULT
                 .withKind(config.raftTransport())
-                .withRealm(clusterId)
+                .withRealm(membership.clusterId())
                 .withResolver(Optional.of(resolver))
                 .withAnnouncesCommits(config.rackAwareReads())
                 .withLinks(links);
@@ -86,6 +89,6 @@ record RaftWiring(
      */
     private boolean sharesLog(GroupId group) {
         return Feature.WRITE_AHEAD_LOG.isEnabledAt(directory.identity().formatVersion())
-                && !group.equals(MetadataReplica.groupIdOf(clusterId));
+                && !group.equals(membership.metadataGroup());
     }
 }

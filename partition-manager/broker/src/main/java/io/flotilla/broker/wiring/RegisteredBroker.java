@@ -23,7 +23,6 @@ import io.flotilla.metadata.BrokerRegistration;
 import io.flotilla.metadata.MetadataCommand.FenceBroker;
 import io.flotilla.metadata.Outcome;
 import io.flotilla.metadata.Topic;
-import io.flotilla.metadata.replica.MetadataReplica;
 import io.flotilla.raftlog.background.BackgroundTask;
 import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.partition.replica.PartitionHost;
@@ -70,6 +69,7 @@ public final class RegisteredBroker implements Stage {
         metadata = joined.metadata;
         Registration registration = registration(config.capacity().replicasMax());
         long registeredAt = register(registration, stop);
+        joined.recoveries.checkBeforeServing(joined.membership, metadata.image(), stop);
         if (!metadata.image().supports(Feature.WRITE_AHEAD_LOG)) { // replicas with their own logs need more memory
             registration = registration(config.capacity().unsharedReplicasMax());
             register(registration, stop);
@@ -142,7 +142,7 @@ public final class RegisteredBroker implements Stage {
                 clusterId,
                 registeredAt,
                 ReplicaReconcilerSettings.DEFAULT));
-        joined.own(partitions.startScrubbing(config.scrubbing(), List.of(MetadataReplica.groupIdOf(clusterId))));
+        joined.own(partitions.startScrubbing(config.scrubbing(), List.of(joined.membership.metadataGroup())));
         joined.own(partitions.startRetention(
                 id -> metadata.image().topic(id.topicId()).map(Topic::retention)));
         joined.own(partitions.startCleanup(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.broker.config.ConfigException;
 import io.flotilla.protocol.address.HostPort;
+import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerId;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -214,5 +216,25 @@ class DataDirectoryTest {
 
     private Path path() {
         return temporary.resolve("data");
+    }
+
+    @Test
+    void shouldAdoptOnlyARecoveryOfItsOwnMetadata(@TempDir Path data) throws IOException {
+        Peer source = MEMBERSHIP.voters().get(0);
+        Membership recovered = MEMBERSHIP.recoveredAs(new GroupId(new UUID(0, 1)), source);
+        Membership rival = MEMBERSHIP.recoveredAs(new GroupId(new UUID(0, 2)), source);
+        try (DataDirectory opened = DataDirectory.open(data, 1)) {
+            opened.join(MEMBERSHIP);
+
+            assertThat(opened.adopt(recovered)).isTrue();
+            assertThat(opened.adopt(MEMBERSHIP)).isFalse();
+            assertThat(opened.adopt(rival)).isFalse();
+            assertThat(opened.adopt(rival.recoveredAs(new GroupId(new UUID(0, 3)), source)))
+                    .isFalse();
+        }
+        try (DataDirectory reopened = DataDirectory.open(data, 1)) {
+            assertThat(reopened.identity().membership()).contains(recovered);
+            assertThat(reopened.identity().formatVersion()).isEqualTo(6);
+        }
     }
 }

@@ -31,6 +31,7 @@ import io.flotilla.protocol.v1.OperationServiceGrpc;
 import io.flotilla.protocol.v1.PartitionServiceGrpc;
 import io.flotilla.protocol.v1.PlanTopicChangeRequest;
 import io.flotilla.protocol.v1.ProducerServiceGrpc;
+import io.flotilla.protocol.v1.RecoveryServiceGrpc;
 import io.flotilla.protocol.v1.SettingsServiceGrpc;
 import io.flotilla.protocol.v1.TopicPartition;
 import io.flotilla.protocol.v1.TopicServiceGrpc;
@@ -64,6 +65,7 @@ public final class RequiredPermissions {
     public static PermissionTable betweenBrokers() {
         PermissionTable permissionTable = new PermissionTable();
         InternalServiceGrpc.getServiceDescriptor().getMethods().forEach(permissionTable::checkedByMethod);
+        permissionTable.of(InternalServiceGrpc.getForwardRecoveryMethod(), administers(ALTER));
         return permissionTable.of(InternalServiceGrpc.getProposeMetadataMethod(), (authorizer, request) -> {
             if (authorizer.requester().principal().kind() != Principal.Kind.BROKER && changesAccess(request)) {
                 authorizer.requireAdministration(ALTER);
@@ -224,6 +226,10 @@ public final class RequiredPermissions {
                 .of(ClusterServiceGrpc.getDecommissionBrokerMethod(), onCluster(ALTER))
                 .of(ClusterServiceGrpc.getRebalanceClusterMethod(), onCluster(ALTER))
                 .of(ClusterServiceGrpc.getUpgradeClusterMethod(), onCluster(ALTER))
+                // A recovery can undo changes of users and ACLs.
+                .of(
+                        RecoveryServiceGrpc.getRecoverClusterMethod(),
+                        (authorizer, request) -> authorizer.requireAdministrationIfSecured(ALTER))
                 .of(SettingsServiceGrpc.getListSettingsMethod(), onCluster(DESCRIBE_CONFIGS))
                 .of(SettingsServiceGrpc.getAlterSettingsMethod(), onCluster(ALTER_CONFIGS))
                 .of(SettingsServiceGrpc.getListLogLevelsMethod(), onCluster(DESCRIBE_CONFIGS))

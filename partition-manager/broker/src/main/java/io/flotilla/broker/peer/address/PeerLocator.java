@@ -124,6 +124,19 @@ public final class PeerLocator {
         }
     }
 
+    /** Returns the request that announces this broker's address. */
+    public IdentifyRequest announcement() {
+        return IdentifyRequest.newBuilder()
+                .setCaller(BrokerLocation.encode(
+                        config.nodeId(), config.advertised().grpc()))
+                .build();
+    }
+
+    /** Returns the ids of the brokers that have announced themselves. They are not verified. */
+    public synchronized List<Integer> announcedBrokers() {
+        return List.copyOf(announced.keySet());
+    }
+
     /** Remembers the caller's address as a candidate, and adds the addresses that this broker knows to the response. */
     public synchronized void onIdentify(IdentifyRequest request, IdentifyResponse.Builder response) {
         if (request.hasCaller()) {
@@ -218,11 +231,7 @@ public final class PeerLocator {
     }
 
     private CompletableFuture<BrokerLocation> identify(HostPort address) {
-        IdentifyRequest request = IdentifyRequest.newBuilder()
-                .setCaller(BrokerLocation.encode(
-                        config.nodeId(), config.advertised().grpc()))
-                .build();
-        return transport.apply(address, request).thenApply(response -> BrokerLocation.of(address, response));
+        return transport.apply(address, announcement()).thenApply(response -> BrokerLocation.of(address, response));
     }
 
     private synchronized void warn(int brokerId, String reason) {

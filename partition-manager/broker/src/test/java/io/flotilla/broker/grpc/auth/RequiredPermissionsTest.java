@@ -18,6 +18,7 @@ import io.flotilla.protocol.v1.GroupServiceGrpc;
 import io.flotilla.protocol.v1.OperationServiceGrpc;
 import io.flotilla.protocol.v1.PartitionServiceGrpc;
 import io.flotilla.protocol.v1.ProducerServiceGrpc;
+import io.flotilla.protocol.v1.RecoveryServiceGrpc;
 import io.flotilla.protocol.v1.SettingsServiceGrpc;
 import io.flotilla.protocol.v1.TopicServiceGrpc;
 import io.grpc.Channel;
@@ -79,6 +80,7 @@ class RequiredPermissionsTest {
             DecommissionBroker      | Alter cluster      | broker_id: 7
             RebalanceCluster        | Alter cluster      |
             UpgradeCluster          | Alter cluster      |
+            RecoverCluster          | Alter cluster      |
             ListSettings            | DescribeConfigs cluster |
             AlterSettings           | AlterConfigs cluster |
             ListLogLevels           | DescribeConfigs cluster |
@@ -114,6 +116,7 @@ class RequiredPermissionsTest {
                     OperationServiceGrpc.getServiceDescriptor(),
                     PartitionServiceGrpc.getServiceDescriptor(),
                     ProducerServiceGrpc.getServiceDescriptor(),
+                    RecoveryServiceGrpc.getServiceDescriptor(),
                     SettingsServiceGrpc.getServiceDescriptor(),
                     TopicServiceGrpc.getServiceDescriptor())
             .flatMap(service -> service.getMethods().stream())
