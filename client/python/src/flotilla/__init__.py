@@ -23,11 +23,13 @@ from flotilla.client import FlotillaClient
 from flotilla.consumer import Consumer
 from flotilla.consumer_loop import ConsumerLoop, RecordHandler
 from flotilla.descriptions import (
+    AffectedPartition,
     BrokerAlarm,
     BrokerAvailability,
     BrokerDescription,
     BrokerStatus,
     ClusterDescription,
+    ClusterRecoveryPlan,
     DeletedTopic,
     MovingPartition,
     NewTopic,
@@ -84,6 +86,7 @@ from flotilla.types import (
 
 __all__ = [
     "Admin",
+    "AffectedPartition",
     "BrokerAddress",
     "BrokerAlarm",
     "BrokerAvailability",
@@ -91,6 +94,7 @@ __all__ = [
     "BrokerStatus",
     "ClientSettings",
     "ClusterDescription",
+    "ClusterRecoveryPlan",
     "CommittedOffset",
     "Compression",
     "Consumer",

@@ -11,6 +11,7 @@ from flotilla.descriptions import (
     BrokerDescription,
     BrokerStatus,
     ClusterDescription,
+    ClusterRecoveryPlan,
     DeletedTopic,
     NewTopic,
     OperationDescription,
@@ -173,6 +174,15 @@ class Admin:
         """The last resort: begins to have a partition go on from one replica. Records that only the others had are lost
         for ever. `accept_loss` is the partition's name once more, as `orders-0`. Raises INVALID_REQUEST."""
         return self._thread.run(self._admin.recover_partition(partition, survivor_broker_id, accept_loss))
+
+    def plan_cluster_recovery(self) -> ClusterRecoveryPlan:
+        """A dry run of `recover_cluster`. Raises CONFLICT while a majority of the metadata voters is available."""
+        return self._thread.run(self._admin.plan_cluster_recovery())
+
+    def recover_cluster(self, lost_broker_ids: Sequence[int]) -> ClusterRecoveryPlan:
+        """Continues the metadata and the partitions from the brokers that respond. What only the lost brokers had is
+        lost. Raises CONFLICT unless they are exactly those that `plan_cluster_recovery` reports."""
+        return self._thread.run(self._admin.recover_cluster(lost_broker_ids))
 
     def operations(self) -> list[OperationDescription]:
         """Operations that run and the last 100 that have ended, the earliest begun first."""

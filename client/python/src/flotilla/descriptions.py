@@ -250,3 +250,29 @@ class RecoverableReplica:
     last_index: int
     last_term: int
     failure: str
+
+
+@dataclass(frozen=True)
+class AffectedPartition:
+    """A partition that may lose records in a cluster recovery. `action` is `recover`, `leave_offline` or `quarantine`.
+    The replica on `broker_id`, if one survives, has at least the records before `high_watermark`."""
+
+    partition: TopicPartition
+    action: str
+    broker_id: int | None
+    high_watermark: int
+
+
+@dataclass(frozen=True)
+class ClusterRecoveryPlan:
+    """What a cluster recovery does, or would do. The metadata continues from `source_broker_id`, and `partitions` omits
+    the intact ones, which still have a majority."""
+
+    source_broker_id: int
+    lost_broker_ids: tuple[int, ...]
+    metadata_version: int
+    topic_count: int
+    group_count: int
+    aborted_transaction_count: int
+    intact_partition_count: int
+    partitions: tuple[AffectedPartition, ...]

@@ -9,11 +9,13 @@ from google.protobuf.timestamp_pb2 import Timestamp
 
 from flotilla._transport.told import address_told, partition_told
 from flotilla.descriptions import (
+    AffectedPartition,
     BrokerAlarm,
     BrokerAvailability,
     BrokerDescription,
     BrokerStatus,
     ClusterDescription,
+    ClusterRecoveryPlan,
     DeletedTopic,
     MovingPartition,
     OperationDescription,
@@ -30,6 +32,7 @@ from flotilla.v1 import cluster_service_pb2 as cluster
 from flotilla.v1 import common_pb2 as common
 from flotilla.v1 import operation_service_pb2 as operations
 from flotilla.v1 import partition_service_pb2 as partitions
+from flotilla.v1 import recovery_service_pb2 as recovery
 from flotilla.v1 import topic_service_pb2 as topics
 
 
@@ -177,4 +180,32 @@ def recoverable(wire: partitions.RecoverableReplica) -> RecoverableReplica:
         wire.last_index,
         wire.last_term,
         wire.failure,
+    )
+
+
+_RECOVERY_ACTIONS = {
+    recovery.RECOVERY_ACTION_RECOVER: "recover",
+    recovery.RECOVERY_ACTION_LEAVE_OFFLINE: "leave_offline",
+    recovery.RECOVERY_ACTION_QUARANTINE: "quarantine",
+}
+
+
+def recovery_plan(wire: recovery.RecoverClusterResponse) -> ClusterRecoveryPlan:
+    return ClusterRecoveryPlan(
+        wire.source_broker_id,
+        tuple(wire.lost_broker_ids),
+        wire.metadata_version,
+        wire.topic_count,
+        wire.group_count,
+        wire.aborted_transaction_count,
+        wire.intact_partition_count,
+        tuple(
+            AffectedPartition(
+                partition_told(each.partition),
+                _RECOVERY_ACTIONS.get(each.action, "unknown"),
+                each.broker_id if each.HasField("broker_id") else None,
+                each.high_watermark,
+            )
+            for each in wire.partitions
+        ),
     )

@@ -14,6 +14,7 @@ from flotilla.v1 import group_service_pb2 as group
 from flotilla.v1 import operation_service_pb2 as operation
 from flotilla.v1 import partition_service_pb2 as partition
 from flotilla.v1 import producer_service_pb2 as producer
+from flotilla.v1 import recovery_service_pb2 as recovery
 from flotilla.v1 import topic_service_pb2 as topic
 from flotilla.v1 import transaction_service_pb2 as transaction
 
@@ -57,6 +58,9 @@ DECOMMISSION_BROKER = Method(
 )
 REBALANCE_CLUSTER = Method(_C, "RebalanceCluster", cluster.RebalanceClusterRequest, cluster.RebalanceClusterResponse)
 UPGRADE_CLUSTER = Method(_C, "UpgradeCluster", cluster.UpgradeClusterRequest, cluster.UpgradeClusterResponse)
+RECOVER_CLUSTER = Method(
+    "RecoveryService", "RecoverCluster", recovery.RecoverClusterRequest, recovery.RecoverClusterResponse
+)
 
 JOIN_GROUP = Method(_G, "JoinGroup", group.JoinGroupRequest, group.JoinGroupResponse)
 COMMIT_OFFSETS = Method(_G, "CommitOffsets", group.CommitOffsetsRequest, group.CommitOffsetsResponse)

@@ -25,6 +25,7 @@ from flotilla.descriptions import (
     BrokerDescription,
     BrokerStatus,
     ClusterDescription,
+    ClusterRecoveryPlan,
     DeletedTopic,
     NewTopic,
     OperationDescription,
@@ -40,6 +41,7 @@ from flotilla.v1 import cluster_service_pb2 as cluster
 from flotilla.v1 import consumer_service_pb2 as consumer
 from flotilla.v1 import operation_service_pb2 as operations
 from flotilla.v1 import partition_service_pb2 as partitions
+from flotilla.v1 import recovery_service_pb2 as recovery
 from flotilla.v1 import topic_service_pb2 as topics
 
 Q = TypeVar("Q", bound=Message)
@@ -314,6 +316,18 @@ class Admin:
             operation_id=uuid4().hex,
         )
         return wire.operation((await self._ask(methods.RECOVER_PARTITION, request)).operation)
+
+    async def plan_cluster_recovery(self) -> ClusterRecoveryPlan:
+        """A dry run of `recover_cluster`. Raises CONFLICT while a majority of the metadata voters is available."""
+        return wire.recovery_plan(await self._ask(methods.RECOVER_CLUSTER, recovery.RecoverClusterRequest()))
+
+    async def recover_cluster(self, lost_broker_ids: Sequence[int]) -> ClusterRecoveryPlan:
+        """Continues the metadata and the partitions from the brokers that respond. What only the lost brokers had is
+        lost. Raises CONFLICT unless they are exactly those that `plan_cluster_recovery` reports."""
+        request = recovery.RecoverClusterRequest(lost_broker_ids=checks.int32s("lost_broker_ids", lost_broker_ids))
+        if not request.lost_broker_ids:  # that would make it a dry run
+            raise Refused(ErrorCode.INVALID_REQUEST, "the loss is not accepted; name the lost brokers")
+        return wire.recovery_plan(await self._ask(methods.RECOVER_CLUSTER, request))
 
     async def operations(self) -> list[OperationDescription]:
         """Operations that run and the last 100 that have ended, the earliest begun first."""

@@ -262,6 +262,27 @@ public interface Admin {
     OperationDescription recoverPartition(TopicPartition partition, int survivorBrokerId, String acceptLoss);
 
     /**
+     * A dry run of {@link #recoverCluster}.
+     *
+     * @throws io.flotilla.protocol.error.LogException CONFLICT while a majority of the metadata voters is available
+     */
+    default ClusterRecoveryPlan planClusterRecovery() {
+        throw new UnsupportedOperationException("this Admin does not recover clusters");
+    }
+
+    /**
+     * Continues the metadata and the partitions from the brokers that respond, after a majority of the metadata voters was
+     * permanently lost. What only the lost brokers had is lost. The surviving brokers restart and complete the recovery by themselves.
+     *
+     * @param lostBrokerIds exactly those that {@link #planClusterRecovery} reports
+     * @throws io.flotilla.protocol.error.LogException CONFLICT if other brokers are lost, or while a majority of the metadata
+     *     voters is available, as it is after a recovery
+     */
+    default ClusterRecoveryPlan recoverCluster(List<Integer> lostBrokerIds) {
+        throw new UnsupportedOperationException("this Admin does not recover clusters");
+    }
+
+    /**
      * A dry run of {@link #restartPartitionEmpty}: returns the replicas that it would abandon.
      *
      * @throws io.flotilla.protocol.error.LogException as {@code restartPartitionEmpty} does

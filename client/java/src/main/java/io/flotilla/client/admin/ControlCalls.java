@@ -5,6 +5,7 @@ import io.flotilla.client.AccessResource;
 import io.flotilla.client.BrokerAddress;
 import io.flotilla.client.BrokerDescription;
 import io.flotilla.client.ClientSettings;
+import io.flotilla.client.ClusterRecoveryPlan;
 import io.flotilla.client.OperationDescription;
 import io.flotilla.client.OperationPlan;
 import io.flotilla.client.RecoverableReplica;
@@ -36,8 +37,10 @@ import io.flotilla.protocol.v1.PartitionServiceGrpc;
 import io.flotilla.protocol.v1.PlanOperationRequest;
 import io.flotilla.protocol.v1.RebalanceClusterRequest;
 import io.flotilla.protocol.v1.RebalanceJob;
+import io.flotilla.protocol.v1.RecoverClusterRequest;
 import io.flotilla.protocol.v1.RecoverPartitionRequest;
 import io.flotilla.protocol.v1.RecoverPartitionResponse;
+import io.flotilla.protocol.v1.RecoveryServiceGrpc;
 import io.flotilla.protocol.v1.RestartPartitionEmptyRequest;
 import io.flotilla.protocol.v1.RestartPartitionEmptyResponse;
 import io.flotilla.protocol.v1.SettingsServiceGrpc;
@@ -149,6 +152,14 @@ final class ControlCalls {
                 .setOperationId(randomId())
                 .build();
         return call(PartitionServiceGrpc.getRecoverPartitionMethod(), request);
+    }
+
+    /** @param lostBrokerIds empty for a dry run */
+    ClusterRecoveryPlan recoverCluster(List<Integer> lostBrokerIds) {
+        RecoverClusterRequest request = RecoverClusterRequest.newBuilder()
+                .addAllLostBrokerIds(lostBrokerIds)
+                .build();
+        return WireOperations.recovery(call(RecoveryServiceGrpc.getRecoverClusterMethod(), request));
     }
 
     OperationDescription changeReplicationFactor(String topic, int replicationFactor) {

@@ -8,6 +8,7 @@ import io.flotilla.client.BrokerDescription;
 import io.flotilla.client.BrokerStatus;
 import io.flotilla.client.ClientSettings;
 import io.flotilla.client.ClusterDescription;
+import io.flotilla.client.ClusterRecoveryPlan;
 import io.flotilla.client.ConsumerRecord;
 import io.flotilla.client.DeletedTopic;
 import io.flotilla.client.GroupAdmin;
@@ -421,6 +422,19 @@ public final class FlotillaAdmin implements Admin {
     @Override
     public List<RecoverableReplica> planEmptyRestart(TopicPartition partition, int brokerId) {
         return control.planEmptyRestart(partition, brokerId);
+    }
+
+    @Override
+    public ClusterRecoveryPlan planClusterRecovery() {
+        return control.recoverCluster(List.of());
+    }
+
+    @Override
+    public ClusterRecoveryPlan recoverCluster(List<Integer> lostBrokerIds) {
+        if (lostBrokerIds.isEmpty()) { // that would make it a dry run
+            throw new Refused(ErrorCode.INVALID_REQUEST, "the loss is not accepted; name the lost brokers");
+        }
+        return control.recoverCluster(lostBrokerIds);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.flotilla.client.admin;
 
+import io.flotilla.client.ClusterRecoveryPlan;
 import io.flotilla.client.MovingPartition;
 import io.flotilla.client.OperationDescription;
 import io.flotilla.client.OperationJob;
@@ -7,11 +8,14 @@ import io.flotilla.client.OperationPlan;
 import io.flotilla.client.OperationState;
 import io.flotilla.client.RecoverableReplica;
 import io.flotilla.client.transport.WirePartition;
+import io.flotilla.protocol.v1.AffectedPartition;
 import io.flotilla.protocol.v1.GetOperationResponse;
 import io.flotilla.protocol.v1.Operation;
 import io.flotilla.protocol.v1.PlanOperationResponse;
+import io.flotilla.protocol.v1.RecoverClusterResponse;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** Converts long-running operations from the wire format to the API. */
 final class WireOperations {
@@ -98,5 +102,32 @@ final class WireOperations {
             case OPERATION_STATE_CANCELLED -> OperationState.CANCELLED;
             case OPERATION_STATE_UNSPECIFIED, UNRECOGNIZED -> OperationState.UNKNOWN;
         };
+    }
+
+    static ClusterRecoveryPlan recovery(RecoverClusterResponse wire) {
+        return new ClusterRecoveryPlan(
+                wire.getSourceBrokerId(),
+                wire.getLostBrokerIdsList(),
+                wire.getMetadataVersion(),
+                wire.getTopicCount(),
+                wire.getGroupCount(),
+                wire.getAbortedTransactionCount(),
+                wire.getIntactPartitionCount(),
+                wire.getPartitionsList().stream().map(WireOperations::affected).toList());
+    }
+
+    private static ClusterRecoveryPlan.Partition affected(AffectedPartition wire) {
+        ClusterRecoveryPlan.Action action =
+                switch (wire.getAction()) {
+                    case RECOVERY_ACTION_RECOVER -> ClusterRecoveryPlan.Action.RECOVER;
+                    case RECOVERY_ACTION_LEAVE_OFFLINE -> ClusterRecoveryPlan.Action.LEAVE_OFFLINE;
+                    case RECOVERY_ACTION_QUARANTINE -> ClusterRecoveryPlan.Action.QUARANTINE;
+                    case RECOVERY_ACTION_UNSPECIFIED, UNRECOGNIZED -> ClusterRecoveryPlan.Action.UNKNOWN;
+                };
+        return new ClusterRecoveryPlan.Partition(
+                WirePartition.fromProto(wire.getPartition()),
+                action,
+                wire.hasBrokerId() ? OptionalInt.of(wire.getBrokerId()) : OptionalInt.empty(),
+                wire.getHighWatermark());
     }
 }
