@@ -9,6 +9,7 @@ import io.flotilla.client.BrokerAvailability;
 import io.flotilla.client.BrokerDescription;
 import io.flotilla.client.BrokerStatus;
 import io.flotilla.client.ClusterDescription;
+import io.flotilla.client.ClusterRecoveryPlan;
 import io.flotilla.client.Consumer;
 import io.flotilla.client.ConsumerRecord;
 import io.flotilla.client.ConsumerSettings;
@@ -533,5 +534,13 @@ public final class MemoryCluster implements ClusterClient, Admin {
 
         @Override
         public void close(Duration timeout) {}
+    }
+
+    @Override
+    public ClusterRecoveryPlan planClusterRecovery() {
+        var orders = new ClusterRecoveryPlan.Partition(
+                new TopicPartition("orders", 0), ClusterRecoveryPlan.Action.RECOVER, OptionalInt.of(1), 7);
+        return new ClusterRecoveryPlan(
+                1, List.of(2, 3), describeCluster().metadataVersion(), 1, 1, 0, 0, List.of(orders));
     }
 }

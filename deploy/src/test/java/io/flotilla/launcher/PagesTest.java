@@ -95,6 +95,8 @@ class PagesTest {
                 // These need an idle machine and many minutes. SuitesTest checks their names and options.
                 case "suite" ->
                     assertThat(block.group(2).lines()).allMatch(line -> line.startsWith("integration-tests/run "));
+                // RecoveredClusterTest runs these.
+                case "survivor" -> assertThat(page).hasFileName("troubleshooting.md");
                 // The page says that no test has a container engine.
                 case "engine" -> assertThat(page).hasFileName("containers.md");
                 default ->

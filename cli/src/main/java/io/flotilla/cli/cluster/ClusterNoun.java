@@ -13,11 +13,12 @@ public final class ClusterNoun {
     public static CommandLine create(Terminal terminal, ClusterClient.Connector connector) {
         return Noun.of(
                 "cluster",
-                "Describe, configure, rebalance and upgrade the cluster.",
+                "Describe, configure, rebalance, upgrade and recover the cluster.",
                 new ClusterShow(terminal, connector),
                 new ClusterSettings(terminal, connector),
                 new ClusterAlter(terminal, connector),
                 new ClusterRebalance(terminal, connector),
-                new ClusterUpgrade(terminal, connector));
+                new ClusterUpgrade(terminal, connector),
+                new ClusterRecover(terminal, connector));
     }
 }

@@ -69,9 +69,10 @@ final class BrokerChecks {
                                 ? "All of them respond to clients."
                                 : "No response from " + Phrases.brokers(silent) + "."),
                 lacksMajority
-                        ? "Start " + Phrases.brokers(silent) + ". A majority of the voters must run."
+                        ? "Start " + Phrases.brokers(silent)
+                                + ". A majority of the voters must run. Recover the cluster only if their disks are gone for good."
                         : "Check that the voters can reach each other on their Raft ports.",
-                "flotilla cluster show --wait healthy");
+                lacksMajority ? "flotilla cluster recover --dry-run" : "flotilla cluster show --wait healthy");
     }
 
     private static Finding down(BrokerDescription broker, ClusterSample sample) {

@@ -79,7 +79,8 @@ public final class Diagnosis {
                 Subject.CLUSTER,
                 "No broker responds.",
                 List.of(sample.cluster().failureText()),
-                "Start the brokers, or check the network between this machine and their gRPC ports.",
+                "Start the brokers, or check the network between this machine and their gRPC ports."
+                        + " If they cannot start because most disks are lost, run `flotilla cluster recover --dry-run`.",
                 "flotilla cluster show --wait healthy");
     }
 

@@ -53,6 +53,7 @@ class EveryCommandTest {
             Map.entry("partition move", List.of("orders", "0", "--to", "1,2")),
             Map.entry("partition recover", List.of("orders", "0", "--from", "1")),
             Map.entry("cluster show", List.of()),
+            Map.entry("cluster recover", List.of()),
             Map.entry("cluster settings", List.of()),
             Map.entry("cluster alter", List.of("--set", "log.retention.ms=1d")),
             Map.entry("broker log-level", List.of("1", "--set", "root=debug")),
