@@ -79,6 +79,7 @@ public final class PartitionRecovery {
                 Job.Recover job = !request.empty() && RecoveryRules.hasLiveMajority(image, assignment)
                         ? withEmptyLogsAsLost(requested, assignment, replicas)
                         : requested;
+                requireFenced(image, name, job, replicas);
                 requireAllowed(image, name, job, status);
                 if (!accepted) {
                     return CompletableFuture.completedFuture(response(replicas, Optional.empty()));
@@ -89,6 +90,32 @@ public final class PartitionRecovery {
                 return requests.recover(id, job).thenApply(operation -> response(replicas, Optional.of(operation)));
             });
         });
+    }
+
+    /** The rules count a broker as alive until it is fenced, which never happens while the metadata has no leader. */
+    private static void requireFenced(
+            MetadataImage image, PartitionName name, Job.Recover job, List<RecoverableReplica> replicas) {
+        List<Integer> silent = replicas.stream()
+                .filter(replica -> !replica.getUnknownBecause().isEmpty() && !replica.hasFencedSince())
+                .map(RecoverableReplica::getBrokerId)
+                .filter(id -> job.givenUp().stream()
+                        .anyMatch(voter ->
+                                voter.nodeId() == id && image.brokerOf(voter).isPresent()))
+                .sorted()
+                .toList();
+        long responding = replicas.stream()
+                .filter(replica -> replica.getUnknownBecause().isEmpty())
+                .count();
+        if (!silent.isEmpty()
+                && responding <= replicas.size() / 2
+                && RecoveryRules.validate(image, job).isPresent()) {
+            throw new Refused(
+                    ErrorCode.INVALID_REQUEST,
+                    "the replicas of partition " + name + " on brokers " + silent
+                            + " do not respond, but the cluster has not fenced these brokers; retry in a few seconds."
+                            + " If a majority of the metadata voters is lost too, run 'flotilla cluster recover'",
+                    Map.of("partition", name.toString()));
+        }
     }
 
     /** The rules are checked before the command is proposed, so that no voter of an older release sees a job that it would misread. */
