@@ -163,7 +163,6 @@ public final class RegisteredBroker implements Stage {
         services.addAll(admin.grpcServices(data.services.replicas()));
         services.add(groups.grpcService());
         services.add(transactions.grpcService());
-        broker.grpc.open(services, metadata::image, joined.clock);
 
         if (broker.kafka.isPresent()) {
             KafkaListener kafka = broker.kafka.get();
@@ -175,6 +174,8 @@ public final class RegisteredBroker implements Stage {
             kafka.open(metadata, handlers);
             startDisconnector(kafka);
         }
+        // Last, because the health commands take a broker that responds here for one that serves all clients.
+        broker.grpc.open(services, metadata::image, joined.clock);
         LOG.info(
                 "broker ready node={} cluster={} grpc={} raft={} replicasMax={}",
                 config.nodeId(),
