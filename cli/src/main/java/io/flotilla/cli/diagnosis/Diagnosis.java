@@ -54,12 +54,17 @@ public final class Diagnosis {
         return findings;
     }
 
-    /** Returns the later findings that the earlier sample had too. */
+    /**
+     * Returns the later findings that the earlier sample had too. A broker that had any finding and is now down counts as well,
+     * because the watchdog ends a broker just after its alarm.
+     */
     public static List<Finding> confirmed(List<Finding> earlier, List<Finding> later) {
         Set<Map.Entry<Cause, Subject>> seen =
                 earlier.stream().map(Diagnosis::identity).collect(Collectors.toSet());
         return later.stream()
-                .filter(finding -> seen.contains(identity(finding)))
+                .filter(finding -> seen.contains(identity(finding))
+                        || (finding.cause() == Cause.BROKER_DOWN
+                                && earlier.stream().map(Finding::subject).anyMatch(finding.subject()::equals)))
                 .toList();
     }
 

@@ -134,6 +134,17 @@ class DiagnosisTest {
     }
 
     @Test
+    void shouldConfirmABrokerThatExitsAfterItsAlarm() {
+        List<BrokerAlarm> alarms = List.of(new BrokerAlarm("listener_down", "closed", true));
+        brokers.put(3, Observation.of(new BrokerStatus(3, "c", "0.4.0", List.of(), Optional.empty(), alarms), NOW));
+        List<Finding> before = findings();
+
+        fail(3, ErrorCode.TIMEOUT);
+
+        assertThat(Diagnosis.confirmed(before, findings())).map(Finding::cause).containsExactly(Cause.BROKER_DOWN);
+    }
+
+    @Test
     void shouldNotConfirmAnElection() {
         List<Finding> before = findings();
         IDS.forEach(id -> report(id, ReplicaRole.CANDIDATE, OptionalInt.empty()));
