@@ -9,6 +9,7 @@ import io.flotilla.cli.CommandStyle;
 import io.flotilla.cli.Terminal;
 import io.flotilla.cli.failure.FailureReporter;
 import io.flotilla.cli.tree.ClientCommands;
+import io.flotilla.export.PartitionExport;
 import java.util.List;
 import java.util.ServiceLoader;
 import picocli.CommandLine;
@@ -75,6 +76,7 @@ public final class Flotilla implements Runnable {
         CommandLine start =
                 new CommandLine(new BrokerCommand()).getSubcommands().get("start");
         requireNonNull(root.getSubcommands().get("broker")).addSubcommand(requireNonNull(start));
+        requireNonNull(root.getSubcommands().get("partition")).addSubcommand(new PartitionExport(terminal));
         ServiceLoader.load(CommandProvider.class).forEach(provider -> root.addSubcommand(provider.command(terminal)));
         CommandStyle.applyTo(root, terminal);
         return root;

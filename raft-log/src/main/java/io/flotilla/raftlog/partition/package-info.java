@@ -11,6 +11,7 @@
  *   <li>{@code entry}: the entries of the Raft log and their encoding
  *   <li>{@code rules}: the pure rules for offsets, duplicates, leader epochs and retention
  *   <li>{@code repair}: scrubbing, and the repair of damaged replicas
+ *   <li>{@code export}: reading the replica of a stopped broker
  * </ul>
  *
  * <h2>The data directory</h2>

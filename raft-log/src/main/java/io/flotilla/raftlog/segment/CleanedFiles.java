@@ -88,6 +88,22 @@ public final class CleanedFiles implements Closeable {
         }
     }
 
+    /** Returns the files that {@link #swapIn} would leave as the segments, by base offset, without changing any. */
+    public static NavigableMap<Long, Path> segmentsIn(Path directory, CleanedRange part) throws IOException {
+        NavigableMap<Long, Path> segments = new TreeMap<>();
+        try (Stream<Path> listed = Files.list(directory)) {
+            listed.forEach(path -> Segment.baseOffsetOf(path).ifPresent(base -> segments.put(base, path)));
+        }
+        segments.headMap(part.upTo()).keySet().retainAll(part.fileBytes().keySet());
+        for (long base : part.fileBytes().keySet()) {
+            Path written = directory.resolve(Segment.nameOf(base) + SUFFIX + part.number());
+            if (Files.exists(written)) {
+                segments.put(base, written);
+            }
+        }
+        return segments;
+    }
+
     /** Deletes compaction output that has not been swapped in. */
     public static void discard(Path directory) throws IOException {
         swapIn(directory, CleanedRange.NONE);

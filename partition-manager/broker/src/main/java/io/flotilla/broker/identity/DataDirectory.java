@@ -37,10 +37,10 @@ import org.slf4j.LoggerFactory;
 public final class DataDirectory implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
 
-    private static final String LOCK_FILE = "lock";
-    private static final String META_FILE = "meta.properties";
+    static final String LOCK_FILE = "lock";
+    static final String META_FILE = "meta.properties";
     /** A second copy. Without it, one bad block would cost the broker all its data. */
-    private static final String META_COPY = "meta.properties.copy";
+    static final String META_COPY = "meta.properties.copy";
 
     /** A line in Kafka's file of the same name; ours has {@code format.version}. */
     private static final String KAFKA_VERSION = "\nversion=";
@@ -172,7 +172,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /** Empty for a file that is missing or damaged. */
-    private static Optional<Identity> read(Path file) throws IOException {
+    static Optional<Identity> read(Path file) throws IOException {
         try {
             return Optional.of(MetaProperties.decode(Files.readAllBytes(file)));
         } catch (NoSuchFileException | IllegalArgumentException useless) {

@@ -36,15 +36,16 @@ final class ReplicaDirectories {
 
     private static final String DELETED_MARK = "deleted";
     private static final String JOINED_MARK = "joined";
-    private static final String DIVERGED_MARK = "diverged";
+    static final String DIVERGED_MARK = "diverged";
     private static final String RECREATED_MARK = "recreated";
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
-    private static final Pattern NAME = Pattern.compile("([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})-(\\d{1,9})");
+    static final Pattern NAME = Pattern.compile("([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})-(\\d{1,9})");
 
     private final Path root;
 
-    private ReplicaDirectories(Path root) {
+    /** Unlike {@link #open}, this changes nothing. */
+    ReplicaDirectories(Path root) {
         this.root = root;
     }
 
@@ -82,7 +83,7 @@ final class ReplicaDirectories {
         return found;
     }
 
-    private static Optional<PartitionId> idOf(Path directory) {
+    static Optional<PartitionId> idOf(Path directory) {
         Matcher name = NAME.matcher(directory.getFileName().toString());
         return name.matches()
                 ? Optional.of(new PartitionId(UUID.fromString(name.group(1)), Integer.parseInt(name.group(2))))

@@ -114,11 +114,8 @@ final class EntryApplier implements PartitionEntry.Cases<Object> {
         List<AppendOutcome> outcomes = new ArrayList<>(batches.size());
         List<RecordBatch> accepted = new ArrayList<>(batches.size());
         for (RecordBatch batch : batches) {
-            AppendOutcome appendOutcome = batch.isControl()
-                    ? rules.applyMarker(
-                            TransactionMarker.of(batch), AppendEntry.transactionIn(batch), leaderEpoch, atMillis)
-                    : rules.apply(
-                            infoOf(batch, keepsTimestamps, anySequence.test(outcomes.size())), leaderEpoch, atMillis);
+            AppendOutcome appendOutcome =
+                    applyTo(rules, batch, leaderEpoch, atMillis, keepsTimestamps, anySequence.test(outcomes.size()));
             if (appendOutcome instanceof AppendOutcome.Accepted at) {
                 transactions.appended(batch, at.baseOffset(), rules.transactions());
                 accepted.add(batch);
@@ -137,6 +134,19 @@ final class EntryApplier implements PartitionEntry.Cases<Object> {
             log.publish();
         }
         return new AppendOutcomes(outcomes, leaderEpoch, atMillis);
+    }
+
+    static AppendOutcome applyTo(
+            PartitionRules rules,
+            RecordBatch batch,
+            int leaderEpoch,
+            long atMillis,
+            boolean keepsTimestamps,
+            boolean anySequence) {
+        return batch.isControl()
+                ? rules.applyMarker(
+                        TransactionMarker.of(batch), AppendEntry.transactionIn(batch), leaderEpoch, atMillis)
+                : rules.apply(infoOf(batch, keepsTimestamps, anySequence), leaderEpoch, atMillis);
     }
 
     private static BatchInfo infoOf(RecordBatch batch, boolean keepsTimestamps, boolean anySequence) {

@@ -25,6 +25,8 @@ import org.slf4j.LoggerFactory;
 
 /** Keeps each member in a directory of its own, in Ratis's format. */
 final class DirectoryStore implements GroupStore {
+    static final String SHARED_LOG = "shared";
+
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryStore.class);
 
     private final GroupDirectories directories;
@@ -48,7 +50,7 @@ final class DirectoryStore implements GroupStore {
 
     /** Leaves half of the free space to the other files of the broker. */
     private void importSharedLog() throws IOException {
-        Path shared = directories.directory().resolve("shared");
+        Path shared = directories.directory().resolve(SHARED_LOG);
         try {
             SharedLogImport.run(
                     shared,

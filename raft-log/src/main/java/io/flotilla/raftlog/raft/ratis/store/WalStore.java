@@ -35,6 +35,8 @@ import org.slf4j.LoggerFactory;
 
 /** Keeps members entirely in the host's write-ahead log. */
 final class WalStore implements GroupStore {
+    static final String DIRECTORY = "wal";
+
     private static final Logger LOG = LoggerFactory.getLogger(WalStore.class);
 
     /** The log uses at most 1/16 of the disk. */
@@ -69,7 +71,7 @@ final class WalStore implements GroupStore {
     }
 
     static Path directoryOf(RaftSettings settings) {
-        return settings.directory().resolve("wal");
+        return settings.directory().resolve(DIRECTORY);
     }
 
     /** Returns whether a group's member belongs here if it is created now. */

@@ -57,6 +57,17 @@ final class ManifestFiles {
         return manifest;
     }
 
+    /** Returns the newest intact copy without writing anything. */
+    Manifest readNewest() throws IOException {
+        List<IOException> errors = new ArrayList<>();
+        Optional<Manifest> first = read(copies.get(0), errors);
+        Optional<Manifest> second = read(copies.get(1), errors);
+        return (sequenceOf(second) > sequenceOf(first) ? second : first)
+                .orElseThrow(() -> errors.isEmpty()
+                        ? new IOException("both copies of the manifest in " + directory + " are missing or damaged")
+                        : errors.get(0));
+    }
+
     private void repair(Manifest manifest, boolean isDamaged) {
         Path copy = copies.get(next);
         if (isDamaged) {

@@ -175,10 +175,15 @@ final class Recovery {
     /** Keeps or discards the last round as a whole, and returns the position at which the log continues. */
     private long finish(Found last, long watermark) throws IOException {
         Summary summary = last.summary();
-        if (summary.position() > Math.max(manifest.lastRound(), watermark)) {
+        boolean mayBeTorn = summary.position() > Math.max(manifest.lastRound(), watermark);
+        boolean isTorn = mayBeTorn && last.slots().stream().anyMatch(Slot::isLost);
+        if (isTorn && files.isReadOnly()) {
+            return summary.position();
+        }
+        if (mayBeTorn && !files.isReadOnly()) {
             WalFile file = requireNonNull(files.inUse().get(WalFiles.numberOf(summary.position())));
             int offset = WalFiles.offsetOf(summary.position());
-            if (last.slots().stream().anyMatch(Slot::isLost)) {
+            if (isTorn) {
                 // Erased, because a later torn write with the same payloads could complete it.
                 file.overwrite(WalFile.zeros(Summary.HEADER_BYTES), offset);
                 LOG.info("discarded the torn last write of the write-ahead log at {}", place(summary.position()));

@@ -48,6 +48,11 @@ final class WalFile implements Closeable {
         return new WalFile(path, DiskFile.open(path, CREATE, READ, WRITE), size);
     }
 
+    static WalFile openReadOnly(Path path) throws IOException {
+        long size = Files.size(path);
+        return new WalFile(path, DiskFile.open(path, READ), size);
+    }
+
     /** Returns the size of the whole blocks that so many bytes need. */
     static int padded(int bytes) {
         return (bytes + BLOCK_BYTES - 1) / BLOCK_BYTES * BLOCK_BYTES;

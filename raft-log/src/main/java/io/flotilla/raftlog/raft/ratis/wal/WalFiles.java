@@ -28,12 +28,14 @@ final class WalFiles implements Closeable {
     private static final Pattern NAME = Pattern.compile("log_(\\d{10})");
 
     private final Path directory;
+    private final boolean readOnly;
     private final NavigableMap<Long, WalFile> inUse = new ConcurrentSkipListMap<>();
     private final Deque<Path> spare = new ArrayDeque<>();
     private long first;
     private long next;
 
-    private WalFiles(Path directory, long first) {
+    private WalFiles(Path directory, long first, boolean readOnly) {
+        this.readOnly = readOnly;
         this.directory = directory;
         this.first = first;
         this.next = first;
@@ -41,12 +43,22 @@ final class WalFiles implements Closeable {
 
     /** Opens the files from a number on. The caller closes them. */
     static WalFiles open(Path directory, long first) throws IOException {
-        WalFiles files = new WalFiles(directory, first);
+        return open(directory, first, false);
+    }
+
+    static WalFiles openReadOnly(Path directory, long first) throws IOException {
+        return open(directory, first, true);
+    }
+
+    private static WalFiles open(Path directory, long first, boolean readOnly) throws IOException {
+        WalFiles files = new WalFiles(directory, first, readOnly);
         try (Stream<Path> paths = Files.list(directory)) {
             for (Path path : paths.sorted().toList()) {
                 files.register(path);
             }
-            DurableFiles.syncDirectory(directory); // the last process may have ended before it did
+            if (!readOnly) {
+                DurableFiles.syncDirectory(directory); // the last process may have ended before it did
+            }
             return files;
         } catch (Throwable failure) {
             files.close();
@@ -63,9 +75,13 @@ final class WalFiles implements Closeable {
         if (number < first) {
             spare.add(path);
         } else {
-            inUse.put(number, WalFile.open(path));
+            inUse.put(number, readOnly ? WalFile.openReadOnly(path) : WalFile.open(path));
             next = number + 1;
         }
+    }
+
+    boolean isReadOnly() {
+        return readOnly;
     }
 
     static long startOf(long number) {
