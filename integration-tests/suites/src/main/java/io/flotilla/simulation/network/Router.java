@@ -1,6 +1,7 @@
 package io.flotilla.simulation.network;
 
 import io.flotilla.raftlog.raft.PeerId;
+import io.flotilla.raftlog.raft.RaftObserver;
 import io.flotilla.raftlog.raft.RaftSettings;
 import io.flotilla.raftlog.raft.ReplicatedStateFactory;
 import io.flotilla.raftlog.raft.ratis.RatisHost;
@@ -38,6 +39,7 @@ public final class Router implements AutoCloseable {
     private static final int ON_THEIR_WAY_MAX = 100_000;
 
     private final long seed;
+    private final Set<PeerId> historyConflicts = ConcurrentHashMap.newKeySet();
     private final ScheduledThreadPoolExecutor delivery = new ScheduledThreadPoolExecutor(1, task -> {
         Thread thread = new Thread(task, "router");
         thread.setDaemon(true);
@@ -62,7 +64,17 @@ public final class Router implements AutoCloseable {
      * listens at its address.
      */
     public RatisHost open(RaftSettings settings, PeerId self, ReplicatedStateFactory states) throws IOException {
-        return RatisHost.open(settings, self, states, this::wire);
+        return RatisHost.open(settings, self, states, this::wire, new RaftObserver() {
+            @Override
+            public void historyConflict() {
+                historyConflicts.add(self);
+            }
+        });
+    }
+
+    /** Returns the hosts with a member that has stopped because of a conflict with its leader's history. */
+    public Set<PeerId> historyConflicts() {
+        return Set.copyOf(historyConflicts);
     }
 
     /** Creates one server's connection to this network. The server owns it. */

@@ -4,6 +4,7 @@ import io.flotilla.cluster.Awaiting;
 import io.flotilla.cluster.DirectoryTree;
 import io.flotilla.raftlog.partition.Partition;
 import io.flotilla.raftlog.raft.Leadership;
+import io.flotilla.raftlog.raft.PeerId;
 import io.flotilla.simulation.network.Faults;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -95,6 +96,10 @@ public final class PartitionSimulation {
             history.violated(String.valueOf(stuck.getMessage()));
         } finally {
             end(clients);
+        }
+        // A repair would hide both a false report and a real conflict.
+        for (PeerId peer : cluster.router().historyConflicts()) {
+            history.violated("node " + peer.nodeId() + " reported a conflict with its leader's history");
         }
         List<String> violations = history.check();
         return new SimResult(

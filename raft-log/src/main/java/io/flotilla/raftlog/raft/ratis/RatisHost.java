@@ -105,7 +105,12 @@ public final class RatisHost implements RaftHost {
     }
 
     /** Creates a host that sends its messages over the caller's wire, for simulations. */
-    public static RatisHost open(RaftSettings settings, PeerId self, ReplicatedStateFactory factory, Wire.Factory wires)
+    public static RatisHost open(
+            RaftSettings settings,
+            PeerId self,
+            ReplicatedStateFactory factory,
+            Wire.Factory wires,
+            RaftObserver observer)
             throws IOException {
         GroupDirectories directories = new GroupDirectories(settings.directory());
         HostThreads threads = new HostThreads(self, settings);
@@ -116,7 +121,7 @@ public final class RatisHost implements RaftHost {
                 directories,
                 threads,
                 RatisServer.open(settings, self, threads, wires),
-                RaftObserver.NONE);
+                observer);
     }
 
     /** Returns the reasons that {@link RaftObserver#refused} can receive. */
