@@ -54,10 +54,16 @@ class RestoredSnapshotsTest {
             cluster.restart(1);
             second.get();
             appendToLeader(cluster, orders, "kept");
+            // A file in place of the directory delays the repair.
+            Path obstruction = Files.createFile(
+                    Files.createDirectories(broker(3).resolve("quarantine")).resolve("partitions"));
 
             Broker ahead = cluster.restart(3);
 
             assertThat(topicsOf(ahead)).containsExactly("orders");
+            await().atMost(PATIENCE).untilAsserted(() -> assertThat(get(ahead, "/healthz"))
+                    .contains("replica_diverged", "partition orders-0"));
+            Files.delete(obstruction);
             await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> {
                 assertThat(get(ahead, "/metrics")).containsPattern("flotilla_raft_history_conflicts_total\\S* 2");
                 assertThat(get(ahead, "/readyz")).isNotEmpty();
