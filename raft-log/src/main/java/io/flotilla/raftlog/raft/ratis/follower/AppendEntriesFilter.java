@@ -1,6 +1,5 @@
 package io.flotilla.raftlog.raft.ratis.follower;
 
-import io.flotilla.raftlog.raft.ratis.history.HistoryCheck;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
@@ -54,8 +53,6 @@ public final class AppendEntriesFilter {
      */
     public CompletableFuture<AppendEntriesReplyProto> append(
             RaftServer.Division member, AppendEntriesRequestProto received, Delegate ratis) throws IOException {
-        MemberStartedCheck.require(member);
-        HistoryCheck.of(member).verify(received.getServerRequest(), received.getLeaderTerm());
         AppendEntriesRequestProto request = limitLeaderCommit(received);
         if (request.getEntriesCount() == 0) {
             return ratis.appendEntries(request);

@@ -2,6 +2,7 @@ package io.flotilla.raftlog.raft.ratis.follower;
 
 import io.flotilla.raftlog.background.DaemonThreads;
 import io.flotilla.raftlog.background.SerialTaskExecutor;
+import io.flotilla.raftlog.raft.ratis.history.HistoryCheck;
 import io.flotilla.raftlog.raft.ratis.net.Message;
 import io.flotilla.raftlog.raft.ratis.net.MessageType;
 import io.flotilla.raftlog.raft.ratis.net.RejectionCounter;
@@ -68,7 +69,7 @@ public final class AppendEntriesHandler implements AutoCloseable {
             try {
                 RaftServer.Division member = responder.memberOf(from, request.group(), append.getServerRequest());
                 responder.reply(
-                        from, request, member, filter.append(member, append, entries -> passToRatis(member, entries)));
+                        from, request, member, append(member, append));
             } catch (IOException | RuntimeException failure) {
                 responder.reject(from, request, failure);
             }
@@ -79,7 +80,13 @@ public final class AppendEntriesHandler implements AutoCloseable {
         }
     }
 
-    /**
+    private CompletableFuture<AppendEntriesReplyProto> append(RaftServer.Division member, AppendEntriesRequestProto request) throws IOException {
+MemberStartedCheck.require(member);
+HistoryCheck.of(member).verify(request.getServerRequest(), request.getLeaderTerm());
+return filter.append(member, request, checked -> passToRatis(member, checked));
+}
+
+/**
      * Passes one request of a group at a time to Ratis. A follower checks and appends under its lock, so that no vote
      * comes between the two. A member in another role waits for that role to end, which may need the lock.
      */
@@ -120,7 +127,7 @@ public final class AppendEntriesHandler implements AutoCloseable {
             RaftPeerId from, UUID group, AppendEntriesRequestProto heartbeat, HeartbeatReplyBatch batch) {
         try {
             RaftServer.Division member = responder.memberOf(from, group, heartbeat.getServerRequest());
-            filter.append(member, heartbeat, checked -> passToRatis(member, checked))
+            append(member, heartbeat)
                     .whenComplete((reply, failure) -> {
                         if (failure == null && responder.isDurable(member)) {
                             batch.add(reply);

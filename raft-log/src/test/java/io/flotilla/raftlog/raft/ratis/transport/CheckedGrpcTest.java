@@ -278,7 +278,7 @@ class CheckedGrpcTest {
         RaftProperties properties = RatisProfile.of(settings.withElections(new RaftSettings.Elections(
                 Duration.ofMinutes(5), Duration.ofMinutes(10), Duration.ofMinutes(5), Duration.ofMinutes(10))));
         GrpcTransport.configure(properties, settings);
-        Parameters parameters = new Parameters();
+        Parameters parameters = GrpcTransport.parameters(settings);
         new ReadIndexTracker().putInto(parameters);
         RaftServer server = RaftServer.newBuilder()
                 .setServerId(peer(FOLLOWER).getId())
