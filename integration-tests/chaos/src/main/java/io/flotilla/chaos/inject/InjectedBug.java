@@ -33,8 +33,11 @@ import java.util.TreeSet;
  */
 public enum InjectedBug {
     P1("acknowledged before it is committed", List.of("P1-answer"), Set.of(C1)),
-    P2("nothing is synced", List.of("P2-raft-log"), Set.of(C1, C18)),
-    P3("acknowledged before it is synced, by a switch of the consensus library", List.of("P3-switch"), Set.of(C1, C18)),
+    P2("nothing is synced", List.of("P2-raft-log"), Set.of(C1, C18, C21)),
+    P3(
+            "acknowledged before it is synced, by a switch of the consensus library",
+            List.of("P3-switch"),
+            Set.of(C1, C18, C21)),
     P4("a producer's retry is stored twice", List.of("P4-objection"), Set.of(C4)),
     P5("the newest entry is applied again after a restart", List.of("P5-position"), Set.of(C4, C5, C6, C16)),
     P6("a new leader reports wrong offsets", List.of("P6-answer"), Set.of(C5)),
@@ -43,12 +46,12 @@ public enum InjectedBug {
     P9("commits of former members are accepted", List.of("P9-fence"), Set.of(C12)),
     P12("stored checksums are not verified", List.of("P12-scrub"), Set.of(C2, C16)),
     P13("a truncated Raft log is accepted", List.of("P13-guard"), Set.of(C1)),
-    P14("term and vote do not survive a crash", List.of("P14-vote"), Set.of(C1, C23)),
+    P14("term and vote do not survive a crash", List.of("P14-vote"), Set.of(C1, C21, C23)),
     P16("records expire by a clock that jumps", List.of("P16-clock"), Set.of(C15, C19)),
     P17("replicas apply the same entry differently", List.of("P17-stamp"), Set.of(C16)),
     P18("replicas that a full disk has closed stay closed", List.of("P18-reopen"), Set.of(C18)),
     P19("disk errors are ignored", List.of("P19-raft-log"), Set.of(C1, C18, C21)),
-    P20("a wiped broker rejoins as the same voter", List.of("P20-identity"), Set.of(C1, C23)),
+    P20("a wiped broker rejoins as the same voter", List.of("P20-identity"), Set.of(C1, C21, C23)),
     // Clean runs take the scenarios in this order, so a new bug goes last.
     P15("compaction drops the newest record of a key", List.of("P15-newest"), Set.of(C14)),
     P21("a pointer is acknowledged before its segment is synced", List.of("P21-sync"), Set.of(C1, C18, C21)),

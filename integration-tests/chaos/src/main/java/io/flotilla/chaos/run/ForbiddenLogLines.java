@@ -20,6 +20,7 @@ final class ForbiddenLogLines {
     private ForbiddenLogLines() {}
 
     static boolean matches(String line) {
-        return FORBIDDEN.stream().anyMatch(line::contains);
+        return FORBIDDEN.stream().anyMatch(line::contains)
+                || ProcessCheck.HISTORY_CONFLICTS.stream().anyMatch(line::contains);
     }
 }

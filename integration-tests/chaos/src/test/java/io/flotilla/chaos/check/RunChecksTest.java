@@ -73,6 +73,16 @@ final class RunChecksTest {
     }
 
     @Test
+    void shouldExpectAHistoryConflictOnAnyBrokerOnlyAfterADiskHasLostData() {
+        for (String conflict : ProcessCheck.HISTORY_CONFLICTS) {
+            assertThat(violatedWithRotOfNodeOne(new Event.LogComplaint(HistoryBuilder.at(11), 2, conflict)))
+                    .doesNotContain(CheckId.C21);
+            assertThat(violatedWithRotOfNodeOne(new Event.LogComplaint(HistoryBuilder.at(5), 1, conflict)))
+                    .contains(CheckId.C21);
+        }
+    }
+
+    @Test
     void shouldExpectADamagedEntryOnlyWhereFilesWereDamagedBefore() {
         String damaged = "entry 7 of group 1 cannot be read: bad CRC. " + ProcessCheck.DAMAGED_ENTRY;
 

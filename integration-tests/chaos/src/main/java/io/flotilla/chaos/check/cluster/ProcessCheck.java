@@ -12,6 +12,7 @@ import io.flotilla.chaos.history.Event.NodeExited;
 import io.flotilla.chaos.history.Event.NodeStarted;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -19,7 +20,8 @@ import java.util.Set;
  * Checks that brokers exit only when a fault explains it, and log no forbidden line (C21). After bit rot a broker may
  * log RocksDB's report of a corrupt index while it rebuilds the index. It may report a damaged entry of its write-ahead log
  * only after a fault that damages files; a crash or a power loss is none. Its watchdog may stop it only while a
- * fault breaks a part of its JVM.
+ * fault breaks a part of its JVM. A history conflict needs an earlier fault that makes some disk lose synced data,
+ * because the repair would otherwise hide a missing sync or a wrong commit.
  */
 public final class ProcessCheck implements Check {
     /** A part of the message about a damaged entry that was not committed. */
@@ -29,6 +31,12 @@ public final class ProcessCheck implements Check {
     public static final String WATCHDOG_EXIT = "the watchdog stops the broker";
 
     public static final String OUT_OF_MEMORY = "java.lang.OutOfMemoryError";
+
+    /** Parts of the messages about a history conflict. */
+    public static final List<String> HISTORY_CONFLICTS = List.of(
+            "this replica has diverged from",
+            "has lost entries that it acknowledged",
+            "rejecting a leader whose history conflicts");
 
     /** The faults that explain a line only while they are active on its broker, by a part of that line. */
     private static final Map<String, Set<FaultId>> EXPLANATIONS_WHILE_ACTIVE = Map.of(
@@ -46,6 +54,8 @@ public final class ProcessCheck implements Check {
             DAMAGED_ENTRY,
             Set.of(BIT_ROT, "LYING_DISK", "IO_ERROR"));
 
+    private static final Set<String> LOSING_SYNCED_DATA = Set.of(BIT_ROT, "LYING_DISK", "RESTORE_ONE", "RESTORE_ALL");
+
     private record Report(String text, int node) {}
 
     private record EpisodeFault(int episode, String fault) {}
@@ -55,6 +65,7 @@ public final class ProcessCheck implements Check {
     private final Map<EpisodeFault, Long> beganNanos = new HashMap<>();
     private final Map<Report, Long> explainedFromNanos = new HashMap<>();
     private final Map<Report, LogComplaint> firstReports = new LinkedHashMap<>();
+    private boolean mayConflict;
 
     public ProcessCheck(FaultTimeline faultTimeline, Violations violations) {
         this.faultTimeline = faultTimeline;
@@ -74,12 +85,15 @@ public final class ProcessCheck implements Check {
                         "node " + exited.node() + " ended with code " + exited.code() + ", which nothing explains");
             }
         } else if (event instanceof FaultStep step) {
+            mayConflict |= LOSING_SYNCED_DATA.contains(step.fault());
             EXPLANATIONS.forEach((text, faults) -> {
                 if (faults.contains(step.fault())) {
                     explain(text, step);
                 }
             });
-        } else if (event instanceof LogComplaint complaint && !isExplainedByActiveFault(complaint)) {
+        } else if (event instanceof LogComplaint complaint
+                && !isExplainedByActiveFault(complaint)
+                && !isExplainedConflict(complaint)) {
             EXPLANATIONS.keySet().stream()
                     .filter(complaint.line()::contains)
                     .findAny()
@@ -87,6 +101,10 @@ public final class ProcessCheck implements Check {
                             text -> firstReports.putIfAbsent(new Report(text, complaint.node()), complaint),
                             () -> report(complaint));
         }
+    }
+
+    private boolean isExplainedConflict(LogComplaint complaint) {
+        return mayConflict && HISTORY_CONFLICTS.stream().anyMatch(complaint.line()::contains);
     }
 
     private boolean isExplainedByActiveFault(LogComplaint complaint) {

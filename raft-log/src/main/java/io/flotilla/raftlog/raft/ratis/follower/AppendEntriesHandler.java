@@ -68,8 +68,7 @@ public final class AppendEntriesHandler implements AutoCloseable {
         boolean queued = queueOf(request.group()).offer(() -> {
             try {
                 RaftServer.Division member = responder.memberOf(from, request.group(), append.getServerRequest());
-                responder.reply(
-                        from, request, member, append(member, append));
+                responder.reply(from, request, member, append(member, append));
             } catch (IOException | RuntimeException failure) {
                 responder.reject(from, request, failure);
             }
@@ -80,13 +79,14 @@ public final class AppendEntriesHandler implements AutoCloseable {
         }
     }
 
-    private CompletableFuture<AppendEntriesReplyProto> append(RaftServer.Division member, AppendEntriesRequestProto request) throws IOException {
-MemberStartedCheck.require(member);
-HistoryCheck.of(member).verify(request.getServerRequest(), request.getLeaderTerm());
-return filter.append(member, request, checked -> passToRatis(member, checked));
-}
+    private CompletableFuture<AppendEntriesReplyProto> append(
+            RaftServer.Division member, AppendEntriesRequestProto request) throws IOException {
+        MemberStartedCheck.require(member);
+        HistoryCheck.of(member).verify(request.getServerRequest(), request.getLeaderTerm());
+        return filter.append(member, request, checked -> passToRatis(member, checked));
+    }
 
-/**
+    /**
      * Passes one request of a group at a time to Ratis. A follower checks and appends under its lock, so that no vote
      * comes between the two. A member in another role waits for that role to end, which may need the lock.
      */
@@ -127,14 +127,13 @@ return filter.append(member, request, checked -> passToRatis(member, checked));
             RaftPeerId from, UUID group, AppendEntriesRequestProto heartbeat, HeartbeatReplyBatch batch) {
         try {
             RaftServer.Division member = responder.memberOf(from, group, heartbeat.getServerRequest());
-            append(member, heartbeat)
-                    .whenComplete((reply, failure) -> {
-                        if (failure == null && responder.isDurable(member)) {
-                            batch.add(reply);
-                        } else {
-                            batch.skip();
-                        }
-                    });
+            append(member, heartbeat).whenComplete((reply, failure) -> {
+                if (failure == null && responder.isDurable(member)) {
+                    batch.add(reply);
+                } else {
+                    batch.skip();
+                }
+            });
         } catch (IOException | RuntimeException failure) {
             batch.skip();
         }
