@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 record LowSpaceCatchUp(FaultContext context, Disks disks) implements OperatorAction {
     private static final long MIB = 1 << 20;
 
-    /** Twice what a partition writes between two checkpoints, at which it purges its log. */
-    private static final long PURGED_BYTES = 32 * MIB;
+    /** A leader purges its log in steps, so it can keep up to this much more than its setting. */
+    private static final long PURGE_LAG_BYTES = 64 * MIB;
 
     private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(10);
 
@@ -35,7 +35,7 @@ record LowSpaceCatchUp(FaultContext context, Disks disks) implements OperatorAct
         context.requireMinority(brokers, false);
         int broker = brokers.get(0);
         long reserveBytes = setting(broker, "disk.reserve.bytes", 256 * MIB);
-        long missedBytes = setting(broker, "raft.log.kept.bytes.max", 64 * MIB) + PURGED_BYTES;
+        long missedBytes = setting(broker, "raft.log.kept.bytes.max", 64 * MIB) + PURGE_LAG_BYTES;
 
         topic.appendBytes(missedBytes * 3 / 2);
         topic.awaitReplicated(context.cluster().bootstrap());
