@@ -63,7 +63,9 @@ public enum InjectedBug {
     P27("a new producer does not fence the former one", List.of("P27-init"), Set.of(C13)),
     P28("a delayed EndTxn ends the next transaction", List.of("P28-order"), Set.of(C13)),
     P29("a hibernating group never wakes", List.of("P29-wake"), Set.of(C18)),
-    P30("a stalled disk is not detected", List.of("P30-check"), Set.of(C24));
+    P30("a stalled disk is not detected", List.of("P30-check"), Set.of(C24)),
+    P31("a restored replica keeps a conflicting history", List.of("P31-log"), Set.of(C16, C18)),
+    P32("a catch-up needs space for two copies", List.of("P32-space"), Set.of(C18));
 
     private final String description;
 

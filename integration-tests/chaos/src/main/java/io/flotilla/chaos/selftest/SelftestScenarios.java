@@ -153,6 +153,14 @@ final class SelftestScenarios {
                 SelftestScenario.of(FaultTemplate.of(FaultId.FROZEN_DISK, CONTROLLER, 0, 10_000))
                         .holding()
                         .onDisks();
+            case P31 ->
+                SelftestScenario.of(
+                        FaultTemplate.of(FaultId.RESTORE_ALL, ALL, 0, 0).with("timeout.ms", "45000"));
+            case P32 ->
+                SelftestScenario.of(FaultTemplate.of(FaultId.LOW_SPACE_CATCH_UP, FOLLOWER, 0, 0)
+                                .with("timeout.ms", "30000"))
+                        .with("raft.log.kept.bytes.max", "0")
+                        .onDisks();
         };
     }
 }
