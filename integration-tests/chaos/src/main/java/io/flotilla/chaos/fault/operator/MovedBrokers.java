@@ -20,6 +20,7 @@ import java.util.TreeMap;
  */
 final class MovedBrokers implements AutoCloseable {
     private static final String GRPC = "GRPC://";
+    private static final int PORT_ATTEMPTS_MAX = 100;
 
     private final FaultContext context;
     private final List<Integer> brokers;
@@ -58,13 +59,28 @@ final class MovedBrokers implements AutoCloseable {
     private String newListeners(int broker, String listeners) throws IOException {
         List<String> all = new ArrayList<>();
         for (String listener : listeners.split(",", -1)) {
-            String moved = listener.substring(0, listener.lastIndexOf(':') + 1) + ProcessCluster.freePort();
+            String moved = listener.substring(0, listener.lastIndexOf(':') + 1) + newPort();
             all.add(moved);
             if (moved.startsWith(GRPC)) {
                 grpcAddresses.put(broker, moved.substring(GRPC.length()));
             }
         }
         return String.join(",", all);
+    }
+
+    /** Free ports repeat in a long run, and those of stopped brokers are among them. */
+    private int newPort() throws IOException {
+        StringBuilder files = new StringBuilder();
+        for (int id : context.cluster().brokerIds()) {
+            files.append(Files.readString(context.cluster().configFile(id)));
+        }
+        for (int attempt = 0; attempt < PORT_ATTEMPTS_MAX; attempt++) {
+            int port = ProcessCluster.freePort();
+            if (files.indexOf(":" + port) < 0) {
+                return port;
+            }
+        }
+        throw new IOException("only the brokers' own ports are free; end other clusters on this machine");
     }
 
     private String newSeeds(String seeds) {
