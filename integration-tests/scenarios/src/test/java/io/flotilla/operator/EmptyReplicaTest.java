@@ -5,16 +5,18 @@ import static org.awaitility.Awaitility.await;
 
 import io.flotilla.broker.embedded.EmbeddedCluster;
 import io.flotilla.broker.embedded.EmbeddedSettings;
+import io.flotilla.raftlog.io.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A broker returns without two partitions while another is down. It never had one, and a restore of its disk has removed the other. */
+/** Brokers return without replicas that they never had, or have lost. */
 @Tag("long")
 final class EmptyReplicaTest {
     @Test
@@ -51,6 +53,32 @@ final class EmptyReplicaTest {
             assertThat(operator.run("partition recover old 0 --from 1").err())
                     .contains("a majority of the replicas of partition old-0 is available");
             operator.output("partition recover lost 0 --from 1 --accept-loss lost-0 --wait 90s");
+            assertThat(operator.output("consume lost --until end")).isEqualTo("line\n");
+        }
+    }
+
+    @Test
+    void shouldWaitForTheOperatorIfAllReplicasAreLost(@TempDir Path directory) throws IOException {
+        try (EmbeddedCluster cluster = EmbeddedCluster.start(new EmbeddedSettings(3, directory, 0))) {
+            Operator operator = new Operator(cluster);
+            operator.output("topic create lost -p 1 -r 3");
+            operator.output("produce lost");
+            operator.awaitHealthy();
+            IntStream.rangeClosed(1, 3).forEach(cluster::kill);
+            for (int id = 1; id <= 3; id++) {
+                DurableFiles.deleteDirectory(directory.resolve("broker-" + id + "/partitions"));
+                DurableFiles.deleteDirectory(directory.resolve("broker-" + id + "/raft/wal"));
+            }
+        }
+
+        try (EmbeddedCluster cluster = EmbeddedCluster.start(new EmbeddedSettings(3, directory, 0))) {
+            Operator operator = new Operator(cluster);
+            await().atMost(Operator.PATIENCE)
+                    .during(Duration.ofSeconds(3))
+                    .untilAsserted(() -> operator.output("partition recover lost 0 --from 1"));
+            assertThat(cluster.leaderOf("lost", 0)).isEmpty();
+            operator.output("partition recover lost 0 --from 1 --accept-loss lost-0 --wait 90s");
+            operator.output("produce lost");
             assertThat(operator.output("consume lost --until end")).isEqualTo("line\n");
         }
     }

@@ -252,6 +252,9 @@ final class ReplicaLifecycle implements AutoCloseable {
         try { // outside the lock, so that the syncs of concurrent creations are combined
             PartitionReplica replica = known != null ? known : createFiles(id, partitionSettings);
             replica.setOrigin(origin);
+            if (origin == MemberOrigin.RECREATED) {
+                reportRecreated(id, peers);
+            }
             createMember(replica, peers, host);
             return replica;
         } finally {
@@ -259,6 +262,20 @@ final class ReplicaLifecycle implements AutoCloseable {
                 creating.remove(id);
                 lock.notifyAll();
             }
+        }
+    }
+
+    private static void reportRecreated(PartitionId id, List<Peer> peers) {
+        if (peers.size() == 1) {
+            log.error(
+                    "the files of the only replica are gone, so it restarts without records; to get them back, restore"
+                            + " the data directory partition={}",
+                    id);
+        } else {
+            log.warn(
+                    "a missing replica may have existed before, so it does not vote until it has entries; if there is no"
+                            + " leader, start the other brokers or run 'flotilla partition recover' partition={}",
+                    id);
         }
     }
 
