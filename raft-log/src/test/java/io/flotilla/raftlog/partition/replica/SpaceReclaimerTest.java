@@ -110,8 +110,13 @@ class SpaceReclaimerTest extends WalClusterFixture {
 
         assertThat(cluster.segmentsOf(away)).isEmpty();
         assertThat(cluster.broker(away).partition().failure()).containsInstanceOf(IncompleteReplica.class);
-        cluster.awaitRepaired(away);
-        cluster.stop(cluster.leader());
+        int leader = cluster.leader();
+        waiting().until(() -> cluster.broker(6 - leader - away).partition().logStartOffset() == records);
+        cluster.stop(leader); // the only source is a follower that cannot be elected without this replica
+        waiting().until(() -> {
+            host.repair(ID);
+            return cluster.broker(away).partition().failure().isEmpty();
+        });
         appendCopy();
         cluster.awaitEqual(records);
     }
