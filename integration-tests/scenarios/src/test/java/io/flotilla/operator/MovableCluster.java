@@ -23,9 +23,13 @@ final class MovableCluster implements AutoCloseable {
     private final Map<Integer, Host> hosts = new TreeMap<>();
     private final Map<Integer, Broker> running = new TreeMap<>();
 
-    record Host(String name, int grpcPort, int raftPort) {
+    record Host(String name, int grpcPort, int raftPort, int kafkaPort) {
         static Host at(int number) throws IOException {
-            return new Host("127.0.0." + number, ProcessCluster.freePort(), ProcessCluster.freePort());
+            return new Host(
+                    "127.0.0." + number,
+                    ProcessCluster.freePort(),
+                    ProcessCluster.freePort(),
+                    ProcessCluster.freePort());
         }
 
         static List<Host> range(int first, int count) throws IOException {
@@ -34,6 +38,10 @@ final class MovableCluster implements AutoCloseable {
                 hosts.add(at(first + i));
             }
             return hosts;
+        }
+
+        String kafka() {
+            return name + ":" + kafkaPort;
         }
 
         String grpc() {
@@ -74,7 +82,8 @@ final class MovableCluster implements AutoCloseable {
         settings.put("data.dir", directory.resolve("broker-" + id).toString());
         settings.put(
                 "listeners",
-                "GRPC://" + host(id).grpc() + ",INTERNAL://" + host(id).name() + ":" + host(id).raftPort());
+                "GRPC://" + host(id).grpc() + ",INTERNAL://" + host(id).name() + ":" + host(id).raftPort() + ",KAFKA://"
+                        + host(id).kafka());
         settings.put("cluster.seeds", seeds(1, 2, 3));
         settings.putAll(overrides);
         running.put(id, Broker.start(BrokerConfig.of(settings)));

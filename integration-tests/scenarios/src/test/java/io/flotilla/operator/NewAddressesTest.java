@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +58,12 @@ final class NewAddressesTest {
             cluster.awaitHealthy();
             assertThat(cluster.appendAndCount("seeds")).isEqualTo(5);
             assertThat(cluster.appendAndCount("others")).isEqualTo(3);
+            try (Admin kafka = Admin.create(
+                    Map.<String, Object>of("bootstrap.servers", hosts.get(0).kafka()))) {
+                assertThat(kafka.describeCluster().nodes().get()).hasSize(5).allSatisfy(node -> assertThat(
+                                node.host() + ":" + node.port())
+                        .isEqualTo(cluster.host(node.id()).kafka()));
+            }
         }
     }
 
