@@ -31,6 +31,7 @@ final class AppendResponseHandler {
     private int failures;
     private long pausedUntilNanos;
     private boolean paused;
+    private boolean appendFailed;
 
     AppendResponseHandler(
             PipelinedAppender appender,
@@ -99,6 +100,7 @@ final class AppendResponseHandler {
         follower.updateCommitIndex(reply.getFollowerCommit());
         listing.onSuccess(reply);
         if (reply.getIsHearbeat()) {
+            resendLastEntryAfterFailure();
             return; // it says nothing about entries
         }
         inFlightAppends.acknowledged();
@@ -107,6 +109,22 @@ final class AppendResponseHandler {
             follower.updateNextIndex(reply.getMatchIndex() + 1);
             appender.getLeaderState().onFollowerSuccessAppendEntries(follower);
         }
+    }
+
+    /**
+     * A failed request is resent when the follower rejects a later one. A follower that has its entries anyway rejects
+     * nothing, so its {@code matchIndex} would lag until the next proposal.
+     */
+    private void resendLastEntryAfterFailure() {
+        if (appendFailed && inFlightAppends.isEmpty() && !appender.hasAppendEntries()) {
+            FollowerInfo follower = appender.getFollower();
+            long last = follower.getNextIndex() - 1;
+            if (follower.getMatchIndex() < last
+                    && (last == 0 || last > appender.getRaftLog().getStartIndex())) {
+                follower.setNextIndex(last);
+            }
+        }
+        appendFailed = false;
     }
 
     private void onRejection(@Nullable Sent refused, AppendEntriesReplyProto reply) {
@@ -135,6 +153,7 @@ final class AppendResponseHandler {
             return;
         }
         LOG.info("{} failed: {}", appender, why);
+        appendFailed = true;
         listing.remove();
         resendAll();
         pause();
