@@ -5,6 +5,7 @@ import io.flotilla.client.Admin;
 import io.flotilla.client.BrokerAddress;
 import io.flotilla.client.BrokerAvailability;
 import io.flotilla.client.BrokerDescription;
+import io.flotilla.client.BrokerReport;
 import io.flotilla.client.BrokerStatistics;
 import io.flotilla.client.BrokerStatus;
 import io.flotilla.client.ClusterDescription;
@@ -130,6 +131,10 @@ public final class LargeCluster {
 
     public List<TopicDescription> describeTopics(Collection<String> names) {
         return topics;
+    }
+
+    public BrokerReport brokerReport(BrokerAddress address, boolean withStatistics) {
+        return new BrokerReport(brokerStatistics(address, Optional.empty()), List.of());
     }
 
     public BrokerStatus brokerStatistics(BrokerAddress address, Optional<TopicPartition> only) {

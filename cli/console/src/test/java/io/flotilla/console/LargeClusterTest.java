@@ -33,7 +33,7 @@ class LargeClusterTest {
                 .containsAllEntriesOf(Map.of(
                         "describeCluster",
                         2,
-                        "brokerStatistics",
+                        "brokerReport",
                         6,
                         "listWithRecentLag",
                         2,

@@ -39,7 +39,7 @@ final class BrokerShow extends ClusterCommand {
                 .findFirst()
                 .map(BrokerDescription::address)
                 .orElseThrow(() -> new Refused(ErrorCode.UNKNOWN_BROKER, "the cluster has no broker " + brokerId));
-        printer().show(BrokerViews.STATUS, admin.describeBroker(address));
+        printer().show(BrokerViews.STATUS, admin.brokerReport(address, /* withStatistics= */ false));
         return ExitCode.OK;
     }
 }

@@ -8,6 +8,7 @@ import io.flotilla.client.Admin;
 import io.flotilla.client.BrokerAlarm;
 import io.flotilla.client.BrokerAvailability;
 import io.flotilla.client.BrokerDescription;
+import io.flotilla.client.BrokerReport;
 import io.flotilla.client.BrokerStatus;
 import io.flotilla.client.OperationPlan;
 import io.flotilla.client.ReplicaDescription;
@@ -48,18 +49,21 @@ public final class BrokerViews {
     private static final List<Column<BrokerAlarm>> ALARM_COLUMNS =
             List.of(Column.text("ALARM", BrokerAlarm::kind), Column.text("MESSAGE", BrokerAlarm::message));
 
-    static final View<BrokerStatus> STATUS = new View<>(
+    static final View<BrokerReport> STATUS = new View<>(
             "BrokerStatus",
-            status -> Integer.toString(status.brokerId()),
+            report -> Integer.toString(report.status().brokerId()),
             BrokerViews::fields,
             List.of(
-                    Column.number("BROKER", BrokerStatus::brokerId),
-                    Column.text("VERSION", BrokerStatus::version),
-                    Column.number("REPLICAS", status -> status.replicas().size()),
-                    Column.text("CLUSTER", BrokerStatus::clusterId)),
-            status -> Stream.concat(
-                            Table.afterBlankLine(ALARM_COLUMNS, status.alarms()).stream(),
-                            Table.afterBlankLine(REPLICA_COLUMNS, status.replicas()).stream())
+                    Column.number("BROKER", report -> report.status().brokerId()),
+                    Column.text("VERSION", report -> report.status().version()),
+                    Column.number(
+                            "REPLICAS", report -> report.status().replicas().size()),
+                    Column.text("CLUSTER", report -> report.status().clusterId())),
+            report -> Stream.concat(
+                            Table.afterBlankLine(ALARM_COLUMNS, report.alarms()).stream(),
+                            Table.afterBlankLine(
+                                    REPLICA_COLUMNS, report.status().replicas())
+                                    .stream())
                     .toList());
 
     private BrokerViews() {}
@@ -127,14 +131,15 @@ public final class BrokerViews {
         return reasons.isEmpty() ? "in-service" : String.join(", ", reasons);
     }
 
-    private static Map<String, Object> fields(BrokerStatus status) {
+    private static Map<String, Object> fields(BrokerReport report) {
+        BrokerStatus status = report.status();
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("id", status.brokerId());
         fields.put("clusterId", status.clusterId());
         fields.put("version", status.version());
         fields.put(
                 "replicas", status.replicas().stream().map(BrokerViews::fields).toList());
-        fields.put("alarms", status.alarms().stream().map(BrokerViews::fields).toList());
+        fields.put("alarms", report.alarms().stream().map(BrokerViews::fields).toList());
         return fields;
     }
 

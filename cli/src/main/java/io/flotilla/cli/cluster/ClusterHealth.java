@@ -2,6 +2,7 @@ package io.flotilla.cli.cluster;
 
 import io.flotilla.cli.broker.BrokerViews;
 import io.flotilla.client.BrokerDescription;
+import io.flotilla.client.BrokerReport;
 import io.flotilla.client.BrokerStatus;
 import io.flotilla.client.ClusterDescription;
 import io.flotilla.client.PartitionDescription;
@@ -50,12 +51,12 @@ final class ClusterHealth {
     }
 
     /** Returns the first alarm of each broker. They explain the other problems, and are known even if the topics are not. */
-    static List<String> alarms(List<BrokerStatus> statuses) {
-        return statuses.stream()
-                .flatMap(status -> status.alarms().stream()
+    static List<String> alarms(List<BrokerReport> reports) {
+        return reports.stream()
+                .flatMap(report -> report.alarms().stream()
                         .limit(1)
-                        .map(alarm ->
-                                "broker " + status.brokerId() + " reports " + alarm.kind() + ": " + alarm.message()))
+                        .map(alarm -> "broker " + report.status().brokerId() + " reports " + alarm.kind() + ": "
+                                + alarm.message()))
                 .toList();
     }
 

@@ -8,6 +8,7 @@ import io.flotilla.cli.failure.ExitCode;
 import io.flotilla.cli.failure.Failure;
 import io.flotilla.client.Admin;
 import io.flotilla.client.BrokerDescription;
+import io.flotilla.client.BrokerReport;
 import io.flotilla.client.BrokerStatus;
 import io.flotilla.client.ClientSettings;
 import io.flotilla.client.ClusterDescription;
@@ -69,8 +70,10 @@ final class HealthWaiter {
             List<String> problems = new ArrayList<>();
             try {
                 ClusterDescription cluster = admin.describeCluster();
-                List<BrokerStatus> statuses = statuses(admin, cluster);
-                problems.addAll(ClusterHealth.alarms(statuses));
+                List<BrokerReport> reports = reports(admin, cluster);
+                problems.addAll(ClusterHealth.alarms(reports));
+                List<BrokerStatus> statuses =
+                        reports.stream().map(BrokerReport::status).toList();
                 problems.addAll(new ClusterHealth(cluster, admin.describeTopics(List.of()), statuses).problems());
                 if (problems.isEmpty()) {
                     return cluster;
@@ -88,23 +91,23 @@ final class HealthWaiter {
     }
 
     /**
-     * Returns the status of each broker that responds. A fenced one may know why it is fenced, but may also take a whole
+     * Returns the report of each broker that responds. A fenced one may know why it is fenced, but may also take a whole
      * timeout, so only the one that was fenced last is asked.
      */
-    private static List<BrokerStatus> statuses(Admin admin, ClusterDescription cluster) {
+    private static List<BrokerReport> reports(Admin admin, ClusterDescription cluster) {
         Optional<Instant> lastFence = cluster.brokers().stream()
                 .flatMap(broker -> broker.availability().fencedSince().stream())
                 .max(Instant::compareTo);
         return cluster.brokers().stream()
                 .filter(broker -> broker.availability().fencedSince().isEmpty()
                         || broker.availability().fencedSince().equals(lastFence))
-                .flatMap(broker -> status(admin, broker).stream())
+                .flatMap(broker -> report(admin, broker).stream())
                 .toList();
     }
 
-    private static Optional<BrokerStatus> status(Admin admin, BrokerDescription broker) {
+    private static Optional<BrokerReport> report(Admin admin, BrokerDescription broker) {
         try {
-            return Optional.of(admin.describeBroker(broker.address()));
+            return Optional.of(admin.brokerReport(broker.address(), /* withStatistics= */ false));
         } catch (LogException failure) {
             rethrowIfUnauthorized(failure);
             return Optional.empty();

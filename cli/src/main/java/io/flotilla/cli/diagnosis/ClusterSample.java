@@ -2,6 +2,7 @@ package io.flotilla.cli.diagnosis;
 
 import io.flotilla.client.BrokerAlarm;
 import io.flotilla.client.BrokerDescription;
+import io.flotilla.client.BrokerReport;
 import io.flotilla.client.BrokerStatistics;
 import io.flotilla.client.BrokerStatus;
 import io.flotilla.client.ClusterDescription;
@@ -28,7 +29,7 @@ public record ClusterSample(
         Instant at,
         Observation<ClusterDescription> cluster,
         Observation<List<TopicDescription>> topics,
-        SortedMap<Integer, Observation<BrokerStatus>> brokers,
+        SortedMap<Integer, Observation<BrokerReport>> brokers,
         Observation<List<RecentGroupLag>> groups,
         Map<String, GroupDescription> stuckGroups,
         Observation<TransactionAdmin.Listing> transactions) {
@@ -47,6 +48,10 @@ public record ClusterSample(
     }
 
     public Observation<BrokerStatus> broker(int id) {
+        return report(id).map(BrokerReport::status);
+    }
+
+    public Observation<BrokerReport> report(int id) {
         return brokers.getOrDefault(id, Observation.none());
     }
 
@@ -61,7 +66,7 @@ public record ClusterSample(
     }
 
     private Stream<BrokerAlarm> allAlarms(int id) {
-        return broker(id).current().stream().flatMap(status -> status.alarms().stream());
+        return report(id).current().stream().flatMap(report -> report.alarms().stream());
     }
 
     private static boolean isIsolation(BrokerAlarm alarm) {

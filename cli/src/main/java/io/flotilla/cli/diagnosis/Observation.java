@@ -4,6 +4,7 @@ import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * What one request to the cluster last returned.
@@ -24,6 +25,10 @@ public record Observation<T>(Optional<T> last, Instant lastAt, Optional<LogExcep
 
     public Observation<T> failed(LogException cause) {
         return new Observation<>(last, lastAt, Optional.of(cause));
+    }
+
+    <R> Observation<R> map(Function<T, R> mapper) {
+        return new Observation<>(last.map(mapper), lastAt, failure);
     }
 
     /** Returns the result of the most recent request; empty if it failed. */

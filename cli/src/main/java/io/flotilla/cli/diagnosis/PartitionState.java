@@ -1,6 +1,5 @@
 package io.flotilla.cli.diagnosis;
 
-import io.flotilla.client.BrokerStatus;
 import io.flotilla.client.PartitionDescription;
 import io.flotilla.client.ReplicaDescription;
 import io.flotilla.client.ReplicaRole;
@@ -47,7 +46,7 @@ public record PartitionState(
     public static SortedMap<String, List<PartitionState>> of(ClusterSample sample) {
         Map<TopicPartition, Map<Integer, ReplicaDescription>> reported = new HashMap<>();
         sample.brokers().forEach((id, broker) -> broker.current()
-                .map(BrokerStatus::replicas)
+                .map(report -> report.status().replicas())
                 .orElse(List.of())
                 .forEach(replica -> reported.computeIfAbsent(replica.partition(), first -> new TreeMap<>())
                         .put(id, replica)));

@@ -7,7 +7,7 @@ import io.flotilla.cli.diagnosis.Observation;
 import io.flotilla.client.Admin;
 import io.flotilla.client.BrokerAddress;
 import io.flotilla.client.BrokerDescription;
-import io.flotilla.client.BrokerStatus;
+import io.flotilla.client.BrokerReport;
 import io.flotilla.client.ClusterDescription;
 import io.flotilla.client.GroupDescription;
 import io.flotilla.client.RecentGroupLag;
@@ -18,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -70,7 +69,7 @@ public final class ClusterSampler implements AutoCloseable {
         var stuckGroups = groups.thenCompose(this::describeStuck);
         var transactions =
                 observe(previous.transactions(), () -> client.transactions().list(false));
-        Map<BrokerAddress, CompletableFuture<Observation<BrokerStatus>>> asked = new HashMap<>();
+        Map<BrokerAddress, CompletableFuture<Observation<BrokerReport>>> asked = new HashMap<>();
         // A slow response about the cluster must not delay the requests to the brokers that are known already.
         previous.registeredBrokers().forEach(broker -> asked.put(broker.address(), observe(broker)));
 
@@ -82,7 +81,7 @@ public final class ClusterSampler implements AutoCloseable {
         List<BrokerDescription> registered =
                 cluster.last().map(ClusterDescription::brokers).orElse(List.of());
         registered.forEach(broker -> asked.computeIfAbsent(broker.address(), address -> observe(broker)));
-        SortedMap<Integer, Observation<BrokerStatus>> brokers = new TreeMap<>();
+        SortedMap<Integer, Observation<BrokerReport>> brokers = new TreeMap<>();
         registered.forEach(broker -> brokers.put(
                 broker.brokerId(),
                 Objects.requireNonNull(asked.get(broker.address())).join()));
@@ -125,9 +124,9 @@ public final class ClusterSampler implements AutoCloseable {
                         .collect(Collectors.toMap(GroupDescription::group, group -> group)));
     }
 
-    private CompletableFuture<Observation<BrokerStatus>> observe(BrokerDescription broker) {
-        return observe(previous.broker(broker.brokerId()), () -> client.admin()
-                .brokerStatistics(broker.address(), Optional.empty()));
+    private CompletableFuture<Observation<BrokerReport>> observe(BrokerDescription broker) {
+        return observe(previous.report(broker.brokerId()), () -> client.admin()
+                .brokerReport(broker.address(), /* withStatistics= */ true));
     }
 
     private <T> CompletableFuture<Observation<T>> observe(Observation<T> before, Supplier<T> request) {

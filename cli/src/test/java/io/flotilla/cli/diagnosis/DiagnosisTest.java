@@ -6,6 +6,7 @@ import io.flotilla.client.BrokerAddress;
 import io.flotilla.client.BrokerAlarm;
 import io.flotilla.client.BrokerAvailability;
 import io.flotilla.client.BrokerDescription;
+import io.flotilla.client.BrokerReport;
 import io.flotilla.client.BrokerStatistics;
 import io.flotilla.client.BrokerStatus;
 import io.flotilla.client.ClusterDescription;
@@ -39,7 +40,7 @@ class DiagnosisTest {
     private static final List<Integer> IDS = List.of(1, 2, 3);
     private static final Instant NOW = Instant.parse("2026-12-22T10:00:00Z");
 
-    private final SortedMap<Integer, Observation<BrokerStatus>> brokers = new TreeMap<>();
+    private final SortedMap<Integer, Observation<BrokerReport>> brokers = new TreeMap<>();
     private List<RecentGroupLag> groups = List.of();
 
     @BeforeEach
@@ -59,12 +60,19 @@ class DiagnosisTest {
                         0, Optional.empty(), OptionalLong.of(5), OptionalLong.of(5), leader, List.of())));
         var statistics = new BrokerStatistics(
                 0, 0, 0, List.of(), 100, 200, 10, List.of(), OptionalInt.of(2), Optional.empty(), false);
-        brokers.put(
-                id, Observation.of(new BrokerStatus(id, "c", "0.3.0", List.of(replica), Optional.of(statistics)), NOW));
+        report(new BrokerStatus(id, "c", "0.3.0", List.of(replica), Optional.of(statistics)), List.of());
+    }
+
+    private void report(BrokerStatus status, List<BrokerAlarm> alarms) {
+        brokers.put(status.brokerId(), Observation.of(new BrokerReport(status, alarms), NOW));
+    }
+
+    private BrokerStatus status(int id) {
+        return Objects.requireNonNull(brokers.get(id)).current().orElseThrow().status();
     }
 
     private void fail(int id, ErrorCode code) {
-        brokers.put(id, Observation.<BrokerStatus>none().failed(new Refused(code, "its reason")));
+        brokers.put(id, Observation.<BrokerReport>none().failed(new Refused(code, "its reason")));
     }
 
     private void stall(int members, Duration time, long appended) {
@@ -116,7 +124,7 @@ class DiagnosisTest {
     void shouldExplainABrokerThatReportsOnlyItsAlarms() {
         List<BrokerAlarm> alarms = List.of(
                 new BrokerAlarm("disk_stalled", "a sync hangs", true), new BrokerAlarm("newer", "something", false));
-        brokers.put(3, Observation.of(new BrokerStatus(3, "c", "0.4.0", List.of(), Optional.empty(), alarms), NOW));
+        report(new BrokerStatus(3, "c", "0.4.0", List.of(), Optional.empty()), alarms);
 
         assertThat(findings()).extracting(Finding::cause).containsExactly(Cause.DISK_STALLED, Cause.BROKER_ALARM);
         assertThat(findings().get(0).evidence()).containsExactly("It reports: a sync hangs.");
@@ -124,11 +132,9 @@ class DiagnosisTest {
 
     @Test
     void shouldFindABrokerThatKnowsTheMetadataLeaderButGetsNoResponse() {
-        BrokerStatus usual = Objects.requireNonNull(brokers.get(3)).current().orElseThrow();
+        BrokerStatus usual = status(3);
         List<BrokerAlarm> alarms = List.of(new BrokerAlarm("broker_isolated", "no response", false));
-        brokers.put(
-                3,
-                Observation.of(new BrokerStatus(3, "c", "0.4.0", usual.replicas(), usual.statistics(), alarms), NOW));
+        report(new BrokerStatus(3, "c", "0.4.0", usual.replicas(), usual.statistics()), alarms);
 
         assertThat(findings()).extracting(Finding::cause).containsExactly(Cause.BROKER_ISOLATED);
     }
@@ -136,7 +142,7 @@ class DiagnosisTest {
     @Test
     void shouldConfirmABrokerThatExitsAfterItsAlarm() {
         List<BrokerAlarm> alarms = List.of(new BrokerAlarm("listener_down", "closed", true));
-        brokers.put(3, Observation.of(new BrokerStatus(3, "c", "0.4.0", List.of(), Optional.empty(), alarms), NOW));
+        report(new BrokerStatus(3, "c", "0.4.0", List.of(), Optional.empty()), alarms);
         List<Finding> before = findings();
 
         fail(3, ErrorCode.TIMEOUT);
@@ -185,15 +191,10 @@ class DiagnosisTest {
 
     @Test
     void shouldSayThatAnOlderBrokerIsNotChecked() {
-        brokers.put(
-                3,
-                Observation.of(
-                        new BrokerStatus(
-                                3,
-                                "c",
-                                "0.2.0",
-                                List.of(new ReplicaDescription(ORDERS, ReplicaRole.FOLLOWER, 1, 0, 10, 5))),
-                        NOW));
+        report(
+                new BrokerStatus(
+                        3, "c", "0.2.0", List.of(new ReplicaDescription(ORDERS, ReplicaRole.FOLLOWER, 1, 0, 10, 5))),
+                List.of());
 
         assertThat(findings())
                 .flatMap(Finding::evidence)
@@ -204,16 +205,7 @@ class DiagnosisTest {
 
     @Test
     void shouldFindAReplicaThatIsNotOpen() {
-        brokers.computeIfPresent(
-                3,
-                (id, known) -> Observation.of(
-                        new BrokerStatus(
-                                3,
-                                "c",
-                                "0.3.0",
-                                List.of(),
-                                known.last().orElseThrow().statistics()),
-                        NOW));
+        report(new BrokerStatus(3, "c", "0.3.0", List.of(), status(3).statistics()), List.of());
 
         assertThat(findings()).map(Finding::cause).containsExactly(Cause.REPLICA_MISSING);
     }

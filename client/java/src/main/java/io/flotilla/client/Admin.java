@@ -151,6 +151,16 @@ public interface Admin {
     }
 
     /**
+     * Like {@link #describeBroker(BrokerAddress)}, with the broker's alarms. The default implementation reports none.
+     *
+     * @param withStatistics whether the status includes what {@link #brokerStatistics} adds
+     */
+    default BrokerReport brokerReport(BrokerAddress address, boolean withStatistics) {
+        return new BrokerReport(
+                withStatistics ? brokerStatistics(address, Optional.empty()) : describeBroker(address), List.of());
+    }
+
+    /**
      * Resolves positions to offsets at each partition's leader. The call is linearizable: {@link Position#end()} covers
      * every record that was acknowledged before it. An explicit offset ({@link Position#offset}) is returned unchanged.
      *

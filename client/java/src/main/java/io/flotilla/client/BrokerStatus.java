@@ -4,31 +4,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A broker's own report of its state.
+ * A broker's own report of its state. A broker with a critical alarm may omit its replicas and statistics; {@link
+ * Admin#brokerReport} also returns the alarms.
  *
  * @param statistics present only from {@link Admin#brokerStatistics}, and not from brokers older than 0.3.0
- * @param alarms with a critical one, the broker may omit its replicas and statistics
  */
 public record BrokerStatus(
         int brokerId,
         String clusterId,
         String version,
         List<ReplicaDescription> replicas,
-        Optional<BrokerStatistics> statistics,
-        List<BrokerAlarm> alarms) {
+        Optional<BrokerStatistics> statistics) {
     public BrokerStatus {
         replicas = List.copyOf(replicas);
-        alarms = List.copyOf(alarms);
-    }
-
-    /** A report without alarms. */
-    public BrokerStatus(
-            int brokerId,
-            String clusterId,
-            String version,
-            List<ReplicaDescription> replicas,
-            Optional<BrokerStatistics> statistics) {
-        this(brokerId, clusterId, version, replicas, statistics, List.of());
     }
 
     /** A report without statistics. */

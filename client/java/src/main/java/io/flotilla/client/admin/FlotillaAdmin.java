@@ -5,6 +5,7 @@ import io.flotilla.client.AccessResource;
 import io.flotilla.client.Admin;
 import io.flotilla.client.BrokerAddress;
 import io.flotilla.client.BrokerDescription;
+import io.flotilla.client.BrokerReport;
 import io.flotilla.client.BrokerStatus;
 import io.flotilla.client.ClientSettings;
 import io.flotilla.client.ClusterDescription;
@@ -296,7 +297,8 @@ public final class FlotillaAdmin implements Admin {
 
     @Override
     public BrokerStatus describeBroker(BrokerAddress address) {
-        return describeBroker(address, DescribeBrokerRequest.getDefaultInstance());
+        return describeBroker(address, DescribeBrokerRequest.getDefaultInstance())
+                .status();
     }
 
     @Override
@@ -304,11 +306,20 @@ public final class FlotillaAdmin implements Admin {
         DescribeBrokerRequest.Builder request =
                 DescribeBrokerRequest.newBuilder().setWithStatistics(true);
         partition.map(WirePartition::toProto).ifPresent(request::setPartition);
-        return describeBroker(address, request.build());
+        return describeBroker(address, request.build()).status();
     }
 
-    private BrokerStatus describeBroker(BrokerAddress address, DescribeBrokerRequest request) {
-        return WireBrokers.status(
+    @Override
+    public BrokerReport brokerReport(BrokerAddress address, boolean withStatistics) {
+        return describeBroker(
+                address,
+                DescribeBrokerRequest.newBuilder()
+                        .setWithStatistics(withStatistics)
+                        .build());
+    }
+
+    private BrokerReport describeBroker(BrokerAddress address, DescribeBrokerRequest request) {
+        return WireBrokers.report(
                 BlockingCalls.await(calls.call(
                         address, ClusterServiceGrpc.getDescribeBrokerMethod(), request, settings.attemptTimeout())),
                 request);

@@ -1,6 +1,7 @@
 package io.flotilla.client.admin;
 
 import io.flotilla.client.BrokerAlarm;
+import io.flotilla.client.BrokerReport;
 import io.flotilla.client.BrokerStatistics;
 import io.flotilla.client.BrokerStatus;
 import io.flotilla.client.ReplicaDescription;
@@ -20,7 +21,15 @@ final class WireBrokers {
     private WireBrokers() {}
 
     /** @param request its filter is applied again, because older brokers ignore it */
-    static BrokerStatus status(DescribeBrokerResponse wire, DescribeBrokerRequest request) {
+    static BrokerReport report(DescribeBrokerResponse wire, DescribeBrokerRequest request) {
+        return new BrokerReport(
+                status(wire, request),
+                wire.getAlarmsList().stream()
+                        .map(alarm -> new BrokerAlarm(alarm.getKind(), alarm.getMessage(), alarm.getCritical()))
+                        .toList());
+    }
+
+    private static BrokerStatus status(DescribeBrokerResponse wire, DescribeBrokerRequest request) {
         return new BrokerStatus(
                 wire.getBrokerId(),
                 wire.getClusterId(),
@@ -31,10 +40,7 @@ final class WireBrokers {
                         .map(WireBrokers::replica)
                         .sorted(Comparator.comparing(ReplicaDescription::partition))
                         .toList(),
-                wire.hasStatistics() ? Optional.of(statistics(wire.getStatistics())) : Optional.empty(),
-                wire.getAlarmsList().stream()
-                        .map(alarm -> new BrokerAlarm(alarm.getKind(), alarm.getMessage(), alarm.getCritical()))
-                        .toList());
+                wire.hasStatistics() ? Optional.of(statistics(wire.getStatistics())) : Optional.empty());
     }
 
     private static BrokerStatistics statistics(io.flotilla.protocol.v1.BrokerStatistics wire) {
