@@ -12,6 +12,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,8 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
+import javassist.CtClass;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -50,19 +53,43 @@ final class ReleasedPromisesTest {
     @ParameterizedTest
     @MethodSource("releases")
     void shouldKeepPublicClassesCompatible(String release) throws IOException {
-        byte[] before = resource(release + "/classes.jar").readAllBytes();
-        JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
-        options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
-
-        List<JApiClass> compared = new JarArchiveComparator(options)
-                .compare(
-                        new JApiCmpArchive(before, release, "before.jar"),
-                        new JApiCmpArchive(todaysClassesOf(before), "today", "today.jar"));
+        List<JApiClass> compared = compareWith(release);
 
         assertThat(compared).isNotEmpty();
         assertThat(compared.stream().flatMap(ReleasedPromisesTest::breaks))
                 .as("changes that break programs written against release %s", release)
                 .isEmpty();
+    }
+
+    /** A record pattern lists all components in order, so even an added one breaks it. japicmp does not report that. */
+    @Test
+    void shouldKeepTheComponentsOfRecords() throws IOException {
+        List<JApiClass> records = compareWith("a8a76fc0").stream()
+                .filter(type -> type.getSuperclass().getSuperclassOld().equals(Record.class.getName()))
+                .toList();
+
+        assertThat(records).isNotEmpty().allSatisfy(type -> assertThat(
+                        components(type.getNewClass().orElseThrow()))
+                .as("components of %s", type.getFullyQualifiedName())
+                .isEqualTo(components(type.getOldClass().orElseThrow())));
+    }
+
+    private static List<String> components(CtClass record) {
+        return Stream.of(record.getDeclaredFields())
+                .filter(field -> !Modifier.isStatic(field.getModifiers()))
+                .map(field -> field.getName() + " " + field.getSignature())
+                .toList();
+    }
+
+    private static List<JApiClass> compareWith(String release) throws IOException {
+        byte[] before = resource(release + "/classes.jar").readAllBytes();
+        JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
+        options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
+
+        return new JarArchiveComparator(options)
+                .compare(
+                        new JApiCmpArchive(before, release, "before.jar"),
+                        new JApiCmpArchive(todaysClassesOf(before), "today", "today.jar"));
     }
 
     /** Names a class's incompatible changes, as {@code CLASS MEMBER: CHANGE}. */
