@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -61,15 +62,18 @@ class LocalFaultsTest {
             SEED, PARTITIONS, 100, 2, 1, 1024, 1, CALL_TIMEOUT, CALL_TIMEOUT, CALL_TIMEOUT, SERVICE_TIMEOUT);
 
     private static final Set<FaultId> ENABLED = EnumSet.complementOf(EnumSet.of(
-            FaultId.PARTITION,
-            FaultId.PARTITION_ONE_WAY,
-            FaultId.PARTIAL_PARTITION,
-            FaultId.RESET,
-            FaultId.SLOW_LINK,
-            FaultId.LOSSY_LINK,
-            FaultId.DAMAGED_LINK,
-            FaultId.NARROW_LINK,
-            FaultId.SWIZZLE));
+                    FaultId.PARTITION,
+                    FaultId.PARTITION_ONE_WAY,
+                    FaultId.PARTIAL_PARTITION,
+                    FaultId.RESET,
+                    FaultId.SLOW_LINK,
+                    FaultId.LOSSY_LINK,
+                    FaultId.DAMAGED_LINK,
+                    FaultId.NARROW_LINK,
+                    FaultId.SWIZZLE))
+            .stream()
+            .filter(id -> !id.isOptIn())
+            .collect(Collectors.toSet());
 
     @TempDir
     @SuppressWarnings("NullAway.Init") // set before the cluster starts
