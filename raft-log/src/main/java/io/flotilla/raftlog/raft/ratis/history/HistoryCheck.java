@@ -160,8 +160,8 @@ public final class HistoryCheck {
         long lastTerm = log.at(lastIndex).orElse(applied).term();
         boolean isCurrent = leaderTerm >= Math.max(lastTerm, member.term().getAsLong());
         if (!isCurrent && member.hasLeader().getAsBoolean()) {
-            return; // Ratis deposes it. Otherwise a leader that was cut off during a restore would stop the new
-                    // majority.
+            // Ratis deposes it. Otherwise a leader that was cut off during a restore would stop the new majority.
+            return;
         }
         if (summary.applied().term() == leaderTerm) {
             if (isCurrent) {
