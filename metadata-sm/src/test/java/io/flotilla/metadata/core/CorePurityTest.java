@@ -28,7 +28,7 @@ class CorePurityTest {
                         "com.google.errorprone.annotations",
                         "io.flotilla.metadata",
                         "io.flotilla.metadata.access",
-                        "io.flotilla.metadata.core",
+                        "io.flotilla.metadata.core..",
                         "io.flotilla.metadata.group",
                         "io.flotilla.metadata.setting",
                         "io.flotilla.metadata.transaction",
