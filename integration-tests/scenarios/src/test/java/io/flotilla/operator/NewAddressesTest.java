@@ -28,7 +28,7 @@ final class NewAddressesTest {
         List<Host> former = Host.range(11, 5);
         List<Host> hosts = Host.range(21, 5);
         try (var cluster = new MovableCluster(directory.resolve("own"), former);
-                var stranger = new MovableCluster(directory.resolve("stranger"), former);
+                var foreign = new MovableCluster(directory.resolve("foreign"), former);
                 FlotillaClient client = FlotillaClient.connect(
                         former.get(0).grpc() + "," + hosts.get(0).grpc());
                 Producer producer = client.producer()) {
@@ -39,8 +39,8 @@ final class NewAddressesTest {
             assertThat(producer.send(record).get().offset()).isEqualTo(1);
 
             cluster.stop(1, 2, 3, 4, 5);
-            stranger.launch(4, Map.of("cluster.seeds", stranger.seeds(4)));
-            stranger.awaitReady();
+            foreign.launch(4, Map.of("cluster.seeds", foreign.seeds(4)));
+            foreign.awaitReady();
             cluster.place(hosts);
             cluster.start(1, 2, 3, 4, 5);
 
