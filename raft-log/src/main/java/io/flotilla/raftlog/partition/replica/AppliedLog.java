@@ -1,5 +1,6 @@
 package io.flotilla.raftlog.partition.replica;
 
+import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.record.LogRecord;
 import io.flotilla.raftlog.compaction.CompactionState;
@@ -46,6 +47,8 @@ final class AppliedLog {
         /** Returns the error for readers when the log is unavailable. */
         Refused storageFailure();
     }
+
+    static final int READ_ATTEMPTS_MAX = 10;
 
     private final Owner owner;
     private volatile @Nullable SegmentedLog segments;
@@ -197,13 +200,13 @@ final class AppliedLog {
                 outdated -> outdated.span().close());
     }
 
-    private interface Read<T> {
+    interface Read<T> {
         T from(SegmentedLog open) throws IOException;
     }
 
     /** Runs a read of several steps, and repeats it if a compaction has replaced the segments between them. */
-    private <T> T inOneVersion(Read<T> read, Consumer<T> discard) {
-        while (true) {
+    <T> T inOneVersion(Read<T> read, Consumer<T> discard) {
+        for (int attempt = 0; attempt < READ_ATTEMPTS_MAX; attempt++) {
             SegmentedLog open = openSegments();
             long version = open.version();
             try {
@@ -216,6 +219,9 @@ final class AppliedLog {
                 throw readFailed(open, failed);
             }
         }
+        throw new Refused(
+                ErrorCode.LEADER_NOT_READY,
+                "the segments were replaced " + READ_ATTEMPTS_MAX + " times during this read; retry it");
     }
 
     Optional<TimestampedOffset> firstAtOrAfter(long timestampMillis) {
