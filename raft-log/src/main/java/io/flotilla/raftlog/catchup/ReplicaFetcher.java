@@ -121,6 +121,7 @@ public final class ReplicaFetcher implements AutoCloseable {
         private long receivedBytes;
         private long neededBytes;
         private boolean replicaStopped;
+        private int conflicts;
 
         FetchTask(FetchRequest request) {
             this.request = request;
@@ -156,11 +157,16 @@ public final class ReplicaFetcher implements AutoCloseable {
             }
         }
 
+        /**
+         * A conflict counts only if a second attempt finds it. A partition's first compaction, on either side, can replace
+         * the files after the offer, and the next offer then keeps no prefix.
+         */
         private void retry(Exception failure) {
             attempts = progress ? 1 : attempts + 1;
-            if (closed
-                    || failure instanceof DivergedMember
-                    || ((replicaStopped || attempts >= settings.attemptsMax()) && !request.repair())) {
+            boolean isFinal = failure instanceof DivergedMember
+                    ? ++conflicts > 1
+                    : (replicaStopped || attempts >= settings.attemptsMax()) && !request.repair();
+            if (closed || isFinal) {
                 result.completeExceptionally(failure);
                 return;
             }
@@ -169,7 +175,7 @@ public final class ReplicaFetcher implements AutoCloseable {
                     "could not fetch a replica, next attempt in {} ms group={}: {}",
                     delay,
                     request.group(),
-                    failure.toString());
+                    failure instanceof DivergedMember suspected ? suspected.conflict() : failure.toString());
             schedule(delay);
         }
 
