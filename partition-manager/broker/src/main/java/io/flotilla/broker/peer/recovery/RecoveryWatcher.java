@@ -8,8 +8,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -31,7 +29,6 @@ public final class RecoveryWatcher {
     private final DataDirectory directory;
     private final IdentifyClient client;
     private final Runnable restart;
-    private final Set<Integer> asked = ConcurrentHashMap.newKeySet();
     private final AtomicInteger polls;
     private final AtomicBoolean reportedConflict = new AtomicBoolean();
 
@@ -45,30 +42,27 @@ public final class RecoveryWatcher {
 
     /** Asks all known brokers before this one opens its Raft groups, and returns the membership to start with. */
     public Membership checkAtStartup(Membership stored) throws IOException {
-        MetadataImage image = MetadataImage.empty(stored.clusterId());
-        return check(client.otherBrokers(image), image);
+        return check(MetadataImage.empty(stored.clusterId()));
     }
 
     /**
-     * Asks the brokers that only the image names, before this one serves clients. The seeds and voters may all be lost ones.
+     * Asks all brokers before this one serves clients. The seeds and voters may all be lost ones, and the registration may have
+     * waited for a majority since before the recovery.
      *
      * @param started the result of {@link #checkAtStartup}
      * @throws InterruptedException if the broker restarts
      */
     public void checkBeforeServing(Membership started, MetadataImage image, CountDownLatch stop)
             throws IOException, InterruptedException {
-        List<Integer> remaining = client.otherBrokers(image).stream()
-                .filter(id -> !asked.contains(id))
-                .toList();
-        if (check(remaining, image).supersedes(started)) {
+        if (check(image).supersedes(started)) {
             restart.run();
             stop.await();
             throw new InterruptedException("the cluster was recovered while this broker started");
         }
     }
 
-    private Membership check(List<Integer> brokers, MetadataImage image) throws IOException {
-        asked.addAll(brokers);
+    private Membership check(MetadataImage image) throws IOException {
+        List<Integer> brokers = client.otherBrokers(image);
         for (var call :
                 brokers.stream().map(id -> client.membershipOf(id, image)).toList()) {
             Optional<Membership> theirs = call.join();
