@@ -34,9 +34,6 @@ import org.slf4j.LoggerFactory;
 public final class ClusterRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterRecovery.class);
 
-    /** A broker with newer metadata may know a further broker, whose metadata is newer still. */
-    private static final int HOPS_MAX = 3;
-
     private final LocalSurvivor local;
     private final RecoveryClient client;
     private final SteadyClock clock;
@@ -88,12 +85,7 @@ public final class ClusterRecovery {
             if (survivors.source().equals(local.self().id())) {
                 return CompletableFuture.completedFuture(recoverHere(own, image, survivors, accepted));
             }
-            if (hops >= HOPS_MAX) {
-                throw new Refused(
-                        ErrorCode.BROKER_NOT_AVAILABLE,
-                        "the brokers disagree on which of them has the newest metadata; retry");
-            }
-            return client.forward(survivors.source().nodeId(), image, accepted, hops + 1);
+            return client.forward(survivors.nextHop(hops), image, accepted, hops + 1);
         } catch (IOException failure) {
             throw new Refused(
                     ErrorCode.INTERNAL,

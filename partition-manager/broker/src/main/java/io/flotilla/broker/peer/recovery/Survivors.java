@@ -8,6 +8,8 @@ import io.flotilla.metadata.BrokerRegistration;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.core.recovery.SurvivingReplica;
 import io.flotilla.metadata.store.ImageFormat;
+import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.protocol.error.Refused;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.raft.PeerId;
@@ -22,6 +24,9 @@ import java.util.stream.Stream;
 
 /** The reports of the brokers that respond during a cluster recovery; at least one. */
 record Survivors(List<DescribeSurvivorResponse> reports) {
+    /** A broker with newer metadata may know a further broker, whose metadata is newer still. */
+    private static final int HOPS_MAX = 3;
+
     /** A total order, so that concurrent requests meet at one broker. */
     private static final Comparator<DescribeSurvivorResponse> BY_METADATA = Comparator.comparingLong(
                     (DescribeSurvivorResponse report) -> report.getMetadata().getLastTerm())
@@ -44,6 +49,22 @@ record Survivors(List<DescribeSurvivorResponse> reports) {
     /** Returns the broker with the most up-to-date metadata log. */
     PeerId source() {
         return peerOf(best());
+    }
+
+    /**
+     * Returns the id of the broker to which a request is forwarded.
+     *
+     * @param hops how often it has been forwarded
+     * @throws Refused if that is the limit
+     */
+    int nextHop(int hops) {
+        if (hops >= HOPS_MAX) {
+            throw new Refused(
+                    ErrorCode.BROKER_NOT_AVAILABLE,
+                    "the request was forwarded " + hops
+                            + " times, because the brokers disagree on which of them has the newest metadata; retry");
+        }
+        return source().nodeId();
     }
 
     Set<PeerId> peers() {
