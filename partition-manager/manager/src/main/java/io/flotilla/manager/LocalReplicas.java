@@ -2,6 +2,7 @@ package io.flotilla.manager;
 
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
+import io.flotilla.raftlog.partition.LogSample;
 import io.flotilla.raftlog.partition.Partition;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.PartitionSettings;
@@ -64,6 +65,9 @@ public interface LocalReplicas {
 
     /** Returns a replica's high watermark, or 0 for an unknown replica. */
     long highWatermark(PartitionId id);
+
+    /** As {@link Partition#sampleAt}. An unknown replica counts as empty. */
+    LogSample sampleAt(PartitionId id, long offset);
 
     /** Stops a replica and quarantines its files for the operator. Unknown replicas are ignored. */
     void quarantine(PartitionId id) throws IOException;
@@ -154,6 +158,11 @@ public interface LocalReplicas {
             @Override
             public long highWatermark(PartitionId id) {
                 return host.find(id).map(Partition::highWatermark).orElse(0L);
+            }
+
+            @Override
+            public LogSample sampleAt(PartitionId id, long offset) {
+                return host.find(id).map(replica -> replica.sampleAt(offset)).orElse(LogSample.EMPTY);
             }
 
             @Override

@@ -3,13 +3,14 @@ package io.flotilla.manager;
 import io.flotilla.manager.ReplicaChanges.Change;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.PartitionAssignment;
+import io.flotilla.raftlog.partition.LogSample;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.raft.PeerId;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -22,7 +23,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>After a cluster recovery or a restore from snapshots, the metadata can be older than this broker's disk. So a replica that
  * is already unassigned when the broker starts is deleted only if its topic is known to be purged, or if a voter has at least as
- * many records. Otherwise it is quarantined.
+ * many records and does not differ at this replica's last one. Otherwise it is quarantined.
  *
  * <p>Threading: not thread-safe; the owner runs one step at a time, and other threads may create replicas meanwhile.
  */
@@ -103,12 +104,14 @@ final class ReplicaDeletions {
                 .filter(assigned -> assigned.incarnation() == incarnation)
                 .map(PartitionAssignment::voters)
                 .orElse(List.of());
+        long last = replicas.highWatermark(id) - 1;
+        LogSample own = replicas.sampleAt(id, last);
         int responses = 0;
         for (PeerId voter : voters) {
-            OptionalLong theirs = voter.nodeId() == self.nodeId()
-                    ? OptionalLong.empty()
-                    : remote.highWatermark(voter.nodeId(), id.groupId(incarnation));
-            if (theirs.isPresent() && theirs.getAsLong() >= replicas.highWatermark(id)) {
+            Optional<LogSample> theirs = voter.nodeId() == self.nodeId()
+                    ? Optional.empty()
+                    : remote.sampleAt(voter.nodeId(), id.groupId(incarnation), last);
+            if (theirs.isPresent() && theirs.get().covers(own)) {
                 return true;
             }
             responses += theirs.isPresent() ? 1 : 0;

@@ -1,5 +1,6 @@
 package io.flotilla.manager;
 
+import io.flotilla.raftlog.partition.LogSample;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.PartitionSettings;
 import io.flotilla.raftlog.raft.MemberOrigin;
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -138,5 +140,10 @@ final class FakeReplicas implements LocalReplicas {
     @Override
     public long highWatermark(PartitionId id) {
         return 100;
+    }
+
+    @Override
+    public LogSample sampleAt(PartitionId id, long offset) {
+        return new LogSample(highWatermark(id), OptionalInt.of(3), OptionalInt.of(77));
     }
 }

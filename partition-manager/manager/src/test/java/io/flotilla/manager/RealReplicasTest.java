@@ -20,7 +20,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -72,7 +71,7 @@ class RealReplicasTest {
             try (ReplicaReconciler replicaReconciler = ReplicaReconciler.start(
                             metadata,
                             replicas,
-                            (broker, group) -> OptionalLong.empty(),
+                            (broker, group, offset) -> Optional.empty(),
                             SELF,
                             FakeMetadata.CLUSTER,
                             1,

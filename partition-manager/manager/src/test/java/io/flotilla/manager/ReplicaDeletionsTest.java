@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Topic;
 import io.flotilla.protocol.time.Backoff;
+import io.flotilla.raftlog.partition.LogSample;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerId;
 import java.time.Duration;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -25,15 +27,19 @@ class ReplicaDeletionsTest {
     private final FakeMetadata metadata = FakeMetadata.withThreeBrokers();
     private final FakeReplicas replicas = new FakeReplicas();
     private final AtomicInteger deleted = new AtomicInteger();
-    private final ReplicaDeletions deletions = started(OptionalLong.empty());
+    private final ReplicaDeletions deletions = started(Optional.empty());
 
-    private ReplicaDeletions started(OptionalLong remoteHighWatermark) {
+    private ReplicaDeletions started(Optional<LogSample> remote) {
         return new ReplicaDeletions(
                 replicas,
-                (broker, group) -> remoteHighWatermark,
+                (broker, group, offset) -> remote.filter(sample -> offset == 99),
                 new PeerId("1-d1"),
                 SETTINGS,
                 deleted::incrementAndGet);
+    }
+
+    private static OptionalInt known(int value) {
+        return value < 0 ? OptionalInt.empty() : OptionalInt.of(value);
     }
 
     private long stepAt(long nowMillis) {
@@ -96,7 +102,7 @@ class ReplicaDeletionsTest {
     void shouldQuarantineReplicasThatAreNewerThanTheMetadata() {
         replicas.peers.put(given("grown", 1).partitionId(1), List.of());
         replicas.peers.put(new PartitionId(new UUID(7, 7), 0), List.of());
-        ReplicaDeletions restarted = started(OptionalLong.empty());
+        ReplicaDeletions restarted = started(Optional.empty());
 
         restarted.step(metadata::image, 0);
         restarted.step(metadata::image, 0);
@@ -110,20 +116,30 @@ class ReplicaDeletionsTest {
         given("gone", 1);
         metadata.delete("gone");
 
-        started(OptionalLong.empty()).step(metadata::image, 0);
+        started(Optional.empty()).step(metadata::image, 0);
 
         assertThat(replicas.calls).singleElement().asString().startsWith("delete");
     }
 
+    /** The local replica has 100 records, the last in epoch 3 and with checksum 77. A negative value is unknown. */
     @ParameterizedTest
-    @CsvSource({"0, true", "1, false"})
-    void shouldDeleteAReplicaThatIsAssignedElsewhereOnlyIfAVoterHasItsRecords(int voterLag, boolean isDeleted) {
+    @CsvSource({
+        "100, 3, 77, true",
+        "99, 3, -1, false",
+        "200, 4, -1, false",
+        "200, 3, 78, false",
+        "200, 3, -1, true",
+        "200, -1, -1, true"
+    })
+    void shouldDeleteAReplicaThatIsAssignedElsewhereOnlyIfAVoterHasItsRecords(
+            long highWatermark, int epoch, int crc, boolean isDeleted) {
         PartitionId elsewhere = metadata.create("moved", 3, 1).partitionId(1);
         replicas.peers.put(elsewhere, List.of());
 
-        started(OptionalLong.empty()).step(metadata::image, 0);
+        started(Optional.empty()).step(metadata::image, 0);
         assertThat(replicas.calls).isEmpty();
-        started(OptionalLong.of(replicas.highWatermark(elsewhere) - voterLag)).step(metadata::image, 0);
+        started(Optional.of(new LogSample(highWatermark, known(epoch), known(crc))))
+                .step(metadata::image, 0);
 
         assertThat(replicas.calls).map(call -> call.startsWith("delete")).containsExactly(isDeleted);
     }

@@ -10,7 +10,7 @@ import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.raft.PeerId;
 import java.time.Duration;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ class ReplicaReconcilerTest {
         return ReplicaReconciler.start(
                 metadata,
                 replicas,
-                (broker, group) -> OptionalLong.empty(),
+                (broker, group, offset) -> Optional.empty(),
                 new PeerId("1-d1"),
                 FakeMetadata.CLUSTER,
                 registrationVersion,

@@ -88,6 +88,11 @@ public interface Partition {
      */
     OptionalInt epochAt(long offset);
 
+    /** Samples the log at any offset, even if the replica has failed. Reads at most one batch. */
+    default LogSample sampleAt(long offset) {
+        return new LogSample(highWatermark(), epochAt(offset), OptionalInt.empty());
+    }
+
     /** Raft index of the last entry applied, -1 before the first. */
     long appliedIndex();
 

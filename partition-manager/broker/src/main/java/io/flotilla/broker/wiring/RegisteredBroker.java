@@ -137,7 +137,8 @@ public final class RegisteredBroker implements Stage {
         joined.own(ReplicaReconciler.start(
                 metadata,
                 replicas,
-                (brokerId, group) -> joined.replicaClient.awaitHighWatermark(brokerId, metadata.image(), group),
+                (brokerId, group, offset) ->
+                        joined.replicaClient.awaitSample(brokerId, metadata.image(), group, offset),
                 joined.self,
                 clusterId,
                 registeredAt,

@@ -1,8 +1,10 @@
 package io.flotilla.raftlog.partition.replica;
 
 import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.record.LogRecord;
+import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.compaction.CompactionState;
 import io.flotilla.raftlog.partition.FetchedBatches;
 import io.flotilla.raftlog.partition.LocatedBatches;
@@ -22,6 +24,7 @@ import io.flotilla.raftlog.segment.SegmentDescription;
 import io.flotilla.raftlog.segment.SegmentedLog;
 import io.flotilla.raftlog.transaction.LogTransactions;
 import java.io.IOException;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -135,6 +138,20 @@ final class AppliedLog {
 
     OptionalInt epochAt(long offset) {
         return epochs.at(offset);
+    }
+
+    /** Returns the checksum of the batch that holds an offset; empty if that is compacted or cannot be read. */
+    OptionalInt batchCrc(long offset) {
+        try {
+            SegmentedLog open = openSegments();
+            Iterator<RecordBatch> found =
+                    RecordBatch.in(read(offset, 1).batches()).iterator();
+            return found.hasNext() && offset >= open.cleaned().upTo() && segments == open
+                    ? OptionalInt.of(found.next().crc())
+                    : OptionalInt.empty();
+        } catch (LogException unavailable) {
+            return OptionalInt.empty();
+        }
     }
 
     /** As {@code Partition.read}. */

@@ -8,6 +8,7 @@ import io.flotilla.raftlog.compaction.CompactionState;
 import io.flotilla.raftlog.partition.AppendResult;
 import io.flotilla.raftlog.partition.FetchedBatches;
 import io.flotilla.raftlog.partition.LocatedBatches;
+import io.flotilla.raftlog.partition.LogSample;
 import io.flotilla.raftlog.partition.Partition;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.PartitionSettings;
@@ -217,6 +218,11 @@ final class PartitionReplica implements Partition, PartitionStateMachine.Owner, 
     @Override
     public OptionalInt epochAt(long offset) {
         return applied.epochAt(offset);
+    }
+
+    @Override
+    public LogSample sampleAt(long offset) {
+        return new LogSample(highWatermark(), epochAt(offset), applied.batchCrc(offset));
     }
 
     @Override

@@ -101,6 +101,23 @@ class PartitionHostTest {
     }
 
     @Test
+    void shouldDistinguishLogsOfOneEpochByTheirSamples() throws IOException {
+        Partition shorter = host.create(ID, SETTINGS, List.of());
+        Partition longer = host.create(new PartitionId(ID.topicId(), 4), SETTINGS, List.of());
+        for (String value : List.of("same", "old")) {
+            shorter.append(ValidBatches.of(1_000, value)).join();
+        }
+        for (String value : List.of("same", "new", "more")) {
+            longer.append(ValidBatches.of(1_000, value)).join();
+        }
+
+        assertThat(longer.sampleAt(0).covers(shorter.sampleAt(0))).isTrue();
+        assertThat(longer.sampleAt(1).covers(shorter.sampleAt(1))).isFalse();
+        assertThat(shorter.sampleAt(-1).batchCrc()).isEmpty();
+        assertThat(shorter.sampleAt(2).batchCrc()).isEmpty();
+    }
+
+    @Test
     void shouldServeWhatWasAppended() throws IOException {
         Partition partition = host.create(ID, SETTINGS, List.of());
 

@@ -12,6 +12,7 @@ import io.flotilla.broker.internal.v1.ReadReplicaStatesRequest;
 import io.flotilla.broker.peer.PeerClient;
 import io.flotilla.broker.peer.RemoteErrors;
 import io.flotilla.metadata.MetadataImage;
+import io.flotilla.raftlog.partition.LogSample;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.PeerId;
@@ -19,7 +20,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
@@ -43,14 +44,33 @@ public final class ReplicaClient {
                 brokerId, image, PeerClient.SHORT_DEADLINE, InternalServiceGrpc.getDescribeMemberMethod(), request);
     }
 
-    /** Waits for the high watermark of a broker's replica; empty if it has no open one or does not respond. */
-    public OptionalLong awaitHighWatermark(int brokerId, MetadataImage image, GroupId group) {
-        return describeMember(brokerId, image, group)
-                .thenApply(member -> member.getFailure().isEmpty()
-                        ? OptionalLong.of(member.getHighWatermark())
-                        : OptionalLong.empty())
-                .exceptionally(noResponse -> OptionalLong.empty())
+    /** Waits for a sample of a broker's replica; empty if it has no open one or does not respond. */
+    public Optional<LogSample> awaitSample(int brokerId, MetadataImage image, GroupId group, long offset) {
+        DescribeMemberRequest request = DescribeMemberRequest.newBuilder()
+                .setClusterId(image.clusterId())
+                .setGroupId(group.toString())
+                .setSampleOffset(offset)
+                .build();
+        return peerClient
+                .call(
+                        brokerId,
+                        image,
+                        PeerClient.SHORT_DEADLINE,
+                        InternalServiceGrpc.getDescribeMemberMethod(),
+                        request)
+                .thenApply(ReplicaClient::sampleIn)
+                .exceptionally(noResponse -> Optional.empty())
                 .join();
+    }
+
+    private static Optional<LogSample> sampleIn(DescribeMemberResponse member) {
+        if (!member.getFailure().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new LogSample(
+                member.getHighWatermark(),
+                member.hasSampleEpoch() ? OptionalInt.of(member.getSampleEpoch()) : OptionalInt.empty(),
+                member.hasSampleBatchCrc() ? OptionalInt.of(member.getSampleBatchCrc()) : OptionalInt.empty()));
     }
 
     /** Asks a broker for the state of its replicas of these topics; empty if its release does not report that. */

@@ -10,6 +10,7 @@ import io.flotilla.broker.peer.PeerServer;
 import io.flotilla.broker.peer.state.PeerStates;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
+import io.flotilla.raftlog.partition.LogSample;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.ReplicaStatistics;
 import io.flotilla.raftlog.partition.repair.Damage;
@@ -51,6 +52,13 @@ public final class ReplicaService {
         DescribeMemberResponse.Builder response = DescribeMemberResponse.newBuilder();
         partitions.exports().retained(group).ifPresent(retained -> response.setFirstSegmentOffset(retained.offset())
                 .setCommittedIndex(retained.committedIndex()));
+        if (request.hasSampleOffset()) {
+            partitions.find(replica.id()).ifPresent(partition -> {
+                LogSample sample = partition.sampleAt(request.getSampleOffset());
+                sample.epoch().ifPresent(response::setSampleEpoch);
+                sample.batchCrc().ifPresent(response::setSampleBatchCrc);
+            });
+        }
         return response.setLogStartOffset(replica.logStartOffset())
                 .setHighWatermark(replica.highWatermark())
                 .setLastIndex(progress.map(GroupProgress::lastIndex).orElse(LogPosition.NONE.index()))
