@@ -13,7 +13,7 @@ import java.util.Map;
 
 /**
  * Finds stuck threads, even one in a pool whose other threads work. A thread is stuck if it has a task and allocates nothing for
- * many rounds. The JVM counts allocations anyway, and all of the broker's work allocates, however long or starved it is.
+ * many rounds. The JVM counts allocations anyway, and nearly all of the broker's work allocates, however long or starved it is.
  */
 final class ThreadCheck {
     /** Background tasks wait for each other and for throttles, so they get this many timeouts. */
@@ -117,8 +117,8 @@ final class ThreadCheck {
             advanced = !stack.equals(before.stack());
         } else {
             // A checksum or a copy can run for long in one buffer. A wait for a monitor also uses some CPU time.
-            boolean cpuCounts =
-                    (!essential || activity == Activity.FILE_IO) && thread.getThreadState() != Thread.State.BLOCKED;
+            boolean cpuCounts = (!essential || activity == Activity.FILE_IO || activity == Activity.COMPUTATION)
+                    && thread.getThreadState() != Thread.State.BLOCKED;
             advanced = allocatedBytes != before.allocatedBytes() || (cpuCounts && cpuNanos != before.cpuNanos());
         }
         return new Sample(thread, essential, activity, cpuNanos, allocatedBytes, advanced);

@@ -47,6 +47,9 @@ final class ThreadRules {
             "io.flotilla.raftlog.raft.ratis.wal.Write.await",
             "io.flotilla.raftlog.raft.ratis.wal.Write.awaitEnd");
 
+    /** The methods that can compute for long without allocating, as a codec does at a high level. */
+    static final Set<String> COMPUTATIONS = Set.of("io.flotilla.protocol.record.BatchTranscoder.transcode");
+
     private static final List<String> FILE_CLASS_PREFIXES = List.of(
             "sun.nio.ch.FileChannelImpl",
             "sun.nio.fs.",
@@ -59,6 +62,7 @@ final class ThreadRules {
         IDLE,
         EXPECTED_WAIT,
         FILE_IO,
+        COMPUTATION,
         /** In {@code Thread.sleep}. An essential thread that stays there is polling for something that does not happen. */
         SLEEP,
         TASK
@@ -91,6 +95,9 @@ final class ThreadRules {
                 && methods.stream()
                         .anyMatch(method -> FILE_CLASS_PREFIXES.stream().anyMatch(method::startsWith))) {
             return Activity.FILE_IO;
+        }
+        if (methods.stream().anyMatch(COMPUTATIONS::contains)) {
+            return Activity.COMPUTATION;
         }
         return methods.contains("java.lang.Thread.sleep") ? Activity.SLEEP : Activity.TASK;
     }

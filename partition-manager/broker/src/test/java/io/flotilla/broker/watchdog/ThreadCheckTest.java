@@ -5,13 +5,22 @@ import static org.awaitility.Awaitility.await;
 
 import io.flotilla.broker.health.Alarm;
 import io.flotilla.broker.peer.BlockingCalls;
+import io.flotilla.protocol.record.BatchBuilder;
+import io.flotilla.protocol.record.BatchRules;
+import io.flotilla.protocol.record.BatchValidator;
+import io.flotilla.protocol.record.Compression;
 import io.flotilla.raftlog.background.DaemonThreads;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.lang.reflect.Method;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -106,6 +115,40 @@ final class ThreadCheckTest {
     }
 
     @Test
+    void shouldAcceptASlowCompressionThatAllocatesNothing() {
+        ByteBuffer batch = batchThatCompressesSlowly();
+        var gzip = Optional.of(new BatchRules.Encoding(Compression.GZIP, 9));
+        var rules = new BatchRules(batch.remaining(), false, false, BatchRules.Timestamps.ANY, gzip);
+        start(ESSENTIAL, "deflate", () -> {
+            long bytes = 0;
+            while (!released.isDone()) {
+                bytes += BatchValidator.validate(batch, rules).sizeInBytes();
+            }
+            return bytes;
+        });
+        ThreadMXBean jvm = ManagementFactory.getThreadMXBean();
+        long id = threads.get(0).getId();
+
+        for (int i = 0; i < 3 * Watchdog.ROUNDS; i++) {
+            long cpuNanos = jvm.getThreadCpuTime(id);
+            await().pollInterval(Duration.ofMillis(1)).until(() -> jvm.getThreadCpuTime(id) > cpuNanos);
+            assertThat(after(1)).isEmpty();
+        }
+    }
+
+    /** With only two symbols, every position has thousands of matches to compare. */
+    private static ByteBuffer batchThatCompressesSlowly() {
+        byte[] value = new byte[256 << 10];
+        Random random = new Random(1);
+        for (int i = 0; i < value.length; i++) {
+            value[i] = (byte) random.nextInt(2);
+        }
+        BatchBuilder builder = new BatchBuilder(Compression.NONE, 2 * value.length);
+        assertThat(builder.tryAppend(0, null, value, List.of())).isTrue();
+        return builder.build(-1, (short) -1, -1);
+    }
+
+    @Test
     void shouldOnlyWarnOfABackgroundThread() {
         start("flotilla-retention", "park", released::join);
 
@@ -161,7 +204,8 @@ final class ThreadCheckTest {
 
     @Test
     void shouldNameOnlyMethodsThatExist() throws ClassNotFoundException {
-        for (Set<String> methods : List.of(ThreadRules.TASKS, ThreadRules.IDLE, ThreadRules.EXPECTED_WAITS)) {
+        for (Set<String> methods :
+                List.of(ThreadRules.TASKS, ThreadRules.IDLE, ThreadRules.EXPECTED_WAITS, ThreadRules.COMPUTATIONS)) {
             for (String method : methods) {
                 int dot = method.lastIndexOf('.');
                 assertThat(Class.forName(method.substring(0, dot)).getDeclaredMethods())
