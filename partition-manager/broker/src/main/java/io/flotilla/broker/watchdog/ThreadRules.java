@@ -44,6 +44,7 @@ final class ThreadRules {
             "java.util.concurrent.ThreadPoolExecutor.awaitTermination",
             "java.net.InetAddress.getAllByName",
             "io.flotilla.broker.peer.BlockingCalls.await",
+            "io.flotilla.raftlog.raft.ratis.transport.TransportRpc.await",
             "io.flotilla.raftlog.raft.ratis.wal.Write.await",
             "io.flotilla.raftlog.raft.ratis.wal.Write.awaitEnd");
 

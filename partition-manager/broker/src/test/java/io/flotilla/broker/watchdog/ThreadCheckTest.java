@@ -185,6 +185,15 @@ final class ThreadCheckTest {
     }
 
     @Test
+    void shouldAcceptAWaitForARaftResponse() {
+        List<StackTraceElement> stack = List.of(
+                new StackTraceElement(CompletableFuture.class.getName(), "get", null, -1),
+                new StackTraceElement("io.flotilla.raftlog.raft.ratis.transport.TransportRpc", "await", null, -1));
+
+        assertThat(ThreadRules.activity(stack)).isEqualTo(ThreadRules.Activity.EXPECTED_WAIT);
+    }
+
+    @Test
     void shouldBlameOnlyTheDiskWhileAFileOperationHangs(@TempDir Path directory) throws Exception {
         Path pipe = directory.resolve("pipe");
         assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
