@@ -6,12 +6,8 @@ import io.flotilla.broker.health.BrokerHealth;
 import io.flotilla.metadata.BrokerRegistration;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.raftlog.background.DaemonThreads;
-import java.io.IOException;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -41,8 +37,7 @@ public final class Watchdog {
     private static final Logger LOG = LoggerFactory.getLogger(Watchdog.class);
     private static final long TIMEOUT_MILLIS_MIN = 1_000;
     private static final int SLOT_CYCLE_ROUNDS = 5;
-    private static final int CONNECT_MILLIS_MAX = 1_000;
-    private static final int CLOSE_MILLIS_MAX = 150;
+    private static final Duration PEER_CLOSE_TIMEOUT = Duration.ofMillis(150);
 
     private final int self;
     private final long intervalMillis;
@@ -125,10 +120,11 @@ public final class Watchdog {
         if (fatal.isEmpty() || health.isStopping()) {
             return;
         }
-        Set<Integer> running = image.get().brokers().values().stream()
-                .filter(broker -> broker.id() != self && acceptsConnections(broker))
-                .map(BrokerRegistration::id)
-                .collect(Collectors.toSet());
+        Set<Integer> running = PeerProbe.running(
+                image.get().brokers().values().stream()
+                        .filter(broker -> broker.id() != self)
+                        .collect(Collectors.toMap(BrokerRegistration::id, BrokerRegistration::raft)),
+                PEER_CLOSE_TIMEOUT);
         String reason = fatal.get().message();
         if (ExitPolicy.othersHaveMajority(image.get(), self, running)) {
             exit.halt(reason);
@@ -187,26 +183,5 @@ public final class Watchdog {
 
     private static List<Alarm.Kind> kinds(List<Alarm> alarms) {
         return alarms.stream().map(Alarm::kind).toList();
-    }
-
-    /** Uses a plain socket, because this broker's event loops and its view of who is fenced may be what has failed. */
-    private static boolean acceptsConnections(BrokerRegistration broker) {
-        try (Socket socket = new Socket()) {
-            socket.connect(
-                    new InetSocketAddress(broker.raft().host(), broker.raft().port()), CONNECT_MILLIS_MAX);
-            return staysOpen(socket);
-        } catch (IOException down) {
-            return false;
-        }
-    }
-
-    /** A broker with a stalled disk, or a proxy for a dead one, accepts a connection and then closes it. */
-    private static boolean staysOpen(Socket socket) throws IOException {
-        socket.setSoTimeout(CLOSE_MILLIS_MAX);
-        try {
-            return socket.getInputStream().read() >= 0;
-        } catch (SocketTimeoutException open) {
-            return true;
-        }
     }
 }
