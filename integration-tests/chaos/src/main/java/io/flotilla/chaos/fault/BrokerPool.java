@@ -46,7 +46,8 @@ public enum BrokerPool {
     STALL_DETECTOR("disk-stall-detector-.*"),
     HEALTH_REPORTS("health-reports-.*"),
     LOG_WRITER("log-writer-.*"),
-    STATUS("broker-\\d+-status-.*");
+    STATUS("broker-\\d+-status-.*"),
+    METADATA_LOG(".*-SegmentedRaftLogWorker.*");
 
     private final String threadNames;
 
