@@ -44,6 +44,7 @@ public final class ReplicaFetcher implements AutoCloseable {
     private final Map<GroupId, CompletableFuture<LogPosition>> last = new HashMap<>();
 
     private volatile Reclaimer reclaimer = (manifest, shortfallBytes) -> false;
+    private volatile OfferListener offers = (group, offer) -> {};
     private volatile boolean closed;
 
     /** Frees space for a fetch that does not fit. */
@@ -51,6 +52,12 @@ public final class ReplicaFetcher implements AutoCloseable {
     public interface Reclaimer {
         /** Returns whether it has stopped the replica and deleted segments that the offered ones make obsolete. */
         boolean reclaim(ReplicaManifest offered, long shortfallBytes) throws IOException;
+    }
+
+    /** Receives each offer before its files are fetched. An exception fails the attempt. */
+    @FunctionalInterface
+    public interface OfferListener {
+        void offered(GroupId group, ReplicaSource.Offer offer) throws IOException;
     }
 
     public ReplicaFetcher(ReplicaSource source, CatchUpSettings settings) {
@@ -68,6 +75,11 @@ public final class ReplicaFetcher implements AutoCloseable {
             thread.setDaemon(true);
             return thread;
         });
+    }
+
+    /** Sets the listener for offers. It runs on the fetches' threads. */
+    public void onOffer(OfferListener listener) {
+        offers = listener;
     }
 
     /** Sets the callback for fetches that do not fit. It runs on their threads. */
@@ -142,6 +154,7 @@ public final class ReplicaFetcher implements AutoCloseable {
             try {
                 ReplicaSource.Offer offer = source.requestOffer(
                         request.group(), request.minIndex(), request.known().get());
+                offers.offered(request.group(), offer);
                 LogPosition position = new ReplicaFetch(request, offer, settings.chunkBytes(), this).run();
                 log.info(
                         "fetched a replica group={} index={} receivedBytes={}",

@@ -55,6 +55,11 @@ public interface ReplicaSource {
     interface Offer {
         ReplicaManifest manifest();
 
+        /** Returns the member's Raft configuration as of the checkpoint or later; empty if the member does not report it. */
+        default Optional<ByteBuffer> configuration() {
+            return Optional.empty();
+        }
+
         /**
          * Reads bytes of a segment in the manifest, within the size that the manifest gives.
          *

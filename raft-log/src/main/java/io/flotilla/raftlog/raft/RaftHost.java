@@ -1,6 +1,7 @@
 package io.flotilla.raftlog.raft;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
@@ -120,6 +121,18 @@ public interface RaftHost extends AutoCloseable {
     default long logEnd(GroupId id) {
         return Long.MAX_VALUE;
     }
+
+    /** Returns a member's stored configuration, which is at least as new as its checkpoint; empty if that is unknown. */
+    default Optional<ByteBuffer> configuration(GroupId id) {
+        return Optional.empty();
+    }
+
+    /**
+     * Gives a stopped member the {@link #configuration} of the member whose snapshot it fetches, unless its own is as new.
+     *
+     * @throws IOException if the snapshot does not include that configuration; a later snapshot will
+     */
+    default void adoptConfiguration(GroupId id, ByteBuffer configuration, long snapshotIndex) throws IOException {}
 
     /** Stops every member, each with a last checkpoint. May be called twice. */
     @Override

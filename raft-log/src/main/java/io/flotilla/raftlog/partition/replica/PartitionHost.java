@@ -29,6 +29,7 @@ import io.flotilla.raftlog.raft.RaftHost;
 import io.flotilla.raftlog.raft.ReplicatedState;
 import io.flotilla.raftlog.segment.SegmentFileCache;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -81,11 +82,16 @@ public final class PartitionHost implements AutoCloseable {
         this.flusher =
                 new BackgroundFlusher(settings.flushThreads(), settings.flushInterval(), settings.checkpointInterval());
         this.fetcher = fetcher;
-        this.exports = new ReplicaExports(replicas::ofGroup, directories::of);
+        this.exports = new ReplicaExports(replicas::ofGroup, directories::of, this::configurationOf);
         this.lifecycle = new ReplicaLifecycle(
                 directories, replicas, exports, index, fetcher, settings, clock, () -> featureLevel);
         this.reclaimer = new SpaceReclaimer(lifecycle, replicas, directories, exports);
         fetcher.onShortfall(reclaimer::forFetch);
+        fetcher.onOffer(lifecycle::adoptConfiguration);
+    }
+
+    private Optional<ByteBuffer> configurationOf(GroupId group) {
+        return lifecycle.host().configuration(group);
     }
 
     /**

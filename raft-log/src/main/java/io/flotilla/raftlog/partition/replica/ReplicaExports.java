@@ -38,6 +38,7 @@ public final class ReplicaExports implements AutoCloseable {
     private static final int DIGESTS_MAX = 65_536;
 
     private final Function<GroupId, @Nullable PartitionReplica> replicas;
+    private final Function<GroupId, Optional<ByteBuffer>> configurations;
     private final Function<PartitionId, Path> directories;
     private final ExportedFileCache files = new ExportedFileCache();
     private final Map<Path, SegmentSummary> digests = new LruMap<>(DIGESTS_MAX);
@@ -45,7 +46,11 @@ public final class ReplicaExports implements AutoCloseable {
     /** One entry for each replica at most; it is removed with the replica. */
     private final Map<PartitionId, RecordsDigest> compacted = new ConcurrentHashMap<>();
 
-    ReplicaExports(Function<GroupId, @Nullable PartitionReplica> replicas, Function<PartitionId, Path> directories) {
+    ReplicaExports(
+            Function<GroupId, @Nullable PartitionReplica> replicas,
+            Function<PartitionId, Path> directories,
+            Function<GroupId, Optional<ByteBuffer>> configurations) {
+        this.configurations = configurations;
         this.replicas = replicas;
         this.directories = directories;
     }
@@ -80,6 +85,11 @@ public final class ReplicaExports implements AutoCloseable {
         List<SegmentSummary> segments = summaries(directory, checkpoint, replica, known);
         requireFilesOf(checkpoint, replica);
         return new ReplicaManifest(group, checkpoint.position(), CheckpointFile.encode(checkpoint), segments, known);
+    }
+
+    /** Returns the replica's Raft configuration. Call this after {@link #manifest}, so that it is at least as new. */
+    public Optional<ByteBuffer> configuration(GroupId group) {
+        return configurations.apply(group);
     }
 
     private static void requireFilesOf(Checkpoint checkpoint, PartitionReplica replica) throws IOException {

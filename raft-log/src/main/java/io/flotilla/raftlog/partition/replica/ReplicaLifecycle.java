@@ -2,6 +2,7 @@ package io.flotilla.raftlog.partition.replica;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.flotilla.raftlog.catchup.ReplicaFetcher;
+import io.flotilla.raftlog.catchup.ReplicaSource;
 import io.flotilla.raftlog.clock.SteadyClock;
 import io.flotilla.raftlog.index.IndexStore;
 import io.flotilla.raftlog.index.LogIndex;
@@ -20,6 +21,7 @@ import io.flotilla.raftlog.raft.PeerChanges;
 import io.flotilla.raftlog.raft.RaftHost;
 import io.flotilla.raftlog.raft.ReplicatedGroup;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -365,6 +367,26 @@ final class ReplicaLifecycle implements AutoCloseable {
             return findUnlessDeleting(replica.id()) == replica
                     && !(replica.hasFailed() && repairs.isRejoining(replica.id()))
                     && change.apply(attachedHost());
+        }
+    }
+
+    /**
+     * Stores the source's Raft configuration for a stopped replica, which will skip the entries before the fetched checkpoint
+     * (Raft dissertation, §5.1). A running or rejoining replica gets it with InstallSnapshot.
+     */
+    void adoptConfiguration(GroupId group, ReplicaSource.Offer offer) throws IOException {
+        PartitionReplica replica = replicas.ofGroup(group);
+        Optional<ByteBuffer> configuration = offer.configuration();
+        if (replica == null || !replica.hasFailed() || configuration.isEmpty()) {
+            return;
+        }
+        long snapshotIndex = offer.manifest().position().index();
+        synchronized (lock) {
+            if (findUnlessDeleting(replica.id()) == replica
+                    && replica.hasFailed()
+                    && !repairs.isRejoining(replica.id())) {
+                attachedHost().adoptConfiguration(group, configuration.get(), snapshotIndex);
+            }
         }
     }
 

@@ -16,6 +16,7 @@ import io.flotilla.raftlog.raft.ratis.storage.GroupDirectories;
 import io.flotilla.raftlog.raft.ratis.store.GroupStore;
 import io.flotilla.raftlog.raft.ratis.transport.TransportType;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -215,6 +216,16 @@ public final class RatisHost implements RaftHost {
     @Override
     public long logEnd(GroupId id) {
         return store.logEnd(id);
+    }
+
+    @Override
+    public Optional<ByteBuffer> configuration(GroupId id) {
+        return store.configuration(id);
+    }
+
+    @Override
+    public void adoptConfiguration(GroupId id, ByteBuffer configuration, long snapshotIndex) throws IOException {
+        store.adoptConfiguration(id, configuration, snapshotIndex);
     }
 
     @Override

@@ -122,6 +122,24 @@ class SpaceReclaimerTest extends WalClusterFixture {
     }
 
     @Test
+    void shouldKnowAVoterThatWasAddedInTheEntriesThatItSkips() throws IOException {
+        appendCopyToAll();
+        PartitionHost host = cluster.broker(away).storage();
+        host.pause(ID, paused);
+        cluster.start(4);
+        cluster.broker(4)
+                .storage()
+                .join(ID, 0, CheckpointFile.read(cluster.replica(away), ID).settings());
+        cluster.awaitRepaired(4);
+        trimTo(records);
+        host.trimPaused(ID, paused);
+
+        cluster.awaitRepaired(away);
+
+        assertThat(cluster.group(away, ID.groupId()).peers()).hasSize(4);
+    }
+
+    @Test
     void shouldDeleteNothingWhileItMayBePartOfTheLastMajority() throws IOException {
         appendCopyToAll();
         Map<String, byte[]> before = cluster.segmentsOf(away);

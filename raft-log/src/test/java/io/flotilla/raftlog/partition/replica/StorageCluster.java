@@ -372,7 +372,9 @@ final class StorageCluster extends LoopbackCluster {
                 try {
                     ReplicaManifest manifest =
                             other.getValue().storage().exports().manifest(group, minIndex, known);
-                    return offer(other.getKey(), group, ReplicaManifest.decode(manifest.encode()));
+                    Optional<ByteBuffer> configuration =
+                            other.getValue().storage().exports().configuration(group);
+                    return offer(other.getKey(), group, ReplicaManifest.decode(manifest.encode()), configuration);
                 } catch (IOException refusal) {
                     refused = refusal;
                 }
@@ -402,11 +404,16 @@ final class StorageCluster extends LoopbackCluster {
             return known;
         }
 
-        private Offer offer(int node, GroupId group, ReplicaManifest manifest) {
+        private Offer offer(int node, GroupId group, ReplicaManifest manifest, Optional<ByteBuffer> configuration) {
             return new Offer() {
                 @Override
                 public ReplicaManifest manifest() {
                     return manifest;
+                }
+
+                @Override
+                public Optional<ByteBuffer> configuration() {
+                    return configuration;
                 }
 
                 @Override

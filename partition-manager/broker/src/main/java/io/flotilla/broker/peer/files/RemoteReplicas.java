@@ -1,6 +1,7 @@
 package io.flotilla.broker.peer.files;
 
 import io.flotilla.broker.internal.v1.DescribeMemberResponse;
+import io.flotilla.broker.internal.v1.DescribeReplicaResponse;
 import io.flotilla.broker.peer.BlockingCalls;
 import io.flotilla.broker.peer.GroupBrokers;
 import io.flotilla.broker.peer.PeerClient;
@@ -56,10 +57,10 @@ public final class RemoteReplicas implements ReplicaSource {
         for (int broker : brokers.of(group)) {
             try {
                 MetadataImage known = brokers.image();
-                ByteBuffer manifest = isThrottled(group)
+                DescribeReplicaResponse response = isThrottled(group)
                         ? currentManifest(broker, known, group, minIndex, prefix)
                         : BlockingCalls.await(files.describeReplica(broker, known, group, minIndex, prefix));
-                return new RemoteOffer(broker, known, group, ReplicaManifest.decode(manifest));
+                return new RemoteOffer(broker, known, group, response);
             } catch (IOException unavailable) {
                 unavailable.addSuppressed(refusal);
                 refusal = unavailable;
@@ -69,7 +70,7 @@ public final class RemoteReplicas implements ReplicaSource {
     }
 
     /** Waits for a checkpoint of all that the source has now, because the entries after it are not throttled. */
-    private ByteBuffer currentManifest(
+    private DescribeReplicaResponse currentManifest(
             int broker, MetadataImage known, GroupId group, long minIndex, KnownPrefix prefix) throws IOException {
         long index = Math.max(
                 minIndex,
@@ -142,17 +143,25 @@ public final class RemoteReplicas implements ReplicaSource {
         private final MetadataImage known;
         private final GroupId group;
         private final ReplicaManifest manifest;
+        private final ByteBuffer configuration;
 
-        RemoteOffer(int broker, MetadataImage known, GroupId group, ReplicaManifest manifest) {
+        RemoteOffer(int broker, MetadataImage known, GroupId group, DescribeReplicaResponse response)
+                throws IOException {
             this.broker = broker;
             this.known = known;
             this.group = group;
-            this.manifest = manifest;
+            this.manifest = ReplicaManifest.decode(response.getManifest().asReadOnlyByteBuffer());
+            this.configuration = response.getConfiguration().asReadOnlyByteBuffer();
         }
 
         @Override
         public ReplicaManifest manifest() {
             return manifest;
+        }
+
+        @Override
+        public Optional<ByteBuffer> configuration() {
+            return Optional.of(configuration).filter(ByteBuffer::hasRemaining);
         }
 
         @Override

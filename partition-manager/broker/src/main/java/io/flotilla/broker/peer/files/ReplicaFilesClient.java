@@ -1,6 +1,7 @@
 package io.flotilla.broker.peer.files;
 
 import io.flotilla.broker.internal.v1.DescribeReplicaRequest;
+import io.flotilla.broker.internal.v1.DescribeReplicaResponse;
 import io.flotilla.broker.internal.v1.DescribeSegmentsRequest;
 import io.flotilla.broker.internal.v1.DescribeSegmentsResponse;
 import io.flotilla.broker.internal.v1.InternalServiceGrpc;
@@ -26,8 +27,8 @@ final class ReplicaFilesClient {
         this.peerClient = peerClient;
     }
 
-    /** Asks a broker for the manifest of its replica of a group, in the form of {@code ReplicaManifest}. */
-    CompletableFuture<ByteBuffer> describeReplica(
+    /** Asks a broker for the manifest and the Raft configuration of its replica of a group. */
+    CompletableFuture<DescribeReplicaResponse> describeReplica(
             int brokerId, MetadataImage image, GroupId group, long minIndex, KnownPrefix known) {
         DescribeReplicaRequest request = DescribeReplicaRequest.newBuilder()
                 .setClusterId(image.clusterId())
@@ -37,9 +38,8 @@ final class ReplicaFilesClient {
                 .setKnownSegmentBytes(known.bytes())
                 .setKnownEndOffset(known.endOffset())
                 .build();
-        return peerClient
-                .call(brokerId, image, DESCRIBE_DEADLINE, InternalServiceGrpc.getDescribeReplicaMethod(), request)
-                .thenApply(response -> response.getManifest().asReadOnlyByteBuffer());
+        return peerClient.call(
+                brokerId, image, DESCRIBE_DEADLINE, InternalServiceGrpc.getDescribeReplicaMethod(), request);
     }
 
     /** Reads bytes of a segment of a broker's replica. */

@@ -1,5 +1,6 @@
 package io.flotilla.broker.peer.files;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.flotilla.broker.internal.v1.DescribeReplicaRequest;
 import io.flotilla.broker.internal.v1.DescribeReplicaResponse;
@@ -67,6 +68,9 @@ public final class ReplicaFilesService implements AutoCloseable {
         return run(() -> DescribeReplicaResponse.newBuilder()
                 .setManifest(UnsafeByteOperations.unsafeWrap(
                         exports.manifest(group, request.getMinIndex(), known).encode()))
+                .setConfiguration(exports.configuration(group)
+                        .map(entry -> ByteString.copyFrom(entry))
+                        .orElse(ByteString.EMPTY))
                 .build());
     }
 

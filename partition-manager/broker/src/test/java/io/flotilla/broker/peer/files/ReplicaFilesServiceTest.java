@@ -57,8 +57,8 @@ class ReplicaFilesServiceTest {
             return null;
         };
         Constructor<ReplicaExports> constructor =
-                ReplicaExports.class.getDeclaredConstructor(Function.class, Function.class);
+                ReplicaExports.class.getDeclaredConstructor(Function.class, Function.class, Function.class);
         constructor.setAccessible(true);
-        return constructor.newInstance(nothing, nothing);
+        return constructor.newInstance(nothing, nothing, nothing);
     }
 }

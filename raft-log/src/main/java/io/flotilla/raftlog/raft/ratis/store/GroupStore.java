@@ -12,9 +12,11 @@ import io.flotilla.raftlog.raft.ReplicatedState;
 import io.flotilla.raftlog.raft.ratis.storage.GroupDirectories;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
@@ -84,6 +86,12 @@ public interface GroupStore extends Closeable {
     default long logEnd(GroupId id) {
         return Long.MAX_VALUE;
     }
+
+    default Optional<ByteBuffer> configuration(GroupId id) {
+        return Optional.empty();
+    }
+
+    default void adoptConfiguration(GroupId id, ByteBuffer configuration, long snapshotIndex) throws IOException {}
 
     /** @param states creates the group's state machine; called each time it is opened */
     void inherit(GroupId lost, GroupId successor, Peer self, Supplier<ReplicatedState> states, long termMin)

@@ -5,8 +5,10 @@ import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.ReplicatedState;
 import io.flotilla.raftlog.raft.ratis.legacy.StoredMember;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -141,6 +143,16 @@ final class RoutingStore implements GroupStore {
     @Override
     public long logEnd(GroupId id) {
         return of(id).logEnd(id);
+    }
+
+    @Override
+    public Optional<ByteBuffer> configuration(GroupId id) {
+        return of(id).configuration(id);
+    }
+
+    @Override
+    public void adoptConfiguration(GroupId id, ByteBuffer configuration, long snapshotIndex) throws IOException {
+        of(id).adoptConfiguration(id, configuration, snapshotIndex);
     }
 
     @Override

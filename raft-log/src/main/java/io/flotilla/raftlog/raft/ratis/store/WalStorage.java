@@ -118,7 +118,7 @@ final class WalStorage implements MemberStorage, ExternalHardState {
         }
     }
 
-    private static boolean isSame(RaftConfigurationProto one, RaftConfigurationProto other) {
+    static boolean isSame(RaftConfigurationProto one, RaftConfigurationProto other) {
         return Set.copyOf(one.getPeersList()).equals(Set.copyOf(other.getPeersList()))
                 && one.toBuilder()
                         .clearPeers()

@@ -19,6 +19,7 @@ import io.flotilla.raftlog.raft.ratis.wal.HardState.Mark;
 import io.flotilla.raftlog.raft.ratis.wal.MemberLog;
 import io.flotilla.raftlog.raft.ratis.wal.WriteAheadLog;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,6 +30,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -261,6 +263,30 @@ final class WalStore implements GroupStore {
     @Override
     public long logEnd(GroupId id) {
         return wal().endOf(id);
+    }
+
+    @Override
+    public Optional<ByteBuffer> configuration(GroupId id) {
+        return wal().hardState(id)
+                .map(HardState::configuration)
+                .filter(LogEntryProto::hasConfigurationEntry)
+                .map(entry -> ByteBuffer.wrap(entry.toByteArray()));
+    }
+
+    @Override
+    public void adoptConfiguration(GroupId id, ByteBuffer configuration, long snapshotIndex) throws IOException {
+        LogEntryProto offered = LogEntryProto.parseFrom(configuration.duplicate());
+        LogEntryProto own = wal().hardState(id).map(HardState::configuration).orElse(offered);
+        if (own.getIndex() >= offered.getIndex()
+                || WalStorage.isSame(own.getConfigurationEntry(), offered.getConfigurationEntry())) {
+            return;
+        }
+        if (offered.getIndex() > snapshotIndex) {
+            throw new IOException("the voters of group " + id + " changed at index " + offered.getIndex()
+                    + ", after the offered checkpoint at " + snapshotIndex + "; the fetch waits for the next one");
+        }
+        wal().update(id, state -> state.withConfiguration(offered));
+        LOG.info("stored the configuration of a snapshot group={} index={}", id, offered.getIndex());
     }
 
     @Override
