@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The disk space that fetches may use.
+ * The disk space that fetches and compactions may use.
  *
  * @param reserveBytes the free space that they leave; 0 or more
  */

@@ -97,6 +97,11 @@ public final class ReplicaFetcher implements AutoCloseable {
         return source;
     }
 
+    /** Returns the free space and the reserve of this broker's disk. */
+    public DiskSpace space() {
+        return settings.space();
+    }
+
     /** Returns the segment bytes received since this fetcher was created. */
     public long fetchedBytes() {
         return fetchedBytes.get();

@@ -1,5 +1,6 @@
 package io.flotilla.raftlog.partition.state;
 
+import io.flotilla.raftlog.catchup.DiskSpace;
 import io.flotilla.raftlog.compaction.Compaction;
 import io.flotilla.raftlog.compaction.Compactor;
 import io.flotilla.raftlog.feature.Feature;
@@ -45,6 +46,7 @@ public final class LogCleaner {
     private final BooleanSupplier held;
     private final Checkpointer checkpointer;
     private final FlushScheduler flushScheduler;
+    private final DiskSpace space;
     private final LongSupplier nanoTime;
     private final PartitionStateMachine.Owner owner;
     private final CompactionDelay delay = new CompactionDelay();
@@ -65,6 +67,7 @@ public final class LogCleaner {
             BooleanSupplier held,
             Checkpointer checkpointer,
             FlushScheduler flushScheduler,
+            DiskSpace space,
             LongSupplier nanoTime,
             PartitionStateMachine.Owner owner) {
         this.directory = directory;
@@ -76,6 +79,7 @@ public final class LogCleaner {
         this.held = held;
         this.checkpointer = checkpointer;
         this.flushScheduler = flushScheduler;
+        this.space = space;
         this.nanoTime = nanoTime;
         this.owner = owner;
         this.done = log.cleaned().number();
@@ -130,11 +134,12 @@ public final class LogCleaner {
                     source,
                     KEY_BYTES_MAX,
                     ThreadLocalRandom.current().nextLong());
+            Compactor.Sink output = new SpaceCheckingSink(space, files::add);
             // A transaction proves that level, even if this broker has not learned of it yet.
             if (Feature.COMPRESSED_COMPACTION.isEnabledAt(featureLevel.getAsInt()) || transactions.hasAnyFrom(0)) {
-                compactor.filterTo(files::add, settings.batchBytesMax());
+                compactor.filterTo(output, settings.batchBytesMax());
             } else {
-                compactor.writeTo(files::add);
+                compactor.writeTo(output);
             }
             return files.finish();
         }

@@ -1,6 +1,7 @@
 package io.flotilla.raftlog.partition.state;
 
 import io.flotilla.raftlog.catchup.CatchUpSettings;
+import io.flotilla.raftlog.catchup.DiskSpace;
 import io.flotilla.raftlog.catchup.ReplicaFetcher;
 import io.flotilla.raftlog.catchup.ReplicaSource;
 import io.flotilla.raftlog.compaction.CompactionState;
@@ -113,6 +114,7 @@ public final class PartitionStateMachine implements ReplicatedState {
     private final SegmentFileCache segmentFileCache;
     private final StorageSettings settings;
     private final FlushScheduler flushScheduler;
+    private final DiskSpace space;
     private final LongSupplier nanoTime;
     private final IntSupplier featureLevel;
     private final Runnable beforeOpen;
@@ -153,6 +155,7 @@ public final class PartitionStateMachine implements ReplicatedState {
         this.segmentFileCache = segmentFileCache;
         this.settings = settings;
         this.flushScheduler = flushScheduler;
+        this.space = fetcher.space();
         this.nanoTime = nanoTime;
         this.featureLevel = featureLevel;
         this.beforeOpen = beforeOpen;
@@ -226,6 +229,7 @@ public final class PartitionStateMachine implements ReplicatedState {
                     () -> owner.isBeingCopied() || catchUp.isRepeating() || transactions.needsIndexing(),
                     checkpointer,
                     flushScheduler,
+                    space,
                     nanoTime,
                     owner);
             applied = base.position();

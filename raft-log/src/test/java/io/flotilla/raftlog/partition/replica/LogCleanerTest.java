@@ -7,6 +7,7 @@ import io.flotilla.protocol.record.Compression;
 import io.flotilla.protocol.record.LogRecord;
 import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.catchup.CatchUpSettings;
+import io.flotilla.raftlog.catchup.DiskSpace;
 import io.flotilla.raftlog.catchup.ReplicaFetcher;
 import io.flotilla.raftlog.catchup.ReplicaSource;
 import io.flotilla.raftlog.feature.Feature;
@@ -30,6 +31,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
@@ -39,12 +41,14 @@ import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LogCleanerTest {
     private static final PartitionId ID = new PartitionId(new UUID(26, 2), 0);
+    private static final long RESERVE_BYTES = 3_000_000;
 
     private final Queue<Runnable> asked = new ArrayDeque<>();
     private final PartitionReplica replica =
@@ -53,6 +57,7 @@ class LogCleanerTest {
     private final PartitionStateMachine state;
     private Runnable repeated = () -> {};
     private long roomBytes = Long.MAX_VALUE;
+    private long freeBytesWithoutOutput = Long.MAX_VALUE;
     private int featureLevel = Feature.COMPRESSED_COMPACTION.level();
     private long nowNanos;
     private long index;
@@ -88,7 +93,9 @@ class LogCleanerTest {
                 StorageSettings.DEFAULT,
                 new Background(),
                 () -> nowNanos,
-                new ReplicaFetcher(ReplicaSource.NONE, CatchUpSettings.DEFAULT),
+                new ReplicaFetcher(
+                        ReplicaSource.NONE,
+                        CatchUpSettings.DEFAULT.withSpace(new DiskSpace(this::freeBytes, RESERVE_BYTES))),
                 () -> featureLevel,
                 () -> {},
                 replica);
@@ -110,6 +117,15 @@ class LogCleanerTest {
 
     private void apply(ByteBuffer entry) throws IOException {
         state.apply(new LogPosition(1, index++), entry);
+    }
+
+    private long freeBytes() throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return freeBytesWithoutOutput
+                    - files.filter(file -> file.toString().contains(".cleaned-"))
+                            .mapToLong(file -> file.toFile().length())
+                            .sum();
+        }
     }
 
     private void work() {
@@ -179,6 +195,34 @@ class LogCleanerTest {
         work();
 
         assertThat(firstFrom(0)).isEqualTo(100);
+    }
+
+    @Test
+    void shouldUseHalfOfTheReserveButNoMore() {
+        freeBytesWithoutOutput = RESERVE_BYTES / 2 + 900_000;
+        work();
+        assertThat(firstFrom(0)).isZero();
+        assertThat(directory).isDirectoryNotContaining("glob:**.cleaned-*");
+
+        freeBytesWithoutOutput = RESERVE_BYTES / 2 + 1_200_000;
+        nowNanos += Duration.ofMinutes(1).toNanos();
+        work();
+
+        assertThat(firstFrom(0)).isEqualTo(100);
+    }
+
+    @Test
+    void shouldFreeACriticallyFullDiskIfTheOutputIsSmall() throws IOException {
+        freeBytesWithoutOutput = RESERVE_BYTES / 3;
+        work();
+
+        apply(ID.entries().advanceLogStart(0, 180));
+        apply(ID.entries().compact(0, 200, 200));
+        nowNanos += Duration.ofMinutes(1).toNanos();
+        work();
+
+        assertThat(directory.resolve(SegmentVerifier.nameOf(0))).doesNotExist();
+        assertThat(firstFrom(180)).isEqualTo(180);
     }
 
     @Test
