@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * renamed to {@code fetched} when it is complete; {@link #install} then moves them into place. A crash during the
  * installation is harmless: {@code install} is idempotent and replaces the checkpoint last.
  *
- * <p>Threading: one thread at a time.
+ * <p>Threading: one thread at a time. No fetch begins while another thread holds this object's lock.
  */
 public final class StagedReplica {
     private static final Logger log = LoggerFactory.getLogger(StagedReplica.class);
@@ -118,7 +118,7 @@ public final class StagedReplica {
     }
 
     /** Starts a fetch, reusing whatever earlier fetches left. */
-    void begin() throws IOException {
+    synchronized void begin() throws IOException {
         if (Files.notExists(directory)) { // a deleted replica must not be created again
             throw new NoSuchFileException(directory.toString());
         }

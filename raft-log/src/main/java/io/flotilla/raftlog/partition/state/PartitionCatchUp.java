@@ -58,6 +58,9 @@ public final class PartitionCatchUp implements CatchUp {
     private final AtomicInteger fetches = new AtomicInteger();
     private volatile long fetchedNanos;
 
+    /** The index after which the replica has no use for what the last fetch has staged. */
+    private volatile long stagedIndex = Long.MAX_VALUE;
+
     /**
      * @param group the group of this replica and of the replicas that it fetches from
      * @param bySuffix whether to fetch only what follows the local checkpoint, which earlier releases cannot install
@@ -115,6 +118,7 @@ public final class PartitionCatchUp implements CatchUp {
                         repair))
                 .whenComplete((position, failure) -> {
                     fetchedNanos = System.nanoTime();
+                    stagedIndex = position != null ? position.index() : minIndex;
                     fetching.decrementAndGet();
                 });
     }
@@ -289,6 +293,16 @@ public final class PartitionCatchUp implements CatchUp {
             log.warn("discarded the fetched files, because they cannot be read partition={}", partition, damaged);
             staged.discard();
             return Optional.empty();
+        }
+    }
+
+    /** Deletes the staged files once the replica's checkpoint is past them, as when a new leader has sent the entries instead. */
+    void discardIfOvertaken(LogPosition durable) throws IOException {
+        synchronized (staged) {
+            if (fetching.get() == 0 && durable.index() > stagedIndex) {
+                stagedIndex = Long.MAX_VALUE;
+                staged.discard();
+            }
         }
     }
 

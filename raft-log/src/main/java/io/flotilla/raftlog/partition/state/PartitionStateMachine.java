@@ -126,7 +126,7 @@ public final class PartitionStateMachine implements ReplicatedState {
     private final Object lock = new Object();
     private final AtomicBoolean indexStepQueued = new AtomicBoolean();
 
-    /** Held while abort markers are indexed, so that the log is not closed meanwhile. */
+    /** Held while abort markers are indexed or staged files are deleted, so that the log is not closed meanwhile. */
     private final Object indexLock = new Object();
 
     private volatile LogPosition applied = LogPosition.NONE;
@@ -236,6 +236,7 @@ public final class PartitionStateMachine implements ReplicatedState {
             sideloader.applied(applied.index(), log);
             Work repeated = () -> {
                 checkpointer.flush(applied, flushScheduler::admitsCheckpoint);
+                discardOvertakenFetch();
                 buildAbortIndex(log, transactions);
                 logCleaner.maybeCompact();
                 Open now = open;
@@ -266,6 +267,15 @@ public final class PartitionStateMachine implements ReplicatedState {
         } catch (Throwable failure) {
             owner.failed(failure);
             throw failure;
+        }
+    }
+
+    private void discardOvertakenFetch() throws IOException {
+        synchronized (indexLock) {
+            Open now = open;
+            if (now != null) {
+                catchUp.discardIfOvertaken(now.checkpointer.durablePosition());
+            }
         }
     }
 

@@ -9,7 +9,6 @@ import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.catchup.CatchUpSettings;
 import io.flotilla.raftlog.catchup.DiskSpace;
 import io.flotilla.raftlog.catchup.ReplicaFetcher;
-import io.flotilla.raftlog.catchup.ReplicaSource;
 import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.index.InMemoryIndexStore;
 import io.flotilla.raftlog.partition.FetchedBatches;
@@ -53,6 +52,11 @@ class LogCleanerTest {
     private final Queue<Runnable> asked = new ArrayDeque<>();
     private final PartitionReplica replica =
             new PartitionReplica(ID, 0, PartitionSettings.DEFAULT, StorageSettings.DEFAULT, () -> 0, () -> 3);
+    private final ReplicaFetcher fetcher = new ReplicaFetcher(
+            (group, minIndex, known) -> {
+                throw new IOException("no peer responds");
+            },
+            CatchUpSettings.DEFAULT.withSpace(new DiskSpace(this::freeBytes, RESERVE_BYTES)));
     private final Path directory;
     private final PartitionStateMachine state;
     private Runnable repeated = () -> {};
@@ -93,9 +97,7 @@ class LogCleanerTest {
                 StorageSettings.DEFAULT,
                 new Background(),
                 () -> nowNanos,
-                new ReplicaFetcher(
-                        ReplicaSource.NONE,
-                        CatchUpSettings.DEFAULT.withSpace(new DiskSpace(this::freeBytes, RESERVE_BYTES))),
+                fetcher,
                 () -> featureLevel,
                 () -> {},
                 replica);
@@ -274,6 +276,24 @@ class LogCleanerTest {
                         .containsExactly(offset | 1);
             }
         }
+    }
+
+    @Test
+    void shouldFreeACompactedSegmentThatAnAbandonedFetchHasKept() throws IOException {
+        String name = SegmentVerifier.nameOf(0);
+        Path incoming = Files.createDirectory(directory.resolve("incoming"));
+        Path kept = Files.createLink(incoming.resolve(name + ".kept"), directory.resolve(name));
+        fetcher.close();
+        assertThat(state.catchUp().orElseThrow().fetch(index - 1)).isCompletedExceptionally();
+        work();
+        work();
+        assertThat(kept).exists();
+
+        state.applied(new LogPosition(2, index));
+        nowNanos += StorageSettings.DEFAULT.checkpointInterval().toNanos();
+        work();
+
+        assertThat(incoming).doesNotExist();
     }
 
     @Test
