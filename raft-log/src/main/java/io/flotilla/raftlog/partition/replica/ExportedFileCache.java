@@ -12,6 +12,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * The segment files that other brokers are fetching. Each stays open for a while, so that the fetch can finish even if
@@ -23,17 +24,23 @@ final class ExportedFileCache implements AutoCloseable {
     private static final int FILES_MAX = 16;
     private static final long IDLE_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
 
+    private final LongSupplier nanoTime;
+
     /** Least recently used first. */
     @GuardedBy("this")
     private final Map<Path, OpenFile> files = new LinkedHashMap<>(16, 0.75f, true);
 
     private static final class OpenFile {
         final DiskFile file;
-        long usedAtNanos = System.nanoTime();
+        long usedAtNanos;
 
         OpenFile(DiskFile file) {
             this.file = file;
         }
+    }
+
+    ExportedFileCache(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
     }
 
     /**
@@ -61,12 +68,12 @@ final class ExportedFileCache implements AutoCloseable {
             }
             files.put(path, open);
         }
-        open.usedAtNanos = System.nanoTime();
+        open.usedAtNanos = nanoTime.getAsLong();
         return open.file;
     }
 
     synchronized void closeIdle() throws IOException {
-        long now = System.nanoTime();
+        long now = nanoTime.getAsLong();
         Iterator<OpenFile> oldestFirst = files.values().iterator();
         while (oldestFirst.hasNext()) {
             OpenFile file = oldestFirst.next();

@@ -40,7 +40,7 @@ public final class ReplicaExports implements AutoCloseable {
     private final Function<GroupId, @Nullable PartitionReplica> replicas;
     private final Function<GroupId, Optional<ByteBuffer>> configurations;
     private final Function<PartitionId, Path> directories;
-    private final ExportedFileCache files = new ExportedFileCache();
+    private final ExportedFileCache files = new ExportedFileCache(System::nanoTime);
     private final Map<Path, SegmentSummary> digests = new LruMap<>(DIGESTS_MAX);
 
     /** One entry for each replica at most; it is removed with the replica. */
