@@ -60,6 +60,20 @@ sealed interface Change {
         }
     }
 
+    /** An entry was atomically moved here from another directory. A sync of either directory syncs both. */
+    record Move(int number, Node.Directory node, Node.Directory source, String from, String to, Node moved)
+            implements OfDirectory {
+        @Override
+        public void applyTo(Map<String, Node> entries) {
+            entries.put(to, moved);
+        }
+
+        @Override
+        public String toString() {
+            return "move " + from + " to " + to;
+        }
+    }
+
     /** Bytes were written. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Write(int number, Node.File node, String name, int position, byte[] bytes) implements OfFile {

@@ -3,7 +3,7 @@ package io.flotilla.simulation.disk;
 import java.util.List;
 import java.util.TreeMap;
 
-/** The contents of a disk after a power cut. */
+/** The contents of a disk after a power cut. The hard links to a file become separate files. */
 public final class CrashImage {
     private static final long SPREAD = 0x9E3779B97F4A7C15L;
 
@@ -42,6 +42,9 @@ public final class CrashImage {
                     && change.node() == directory
                     && survivingChanges.has(i)) {
                 change.applyTo(entries);
+            }
+            if (pending.get(i) instanceof Change.Move move && move.source() == directory && survivingChanges.has(i)) {
+                entries.remove(move.from());
             }
         }
         int id = nodes++;

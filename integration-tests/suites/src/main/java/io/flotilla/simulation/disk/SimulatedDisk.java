@@ -160,7 +160,8 @@ public final class SimulatedDisk {
         create(path, new Node.Directory(nodes++, new TreeMap<>()));
     }
 
-    private void create(SimulatedPath path, Node node)
+    /** Gives a node a name. For a file that has one, that is a hard link. */
+    void create(SimulatedPath path, Node node)
             throws NoSuchFileException, NotDirectoryException, FileAlreadyExistsException {
         Node.Directory directory = directoryAt(path.getParent());
         if (directory.current().containsKey(path.name())) {
@@ -177,14 +178,20 @@ public final class SimulatedDisk {
         change(new Change.Delete(changes++, directory, path.name()), directory);
     }
 
-    /** Renames within a directory, replacing any file with the target name. */
+    /** Renames a node, replacing any file with the target name. As in POSIX, two links to one file both stay. */
     void rename(SimulatedPath from, SimulatedPath to) throws NoSuchFileException, NotDirectoryException {
         Node node = nodeAt(from);
         Node.Directory directory = directoryAt(from.getParent());
-        if (directory != directoryAt(to.getParent())) {
-            throw new UnsupportedOperationException("rename from directory to directory: " + from + ", " + to);
+        Node.Directory target = directoryAt(to.getParent());
+        if (find(to) == node) {
+            return;
         }
-        change(new Change.Rename(changes++, directory, from.name(), to.name(), node), directory);
+        if (directory == target) {
+            change(new Change.Rename(changes++, directory, from.name(), to.name(), node), directory);
+        } else {
+            directory.current().remove(from.name());
+            change(new Change.Move(changes++, target, directory, from.name(), to.name(), node), target);
+        }
     }
 
     private void change(Change.OfDirectory change, Node.Directory directory) {
@@ -233,12 +240,19 @@ public final class SimulatedDisk {
     }
 
     private void makeDurable(Node node) {
+        List<Node> others = new ArrayList<>();
+        for (Change unsynced : pending) {
+            if (unsynced instanceof Change.Move move && (move.node() == node || move.source() == node)) {
+                others.add(move.node() == node ? move.source() : move.node());
+            }
+        }
         pending.removeIf(change -> change.node() == node);
         if (node instanceof Node.File file) {
             file.sync();
         } else if (node instanceof Node.Directory directory) {
             directory.sync();
         }
+        others.forEach(this::makeDurable);
     }
 
     private void operated(Supplier<String> operation, boolean changed) {

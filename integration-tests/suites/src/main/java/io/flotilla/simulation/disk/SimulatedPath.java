@@ -7,6 +7,7 @@ import java.nio.file.ProviderMismatchException;
 import java.nio.file.WatchEvent;
 import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -95,7 +96,15 @@ final class SimulatedPath implements Path {
 
     @Override
     public Path normalize() {
-        return this;
+        List<String> normal = new ArrayList<>();
+        for (String name : names) {
+            if (name.equals("..") && !normal.isEmpty()) {
+                normal.remove(normal.size() - 1);
+            } else {
+                normal.add(name);
+            }
+        }
+        return new SimulatedPath(fileSystem, normal, absolute);
     }
 
     @Override

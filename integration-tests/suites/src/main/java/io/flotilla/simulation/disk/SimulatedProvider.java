@@ -105,6 +105,12 @@ final class SimulatedProvider extends FileSystemProvider {
     }
 
     @Override
+    public void createLink(Path link, Path existing) throws IOException {
+        SimulatedDisk disk = diskOf(link);
+        disk.create(SimulatedPath.of(link), disk.fileAt(SimulatedPath.of(existing)));
+    }
+
+    @Override
     public void delete(Path path) throws IOException {
         diskOf(path).delete(SimulatedPath.of(path));
     }
