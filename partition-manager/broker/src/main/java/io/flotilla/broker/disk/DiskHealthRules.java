@@ -42,7 +42,7 @@ final class DiskHealthRules {
     }
 
     static DiskTimes timesOf(Duration pending, ProbeWindow probes) {
-        return new DiskTimes(pending.compareTo(probes.last()) > 0 ? pending : probes.last(), probes.median());
+        return new DiskTimes(pending.compareTo(probes.last()) > 0 ? pending : probes.last(), probes.typical());
     }
 
     /** @param nowMillis 0 or more, and never less than before */
@@ -94,7 +94,7 @@ final class DiskHealthRules {
      */
     private Optional<String> slowness(ProbeWindow probes) {
         boolean wasSlow = health.state() == State.SLOW;
-        Duration own = probes.lowerQuartile().multipliedBy(wasSlow ? 2 : 1);
+        Duration own = probes.sustained().multipliedBy(wasSlow ? 2 : 1);
         if (own.compareTo(SLOW_LATENCY_MIN) < 0) {
             return Optional.empty();
         }
@@ -109,8 +109,9 @@ final class DiskHealthRules {
         Duration median = others.get(others.size() / 2);
         return own.compareTo(median.multipliedBy(SLOW_FACTOR)) < 0
                 ? Optional.empty()
-                : Optional.of("a sync takes " + probes.median().toMillis() + " ms on this broker's disk, and less than "
-                        + (median.toMillis() + 1) + " ms on the other brokers' disks");
+                : Optional.of(
+                        "a sync takes " + probes.typical().toMillis() + " ms on this broker's disk, and less than "
+                                + (median.toMillis() + 1) + " ms on the other brokers' disks");
     }
 
     private DiskHealth recovery(long nowMillis, Duration pending) {

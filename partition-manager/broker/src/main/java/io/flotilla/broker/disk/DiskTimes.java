@@ -6,7 +6,7 @@ import java.time.Duration;
  * The measurements by which brokers compare their disks.
  *
  * @param delay the age of the oldest operation in progress or the duration of the last probe, whichever is greater
- * @param latency the median duration of the recent probes; zero if it is unknown
+ * @param latency the typical duration of the recent probes; zero if it is unknown
  */
 public record DiskTimes(Duration delay, Duration latency) {
     public static final DiskTimes UNMEASURED = new DiskTimes(Duration.ZERO, Duration.ZERO);

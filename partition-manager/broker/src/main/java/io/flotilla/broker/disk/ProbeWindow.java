@@ -10,6 +10,11 @@ record ProbeWindow(List<Duration> durations) {
     static final int SIZE = 9;
     static final ProbeWindow EMPTY = new ProbeWindow(Collections.nCopies(SIZE, Duration.ZERO));
 
+    /** Probes of this duration fill the window too slowly, so fewer of them decide. */
+    private static final Duration LONG = Duration.ofSeconds(1);
+
+    private static final int LONG_PROBES = 3;
+
     ProbeWindow with(Duration newest) {
         return new ProbeWindow(
                 Stream.concat(Stream.of(newest), durations.stream()).limit(SIZE).toList());
@@ -19,15 +24,25 @@ record ProbeWindow(List<Duration> durations) {
         return durations.get(0);
     }
 
-    Duration median() {
-        return ranked(SIZE / 2);
+    /**
+     * Returns the median, unless two of the last four probes were much longer. This rises before the {@link #sustained} latency
+     * of an equally slow disk, and falls after it.
+     */
+    Duration typical() {
+        return atLeast(ranked(SIZE, SIZE / 2), ranked(LONG_PROBES + 1, LONG_PROBES - 1), LONG.dividedBy(10));
     }
 
-    Duration lowerQuartile() {
-        return ranked(SIZE / 4);
+    /** Returns the lower quartile, or the shortest of the last three probes if all of them were long. */
+    Duration sustained() {
+        return atLeast(ranked(SIZE, SIZE / 4), ranked(LONG_PROBES, 0), LONG);
     }
 
-    private Duration ranked(int rank) {
-        return durations.stream().sorted().toList().get(rank);
+    private static Duration atLeast(Duration ofWindow, Duration recent, Duration recentMin) {
+        return recent.compareTo(recentMin) >= 0 && recent.compareTo(ofWindow) > 0 ? recent : ofWindow;
+    }
+
+    /** @param rank 0 for the shortest of the {@code newest} probes */
+    private Duration ranked(int newest, int rank) {
+        return durations.stream().limit(newest).sorted().toList().get(rank);
     }
 }

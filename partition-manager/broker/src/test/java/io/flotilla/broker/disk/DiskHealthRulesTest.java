@@ -114,6 +114,28 @@ class DiskHealthRulesTest {
     }
 
     @Test
+    void shouldNeedOnlyThreeProbesIfEachTakesSeconds() {
+        probe(3_000);
+        assertThat(probe(3_000).state()).isEqualTo(State.HEALTHY);
+
+        assertThat(probe(3_000).reason()).startsWith("a sync takes 3000 ms");
+    }
+
+    @Test
+    void shouldIgnoreLongProbesThatTheOtherDisksHaveOneProbeLaterOrEarlier() {
+        afterProbesOf(1);
+        probe(3_000);
+        probe(3_000);
+        DiskTimes behind = DiskHealthRules.timesOf(Duration.ZERO, probes);
+        peers = List.of(behind, behind);
+        assertThat(probe(3_000)).isEqualTo(DiskHealth.HEALTHY);
+
+        DiskTimes recovered = DiskHealthRules.timesOf(Duration.ZERO, probes.with(ofMillis(1)));
+        peers = List.of(recovered, recovered);
+        assertThat(pendingFor(0)).isEqualTo(DiskHealth.HEALTHY);
+    }
+
+    @Test
     void shouldIgnoreDelaysThatAThirdOfTheProbesDoNotHave() {
         for (int n = 0; n < 10 * ProbeWindow.SIZE; n++) {
             assertThat(probe(n % 3 == 0 ? 1 : 10_000)).isEqualTo(DiskHealth.HEALTHY);
