@@ -9,7 +9,7 @@ import java.time.Duration;
  * @param changesMax concurrent membership changes and leadership transfers, 1 or more
  * @param transfersMax concurrent leadership transfers among them, 1 to {@code changesMax}. A partition is unavailable
  *     during its transfer, and concurrent transfers wait for each other's syncs of votes and first entries, so more
- *     concurrency makes each longer and the total hardly shorter
+ *     concurrency makes each longer and the total hardly shorter. It does not apply to a broker that may not lead
  * @param returnDelay how long a preferred leader must have been able to lead before it gets its leadership back, so
  *     that a flapping broker does not get all its leaderships at each start
  * @param retryDelay the backoff after a failed change

@@ -85,7 +85,7 @@ final class LeaderReconcilerSteps {
             // Each finished transfer starts a step, which must not look at thousands of partitions again.
             while (remaining.hasNext()
                     && inFlight.size() < settings.changesMax()
-                    && transfers.size() < settings.transfersMax()) {
+                    && transfers.size() < transfersMax()) {
                 examine(image, remaining.next(), nowMillis, done);
             }
         }
@@ -188,8 +188,13 @@ final class LeaderReconcilerSteps {
         return false;
     }
 
+    /** On a slow disk each transfer lasts until its timeout, and the partitions that wait are hardly served. */
+    private int transfersMax() {
+        return eligible.test(self) ? settings.transfersMax() : settings.changesMax();
+    }
+
     private void transferLeadership(PartitionId id, PeerId successor, long nowMillis, Runnable done) {
-        if (transfers.size() >= settings.transfersMax()) {
+        if (transfers.size() >= transfersMax()) {
             return;
         }
         preferredAbleSince.remove(id);

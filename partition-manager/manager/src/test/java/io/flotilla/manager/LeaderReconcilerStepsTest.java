@@ -98,6 +98,18 @@ class LeaderReconcilerStepsTest {
     }
 
     @Test
+    void shouldUseAllConcurrentChangesForTransfersWhileItIsIneligible() {
+        replicas.inStep.add(SECOND);
+        replicas.answer = new CompletableFuture<>();
+        ineligible.add(SELF);
+
+        step(0);
+        step(1_000);
+
+        assertThat(replicas.calls).hasSize(3);
+    }
+
+    @Test
     void shouldBeginTheWaitAgainWhenTheFollowerFallsBehind() {
         replicas.inStep.add(SECOND);
         step(0);
