@@ -22,7 +22,6 @@ import java.util.Set;
  */
 final class ProbeMember implements MemberListener {
     private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(6);
-    private static final Duration POLL_INTERVAL_MAX = Duration.ofMinutes(1);
     private static final Duration POLL_TIMEOUT = Duration.ofMillis(200);
 
     private final Set<PartitionName> owned = new HashSet<>();
@@ -30,9 +29,9 @@ final class ProbeMember implements MemberListener {
     private final Map<PartitionName, Long> highestOffsets = new HashMap<>();
     private final MemberPort port;
 
-    ProbeMember(ClientPort client, String group, Topic topic) {
+    ProbeMember(ClientPort client, String group, Topic topic, Duration pollIntervalMax) {
         this.port = client.member(
-                new MemberOptions(group, Set.of(topic.name()), group, SESSION_TIMEOUT, POLL_INTERVAL_MAX), this);
+                new MemberOptions(group, Set.of(topic.name()), group, SESSION_TIMEOUT, pollIntervalMax), this);
     }
 
     /** Returns the partitions that had new records; those read again after a rebalance do not count. */

@@ -41,6 +41,11 @@ public final class ProbeWorkload implements AutoCloseable {
     /** The pause of partition 0, in which its Raft group hibernates. */
     private static final Duration IDLE_PAUSE = Duration.ofSeconds(15);
 
+    private static final Duration POLL_INTERVAL_MAX = Duration.ofMinutes(1);
+
+    /** Kafka's classic consumer waits this long plus 5 s for a JoinGroup response, whatever its request timeout. */
+    private static final Duration JOIN_POLL_INTERVAL_MAX = Duration.ofSeconds(6);
+
     private static final Duration RETRY_PAUSE = Duration.ofMillis(200);
     private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(30);
     private static final int BATCH_BYTES = 1 << 10;
@@ -104,7 +109,7 @@ public final class ProbeWorkload implements AutoCloseable {
         }
 
         void startMember(Map<PartitionName, Probe> reads) {
-            var member = new ProbeMember(client, group(), TOPIC);
+            var member = new ProbeMember(client, group(), TOPIC, POLL_INTERVAL_MAX);
             Probe commit = probe("commit");
             repeat(commit, DATA_PAUSE.dividedBy(2), () -> {
                 member.poll().forEach(partition -> Objects.requireNonNull(reads.get(partition))
@@ -117,7 +122,7 @@ public final class ProbeWorkload implements AutoCloseable {
             Probe join = probe("join");
             repeat(join, CONTROL_PAUSE, () -> {
                 try (ClientPort newClient = context.connect()) {
-                    var member = new ProbeMember(newClient, "probe-join-" + name, EMPTY_TOPIC);
+                    var member = new ProbeMember(newClient, "probe-join-" + name, EMPTY_TOPIC, JOIN_POLL_INTERVAL_MAX);
                     CallResult<Boolean> joined = member.join(JOIN_TIMEOUT);
                     join.complete(joined);
                     if (joined.isOk()) { // otherwise leaving would time out too, and the thread would count as stuck
