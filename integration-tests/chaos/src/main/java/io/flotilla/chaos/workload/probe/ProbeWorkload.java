@@ -73,6 +73,15 @@ public final class ProbeWorkload implements AutoCloseable {
                 .toList();
     }
 
+    /**
+     * Returns the result of a deletion and a creation. Kafka's admin client reports an error when it retries a request that has
+     * taken effect. Only one probe uses the topic, so if it was gone and exists again, it has been recreated.
+     */
+    static CallResult<Boolean> recreation(CallResult<Boolean> deleted, CallResult<Boolean> created) {
+        boolean wasGone = deleted.isOk() || deleted.error().startsWith("UnknownTopicOrPartitionException");
+        return wasGone && created.error().startsWith("TopicExistsException") ? CallResult.ok(true) : created;
+    }
+
     /** The probes of one client library. */
     private final class Library {
         private final String name;
@@ -138,8 +147,8 @@ public final class ProbeWorkload implements AutoCloseable {
             Probe recreate = probe("recreate topic");
             repeat(recreate, CONTROL_PAUSE, () -> {
                 // The topic may not exist. If it does, and this fails, then so does the creation.
-                admin.delete(topic);
-                recreate.complete(admin.create(topic, 1, TOPIC.replicas(), Map.of()));
+                CallResult<Boolean> deleted = admin.delete(topic);
+                recreate.complete(recreation(deleted, admin.create(topic, 1, TOPIC.replicas(), Map.of())));
             });
             PartitionName partition = TOPIC.partitionNames().get(1);
             Probe endOffset = probe("end offset");

@@ -1,0 +1,5 @@
+/** Tests of the availability probes. */
+@NullMarked
+package io.flotilla.chaos.workload.probe;
+
+import org.jspecify.annotations.NullMarked;
