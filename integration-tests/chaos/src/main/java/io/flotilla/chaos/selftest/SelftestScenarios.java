@@ -7,6 +7,7 @@ import static io.flotilla.chaos.fault.Target.Role.FOLLOWER;
 import static io.flotilla.chaos.fault.Target.Role.LEADER;
 
 import io.flotilla.chaos.fault.FaultId;
+import io.flotilla.chaos.fault.operator.ScratchTopic;
 import io.flotilla.chaos.inject.Failpoint;
 import io.flotilla.chaos.inject.InjectedBug;
 import io.flotilla.chaos.port.ClientKind;
@@ -43,6 +44,15 @@ final class SelftestScenarios {
     private static final Duration DEAD = Duration.ofSeconds(15);
 
     private SelftestScenarios() {}
+
+    /** Returns whether a violation of C18 shows a bug. An operator's action reports all its failures there, timeouts too. */
+    static boolean shows(InjectedBug injectedBug, String livenessViolation) {
+        return switch (injectedBug) {
+            case P31 -> livenessViolation.contains(ScratchTopic.CONFLICT);
+            case P32 -> livenessViolation.contains("MiB of its reserve");
+            default -> true;
+        };
+    }
 
     static SelftestScenario of(InjectedBug injectedBug) {
         return switch (injectedBug) {

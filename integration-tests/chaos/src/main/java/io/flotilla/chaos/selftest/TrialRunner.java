@@ -76,6 +76,11 @@ final class TrialRunner {
         try {
             CheckReport report = runAndCheck();
             violated.addAll(report.violated());
+            if (injected
+                    && report.of(CheckId.C18).examples().stream()
+                            .noneMatch(example -> SelftestScenarios.shows(bug, example))) {
+                violated.remove(CheckId.C18);
+            }
             if (!injected && violated.remove(CheckId.C22)) {
                 problem = "it proves nothing: "
                         + Objects.requireNonNull(report.results().get(CheckId.C22))

@@ -58,6 +58,10 @@ record LowSpaceCatchUp(FaultContext context, Disks disks) implements OperatorAct
             disk.fillUpTo(superuserBytes + reserveBytes + spareBytes);
             context.start(brokers);
             topic.awaitReplicated(context.cluster().bootstrap());
+        } catch (IllegalStateException notCaughtUp) {
+            if (usedReserveBytes.get() <= MIB) { // otherwise the cause is reported below
+                throw notCaughtUp;
+            }
         } finally {
             disk.releaseSpace();
         }

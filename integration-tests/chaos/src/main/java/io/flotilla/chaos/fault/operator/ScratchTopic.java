@@ -11,15 +11,18 @@ import io.flotilla.client.Producer;
 import io.flotilla.client.ProducerRecord;
 import io.flotilla.client.ProducerSettings;
 import io.flotilla.client.RecordMetadata;
+import io.flotilla.client.TopicDescription;
 import io.flotilla.client.TopicPartition;
 import io.flotilla.cluster.ProcessCluster;
 import io.flotilla.cluster.SegmentDigests;
 import io.flotilla.protocol.error.LogException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -36,6 +39,9 @@ import java.util.concurrent.CompletionException;
  * <p>Threading: confined.
  */
 public final class ScratchTopic {
+    /** A part of the message about replicas with two histories. */
+    public static final String CONFLICT = "have different bytes at the same position";
+
     private static final int SEGMENT_BYTES = 8 << 20;
     private static final int SMALL_RECORD_BYTES = 100;
 
@@ -129,14 +135,36 @@ public final class ScratchTopic {
     /** Returns how the replicas differ at the moment, if they do. */
     Optional<String> difference() {
         try {
+            TopicDescription topic = admin().describeTopic(partition.topic());
+            List<Path> segments = new ArrayList<>();
+            for (int broker : topic.partitions().get(0).replicaBrokerIds()) {
+                segments.addAll(SegmentDigests.segments(cluster.dataDirectory(broker), topic, 0));
+            }
+            if (haveConflict(segments)) {
+                return Optional.of("the replicas of " + partition + " " + CONFLICT);
+            }
             SegmentDigests.awaitSettled(admin(), partition.topic(), Duration.ZERO);
-            return SegmentDigests.of(admin().describeTopic(partition.topic()), cluster::dataDirectory).stream()
+            return SegmentDigests.of(topic, cluster::dataDirectory).stream()
                     .filter(digests -> !digests.identical())
                     .map(digests -> "the replicas of " + partition + " differ: " + digests.replicas())
                     .findAny();
         } catch (IOException | IllegalStateException | LogException unsettled) {
             return Optional.of("the replicas of " + partition + " have not converged: " + unsettled.getMessage());
         }
+    }
+
+    /** Returns whether a segment and the first one of its name differ in more than their lengths. */
+    static boolean haveConflict(List<Path> segments) throws IOException {
+        Map<String, Path> firstByName = new HashMap<>();
+        for (Path segment : segments) {
+            Path first = firstByName.computeIfAbsent(String.valueOf(segment.getFileName()), name -> segment);
+            long commonBytes = Math.min(Files.size(first), Files.size(segment));
+            long position = Files.mismatch(first, segment);
+            if (position >= 0 && position < commonBytes) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** @throws FaultException unless a consumer finds each acknowledged value at its offset */
