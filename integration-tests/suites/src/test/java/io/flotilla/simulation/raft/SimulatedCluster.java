@@ -71,11 +71,15 @@ public final class SimulatedCluster implements AutoCloseable {
 
     /** Creates a cluster with both kinds of log over a {@link Router}, on which each group can have its own faults. */
     static SimulatedCluster inMemory(long seed, Path directory) {
+        return inMemory(seed, directory, node -> (seed + node) % 2 != 0);
+    }
+
+    static SimulatedCluster inMemory(long seed, Path directory, IntPredicate usesWal) {
         Network network = new MemoryNetwork(new Router(seed), RATIS_PROPERTIES);
         var elections = new RaftSettings.Elections(TIMEOUT_MIN, TIMEOUT_MAX, TIMEOUT_MIN, TIMEOUT_MAX);
         UnaryOperator<RaftSettings> small =
                 settings -> settings.withElections(elections).withLog(LOG).withProposals(PROPOSALS);
-        return new SimulatedCluster(directory, network, node -> (seed + node) % 2 != 0, small);
+        return new SimulatedCluster(directory, network, usesWal, small);
     }
 
     public static List<Integer> others(int node) {

@@ -7,6 +7,7 @@ import io.flotilla.raftlog.raft.MemberOrigin;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.ReplicatedState;
 import io.flotilla.raftlog.raft.ratis.election.EmptyLogVotes;
+import io.flotilla.raftlog.raft.ratis.follower.ConflictTruncator;
 import io.flotilla.raftlog.raft.ratis.follower.InstallSnapshotFetcher;
 import io.flotilla.raftlog.raft.ratis.history.HistoryCheck;
 import io.flotilla.raftlog.raft.ratis.mapping.RatisErrors;
@@ -112,6 +113,7 @@ final class GroupStateMachine extends BaseStateMachine
     /** Null for a state that cannot fetch a snapshot. */
     private final @Nullable InstallSnapshotFetcher snapshotFetcher;
 
+    private final ConflictTruncator conflictTruncator = new ConflictTruncator();
     private final long proposer;
     private volatile @Nullable HistoryCheck history;
     private final PendingProposals proposals;
@@ -140,7 +142,7 @@ final class GroupStateMachine extends BaseStateMachine
         this.observer = observer;
         this.snapshotFetcher = state.catchUp()
                 .map(catchUp -> new InstallSnapshotFetcher(
-                        group, catchUp, found -> history().onStateConflict(found)))
+                        group, catchUp, found -> history().onStateConflict(found), this::prepareLogFor))
                 .orElse(null);
         LogPosition opened = memberStorage.durable();
         if (!opened.isNone()) {
@@ -395,6 +397,12 @@ final class GroupStateMachine extends BaseStateMachine
         return memberStorage.externalLog().isEmpty()
                 && member.getRaftServer().getRpcType() instanceof TransportType
                 && member.getRaftLog().contains(firstAvailable);
+    }
+
+    /** The write-ahead log discards conflicting entries by itself. */
+    private boolean prepareLogFor(LogPosition snapshot) {
+        return memberStorage.externalLog().isPresent()
+                || conflictTruncator.prepareFor(snapshot, Objects.requireNonNull(division));
     }
 
     /** Called before Ratis installs the snapshot that {@link #notifyInstallSnapshotFromLeader} returned. */

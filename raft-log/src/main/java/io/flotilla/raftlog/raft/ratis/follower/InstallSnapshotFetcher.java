@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,9 +54,15 @@ public final class InstallSnapshotFetcher {
     private final GroupId group;
     private final CatchUp catchUp;
     private final Consumer<DivergedMember> diverged;
+    private final Predicate<LogPosition> prepareLog;
 
-    /** @param diverged called if a fetch finds that the member's state is of another history */
-    public InstallSnapshotFetcher(GroupId group, CatchUp catchUp, Consumer<DivergedMember> diverged) {
+    /**
+     * @param diverged called if a fetch finds that the member's state is of another history
+     * @param prepareLog returns whether the log is ready for the installation of a snapshot; must not block
+     */
+    public InstallSnapshotFetcher(
+            GroupId group, CatchUp catchUp, Consumer<DivergedMember> diverged, Predicate<LogPosition> prepareLog) {
+        this.prepareLog = prepareLog;
         this.diverged = diverged;
         this.group = group;
         this.catchUp = catchUp;
@@ -79,6 +86,10 @@ public final class InstallSnapshotFetcher {
         // The leader's log may be empty, and then no snapshot includes its next entry.
         long minIndex = Math.max(0, firstAvailable - 1);
         if (!fetched.isNone() && fetched.index() >= Math.min(minIndex, nextIndex)) {
+            if (!prepareLog.test(fetched)) {
+                return CompletableFuture.failedFuture(new IOException("the log is being truncated at index "
+                        + fetched.index() + "; the next InstallSnapshot request continues"));
+            }
             installing = true;
             return CompletableFuture.completedFuture(TermIndex.valueOf(fetched.term(), fetched.index()));
         }

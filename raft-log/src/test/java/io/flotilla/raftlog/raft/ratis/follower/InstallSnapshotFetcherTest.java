@@ -41,7 +41,8 @@ class InstallSnapshotFetcherTest {
                     return LogPosition.NONE;
                 }
             },
-            diverged -> {});
+            diverged -> {},
+            snapshot -> true);
 
     private void complete(int fetch, long index) {
         fetches.get(fetch).complete(new LogPosition(3, index));
