@@ -162,12 +162,14 @@ final class TransactionScenarios {
         write(own);
         client.call("an unknown topic", 1, own.abortMarker("txn-missing"));
         client.call("an open transaction", 1, own.abortMarker(own.id()));
-        client.callUntil(
-                "after an operator's abort",
-                DataRequests.FETCH_BY_ID,
-                DataRequests.fetch(client, own.id(), 0, 0).setIsolationLevel(READ_COMMITTED),
-                new FetchResponseData(),
-                response -> response.responses().get(0).partitions().get(0).lastStableOffset() > 0);
+        var fetch = DataRequests.fetch(client, own.id(), 0, 0).setIsolationLevel(READ_COMMITTED);
+        long markerOffset = 2;
+        // A fetch that runs while the marker is applied can report its offset without returning it.
+        client.await("the operator's marker", () -> {
+            var response = client.callUnrecorded(DataRequests.FETCH_BY_ID, fetch, new FetchResponseData());
+            return response.responses().get(0).partitions().get(0).lastStableOffset() > markerOffset;
+        });
+        client.call("after an operator's abort", DataRequests.FETCH_BY_ID, fetch);
     }
 
     /** Creates a transactional id, and a topic of the same name. */
