@@ -3,6 +3,7 @@ package io.flotilla.raftlog.partition.replica;
 import static io.flotilla.raftlog.partition.replica.StorageCluster.ID;
 import static io.flotilla.raftlog.partition.replica.StorageCluster.waiting;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.protocol.record.BatchBuilder;
 import io.flotilla.protocol.record.Compression;
@@ -11,7 +12,9 @@ import io.flotilla.raftlog.partition.ValidBatch;
 import io.flotilla.raftlog.partition.repair.IncompleteReplica;
 import io.flotilla.raftlog.partition.rules.CleanupSettings;
 import io.flotilla.raftlog.partition.state.CheckpointFile;
+import io.flotilla.raftlog.raft.RaftHost;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -126,17 +129,43 @@ class SpaceReclaimerTest extends WalClusterFixture {
         appendCopyToAll();
         PartitionHost host = cluster.broker(away).storage();
         host.pause(ID, paused);
-        cluster.start(4);
-        cluster.broker(4)
-                .storage()
-                .join(ID, 0, CheckpointFile.read(cluster.replica(away), ID).settings());
-        cluster.awaitRepaired(4);
+        addFourthVoter();
         trimTo(records);
         host.trimPaused(ID, paused);
 
         cluster.awaitRepaired(away);
 
         assertThat(cluster.group(away, ID.groupId()).peers()).hasSize(4);
+    }
+
+    @Test
+    void shouldNotAdoptVotersThatAreNewerThanTheFetchedCheckpoint() throws IOException {
+        appendCopyToAll();
+        long checkpointIndex =
+                cluster.group(away, ID.groupId()).progress().orElseThrow().appliedIndex();
+        cluster.broker(away).storage().pause(ID, paused);
+        RaftHost raft = cluster.host(away);
+        ByteBuffer three = raft.configuration(ID.groupId()).orElseThrow();
+        addFourthVoter();
+        ByteBuffer four = waiting()
+                .until(
+                        () -> cluster.host(cluster.leader())
+                                .configuration(ID.groupId())
+                                .orElseThrow(),
+                        now -> !now.equals(three));
+
+        assertThatThrownBy(() -> raft.adoptConfiguration(ID.groupId(), four, checkpointIndex))
+                .hasMessageContaining("after the offered checkpoint at " + checkpointIndex);
+
+        assertThat(raft.configuration(ID.groupId())).contains(three);
+    }
+
+    private void addFourthVoter() throws IOException {
+        cluster.start(4);
+        cluster.broker(4)
+                .storage()
+                .join(ID, 0, CheckpointFile.read(cluster.replica(away), ID).settings());
+        cluster.awaitRepaired(4);
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.Test;
 
@@ -20,6 +21,7 @@ class InstallSnapshotFetcherTest {
 
     private final List<Long> asked = new ArrayList<>();
     private final List<CompletableFuture<LogPosition>> fetches = new ArrayList<>();
+    private final AtomicBoolean logPrepared = new AtomicBoolean(true);
     private final InstallSnapshotFetcher notices = new InstallSnapshotFetcher(
             new GroupId(new UUID(1, 1)),
             new CatchUp() {
@@ -42,7 +44,7 @@ class InstallSnapshotFetcherTest {
                 }
             },
             diverged -> {},
-            snapshot -> true);
+            snapshot -> logPrepared.get());
 
     private void complete(int fetch, long index) {
         fetches.get(fetch).complete(new LogPosition(3, index));
@@ -108,6 +110,20 @@ class InstallSnapshotFetcherTest {
         var unused = notices.onInstallSnapshot(150, 110, 130);
 
         assertThat(asked).containsExactly(99L, 149L);
+    }
+
+    @Test
+    void shouldKeepAFetchUninstalledUntilTheLogIsTruncated() {
+        assertThat(notices.onInstallSnapshot(100, 5, 6)).isNotDone();
+        complete(0, 120);
+        logPrepared.set(false);
+
+        assertThat(notices.onInstallSnapshot(100, 5, 130)).isCompletedExceptionally();
+        assertThat(notices.onInstallSnapshot(100, 5, 120)).isCompletedExceptionally();
+        logPrepared.set(true);
+
+        assertThat(notices.onInstallSnapshot(100, 5, 120)).isCompletedWithValue(TermIndex.valueOf(3, 120));
+        assertThat(asked).containsExactly(99L);
     }
 
     @Test
