@@ -64,8 +64,10 @@ final class HeldPlanRunner {
     }
 
     private void hold(Episode episode) {
+        Duration length = Duration.ofMillis(episode.lengthMillis());
         try {
-            runner.hold(episode, nodes -> watch(Duration.ofMillis(episode.lengthMillis()), 0));
+            // A fault without a length has ended by now, and the clients need time to reconnect, as after healing.
+            runner.hold(episode, nodes -> watch(length, length.isZero() ? recorder.nanos() : 0));
         } catch (FaultException notInjected) {
             context.remark("episode " + episode.number() + ": " + notInjected.getMessage());
         }
