@@ -120,6 +120,7 @@ async def test_a_member_that_is_none_any_more_joins_anew(
     assert member.membership.life.newest.version == 0, "nothing is its own"
     following = await coordinators.joined()
     assert following.opening.member_id != session.opening.member_id
+    assert following.opening.previous_member_id == session.opening.member_id
     assert (following.opening.member_epoch, following.opening.assignment_version) == (0, 0)
 
 

@@ -84,6 +84,7 @@ class Membership:
         self._fatal: LogException | None = None
         self._left: asyncio.Future[None] | None = None
         self._closed = False
+        self._previous_member_id = ""
         self.life = Life(lease_time())
         self._connect()
         self._ticking = self._tasks.repeat(self._look, lambda: self._heartbeat_interval)
@@ -158,6 +159,7 @@ class Membership:
         opening = groups.JoinGroupOpen(
             group=self._settings.group,
             member_id=self.life.member_id,
+            previous_member_id=self._previous_member_id,
             member_epoch=self.life.member_epoch,
             assignment_version=self.life.acknowledged,
             instance_id=self._settings.instance_id or "",
@@ -227,6 +229,8 @@ class Membership:
         self._connect_in(self._schedule.next_delay(True))
 
     def _begin_anew(self) -> None:
+        if self.life.joined:
+            self._previous_member_id = self.life.member_id
         self.life = Life(lease_time())
         self._changed()
 

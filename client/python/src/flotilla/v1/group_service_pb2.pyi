@@ -270,7 +270,7 @@ class JoinGroupLeave(_message.Message):
     def __init__(self, keep_place: bool = ...) -> None: ...
 
 class JoinGroupOpen(_message.Message):
-    __slots__ = ["assignment_version", "assignor", "client_id", "group", "instance_id", "member_epoch", "member_id", "revocation_timeout", "session_timeout", "start", "subscription"]
+    __slots__ = ["assignment_version", "assignor", "client_id", "group", "instance_id", "member_epoch", "member_id", "previous_member_id", "revocation_timeout", "session_timeout", "start", "subscription"]
     ASSIGNMENT_VERSION_FIELD_NUMBER: _ClassVar[int]
     ASSIGNOR_FIELD_NUMBER: _ClassVar[int]
     CLIENT_ID_FIELD_NUMBER: _ClassVar[int]
@@ -278,6 +278,7 @@ class JoinGroupOpen(_message.Message):
     INSTANCE_ID_FIELD_NUMBER: _ClassVar[int]
     MEMBER_EPOCH_FIELD_NUMBER: _ClassVar[int]
     MEMBER_ID_FIELD_NUMBER: _ClassVar[int]
+    PREVIOUS_MEMBER_ID_FIELD_NUMBER: _ClassVar[int]
     REVOCATION_TIMEOUT_FIELD_NUMBER: _ClassVar[int]
     SESSION_TIMEOUT_FIELD_NUMBER: _ClassVar[int]
     START_FIELD_NUMBER: _ClassVar[int]
@@ -289,11 +290,12 @@ class JoinGroupOpen(_message.Message):
     instance_id: str
     member_epoch: int
     member_id: str
+    previous_member_id: str
     revocation_timeout: _duration_pb2.Duration
     session_timeout: _duration_pb2.Duration
     start: GroupStart
     subscription: GroupSubscription
-    def __init__(self, group: _Optional[str] = ..., member_id: _Optional[str] = ..., member_epoch: _Optional[int] = ..., assignment_version: _Optional[int] = ..., instance_id: _Optional[str] = ..., client_id: _Optional[str] = ..., subscription: _Optional[_Union[GroupSubscription, _Mapping]] = ..., assignor: _Optional[_Union[GroupAssignor, str]] = ..., session_timeout: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., revocation_timeout: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., start: _Optional[_Union[GroupStart, str]] = ...) -> None: ...
+    def __init__(self, group: _Optional[str] = ..., member_id: _Optional[str] = ..., member_epoch: _Optional[int] = ..., assignment_version: _Optional[int] = ..., instance_id: _Optional[str] = ..., client_id: _Optional[str] = ..., subscription: _Optional[_Union[GroupSubscription, _Mapping]] = ..., assignor: _Optional[_Union[GroupAssignor, str]] = ..., session_timeout: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., revocation_timeout: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., start: _Optional[_Union[GroupStart, str]] = ..., previous_member_id: _Optional[str] = ...) -> None: ...
 
 class JoinGroupOpened(_message.Message):
     __slots__ = ["heartbeat_interval", "max_commit_partitions", "max_metadata_bytes", "member_epoch", "revocation_timeout", "session_timeout"]

@@ -9,6 +9,7 @@ package io.flotilla.client.group;
 final class MemberSession {
     private final int number;
     private final String memberId;
+    private final String previousMemberId;
     private int memberEpoch;
     private int acknowledged;
 
@@ -19,14 +20,21 @@ final class MemberSession {
 
     private Assignment newest = Assignment.NONE;
 
-    /**
-     * @param number the number of this session among the consumer's, from 0
-     * @param memberId a new member id
-     */
-    MemberSession(int number, String memberId, long nowNanos) {
+    /** Creates a consumer's first session, with number 0. */
+    MemberSession(String memberId, long nowNanos) {
+        this(0, memberId, "", nowNanos);
+    }
+
+    private MemberSession(int number, String memberId, String previousMemberId, long nowNanos) {
         this.number = number;
         this.memberId = memberId;
+        this.previousMemberId = previousMemberId;
         this.renewedNanos = nowNanos;
+    }
+
+    /** Returns the session that follows this one. */
+    MemberSession next(String newMemberId, long nowNanos) {
+        return new MemberSession(number + 1, newMemberId, memberEpoch > 0 ? memberId : previousMemberId, nowNanos);
     }
 
     int number() {
@@ -35,6 +43,11 @@ final class MemberSession {
 
     String memberId() {
         return memberId;
+    }
+
+    /** Returns the id of the last earlier session that a coordinator confirmed; empty if there is none. */
+    String previousMemberId() {
+        return previousMemberId;
     }
 
     /** Returns the newest epoch from the coordinator; 0 until it has confirmed the membership. */

@@ -122,7 +122,7 @@ final class Membership {
         this.loop = loop;
         this.onChange = onChange;
         this.clock = clock;
-        this.session = newSession(0, clock);
+        this.session = new MemberSession(newMemberId(), clock.nanos());
         this.subscription = WireMember.subscription(settings.topics(), settings.topicPattern());
         this.sessionTimeoutNanos = settings.sessionTimeout().toNanos();
         this.backoff = RetrySchedule.of(client);
@@ -296,21 +296,21 @@ final class Membership {
         openStream().ifPresent(open -> open.leave(false));
         parked = true;
         stream = null; // the coordinator ends the stream
-        session = newSession(session.number() + 1, clock);
+        session = session.next(newMemberId(), clock.nanos());
         onChange.run();
     }
 
     @GuardedBy("this")
     private void lose(String reason) {
         LOG.warn("lost the membership group={} member={} reason={}", settings.group(), session.memberId(), reason);
-        session = newSession(session.number() + 1, clock);
+        session = session.next(newMemberId(), clock.nanos());
         dropStream();
         reconnect(true);
         onChange.run();
     }
 
-    private static MemberSession newSession(int number, LeaseClock clock) {
-        return new MemberSession(number, UUID.randomUUID().toString(), clock.nanos());
+    private static String newMemberId() {
+        return UUID.randomUUID().toString();
     }
 
     // ---- responses

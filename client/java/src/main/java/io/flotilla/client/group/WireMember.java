@@ -27,6 +27,7 @@ final class WireMember {
         return JoinGroupOpen.newBuilder()
                 .setGroup(settings.group())
                 .setMemberId(memberSession.memberId())
+                .setPreviousMemberId(memberSession.previousMemberId())
                 .setMemberEpoch(memberSession.memberEpoch())
                 .setAssignmentVersion(memberSession.acknowledged())
                 .setInstanceId(settings.instanceId().orElse(""))

@@ -12,7 +12,17 @@ import org.junit.jupiter.api.Test;
 class MemberSessionTest {
     private static final long SESSION_TIMEOUT = 10_000;
 
-    private final MemberSession memberSession = new MemberSession(0, "member-1", 0);
+    private final MemberSession memberSession = new MemberSession("member-1", 0);
+
+    @Test
+    void shouldRememberTheLastConfirmedMemberThroughSessionsThatNeverJoined() {
+        assertThat(memberSession.next("member-2", 0).previousMemberId()).isEmpty();
+
+        memberSession.confirmed(1, 0);
+
+        assertThat(memberSession.next("member-2", 0).next("member-3", 0).previousMemberId())
+                .isEqualTo("member-1");
+    }
 
     @Test
     void shouldNotBeOverBeforeTheCoordinatorHasConfirmedIt() {

@@ -13,6 +13,7 @@ import io.flotilla.client.transport.EventLoop;
 import io.flotilla.protocol.time.LeaseClock;
 import io.flotilla.protocol.v1.GroupAssignment;
 import io.flotilla.protocol.v1.GroupServiceGrpc;
+import io.flotilla.protocol.v1.JoinGroupOpen;
 import io.flotilla.protocol.v1.JoinGroupOpened;
 import io.flotilla.protocol.v1.JoinGroupRequest;
 import io.flotilla.protocol.v1.JoinGroupResponse;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
@@ -37,18 +39,20 @@ class MembershipTest {
     private final LeaseClock clock = new LeaseClock(
             System::nanoTime, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()) + sleptMillis.get());
     private final EventLoop loop = new EventLoop("membership-test");
+    private final List<JoinGroupOpen> openings = new CopyOnWriteArrayList<>();
     private Server server;
     private Channels channels;
     private Membership membership;
 
     /** A coordinator that takes everybody in and hears of nobody for a long time. */
-    private static final class TrustingCoordinator extends GroupServiceGrpc.GroupServiceImplBase {
+    private final class TrustingCoordinator extends GroupServiceGrpc.GroupServiceImplBase {
         @Override
         public StreamObserver<JoinGroupRequest> joinGroup(StreamObserver<JoinGroupResponse> responses) {
             return new StreamObserver<>() {
                 @Override
                 public void onNext(JoinGroupRequest request) {
                     if (request.hasOpen()) {
+                        openings.add(request.getOpen());
                         responses.onNext(JoinGroupResponse.newBuilder()
                                 .setOpened(JoinGroupOpened.newBuilder()
                                         .setMemberEpoch(1)
@@ -115,5 +119,16 @@ class MembershipTest {
         assertThat(after.session()).isGreaterThan(before.session());
         assertThat(after.memberId()).isNotEqualTo(before.memberId());
         assertThat(after.assignment().partitions()).isEmpty();
+    }
+
+    @Test
+    void shouldNameItsExpiredMemberWhenItRejoins() {
+        String expired = membership.polled().memberId();
+
+        sleptMillis.addAndGet(80_000);
+
+        await().untilAsserted(() -> assertThat(openings)
+                .extracting(JoinGroupOpen::getPreviousMemberId)
+                .endsWith(expired));
     }
 }

@@ -3,6 +3,7 @@ package io.flotilla.broker.group;
 import io.flotilla.broker.config.coordinator.GroupSettings;
 import io.flotilla.metadata.group.GroupCommand;
 import io.flotilla.metadata.group.GroupEntry;
+import io.flotilla.metadata.group.GroupMember;
 import io.flotilla.metadata.group.MemberInfo;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
@@ -121,6 +122,21 @@ public final class ServerAssignedGroups {
         String reason = key.memberId() + " has left";
         var leave = new GroupCommand.Leave(key.group(), key.memberId(), keepAssignment, reason, clock.millis());
         return coordinator.change(key.group(), leave).thenCompose(done -> downgradeIfDue(key.group(), false));
+    }
+
+    /**
+     * Removes a member whose consumer is about to join with a new id, unless it is gone. A static member's assignment is kept
+     * for that id. The result never fails, since the member's session timeout would also remove it.
+     */
+    public CompletableFuture<Void> removePrevious(MemberKey key) {
+        Optional<GroupMember> member = coordinator.member(key).filter(present -> !present.away());
+        if (member.isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        boolean isStatic = member.get().info().instanceId().isPresent();
+        String reason = key.memberId() + " is rejoining with a new member id";
+        var leave = new GroupCommand.Leave(key.group(), key.memberId(), isStatic, reason, clock.millis());
+        return coordinator.change(key.group(), leave).handle((done, failure) -> null);
     }
 
     void remove(MemberTimeouts.Overdue overdue) {

@@ -304,14 +304,15 @@ final class GroupSession implements StreamObserver<JoinGroupRequest>, OpenStream
         subscription = wanted;
         coordinator = ours;
         key = new MemberKey(open.getGroup(), open.getMemberId());
-        return ours.serverAssigned()
-                .open(
-                        open.getGroup(),
-                        info,
-                        wanted.topics(ours.image(), authorizer::mayDescribeTopic),
-                        open.getMemberEpoch() > 0,
-                        open.getAssignmentVersion(),
-                        this)
+        ServerAssignedGroups groups = ours.serverAssigned();
+        SortedSet<String> topics = wanted.topics(ours.image(), authorizer::mayDescribeTopic);
+        boolean returning = open.getMemberEpoch() > 0;
+        CompletableFuture<Void> previousRemoved = returning
+                ? CompletableFuture.completedFuture(null)
+                : groups.removePrevious(new MemberKey(open.getGroup(), open.getPreviousMemberId()));
+        return previousRemoved
+                .thenCompose(removed ->
+                        groups.open(open.getGroup(), info, topics, returning, open.getAssignmentVersion(), this))
                 .thenRun(() ->
                         ours.starts().update(open.getGroup(), GroupRequests.start(open.getStart()), ours::groups));
     }

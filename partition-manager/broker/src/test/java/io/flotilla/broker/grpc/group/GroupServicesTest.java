@@ -52,6 +52,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Consumer groups over gRPC on three real brokers, all of them voters of the metadata. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -356,6 +358,28 @@ class GroupServicesTest {
 
         assertThat(next.settled(PARTITIONS).getMemberEpoch()).isEqualTo(before.getMemberEpoch());
         assertThat(describe("statics").getRebalancesCount()).isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"dynamic-rejoin, '', 3", "static-rejoin, instance, 1"})
+    void shouldNotMakeAConsumerWaitForItsOwnPreviousMember(String name, String instanceId, int rebalances)
+            throws InterruptedException {
+        createTopic(name);
+        JoinGroupOpen.Builder open = WireMember.open(name, "old", name).toBuilder()
+                .setInstanceId(instanceId)
+                .setPreviousMemberId("long-gone")
+                .setSessionTimeout(Duration.newBuilder().setSeconds(600));
+        WireMember old = new WireMember(coordinator(), open.build());
+        int epoch = old.settled(PARTITIONS).getMemberEpoch();
+        old.hangUp();
+
+        new WireMember(
+                        coordinator(),
+                        open.setMemberId("new").setPreviousMemberId("old").build())
+                .settled(PARTITIONS);
+
+        assertThat(describe(name).getRebalancesCount()).isEqualTo(rebalances);
+        assertRefused(() -> commit(name, "old", epoch, name, 1, 0), "UNKNOWN_MEMBER");
     }
 
     @Test
