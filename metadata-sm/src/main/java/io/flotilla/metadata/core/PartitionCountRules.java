@@ -97,7 +97,8 @@ final class PartitionCountRules {
                     new Rejected(
                             ErrorCode.INVALID_REPLICATION_FACTOR,
                             "replication factor " + topic.replicationFactor() + " of topic '" + topic.name()
-                                    + "' does not fit the " + brokers + " brokers that can take replicas; add brokers",
+                                    + "' does not fit the " + brokers + " brokers that can take replicas; "
+                                    + ReplicaPlacer.remedyForTooFewBrokers(before),
                             Map.of(
                                     "replication_factor", Integer.toString(topic.replicationFactor()),
                                     "available_brokers", Integer.toString(brokers))));

@@ -86,6 +86,15 @@ public final class ReplicaPlacer {
         return !broker.status().draining() && !broker.status().leaving();
     }
 
+    /** Returns the end of a message that says how more brokers could take replicas. */
+    static String remedyForTooFewBrokers(MetadataImage image) {
+        List<Integer> drained = image.brokers().values().stream()
+                .filter(broker -> broker.status().draining() && !broker.status().leaving())
+                .map(BrokerRegistration::id)
+                .toList();
+        return drained.isEmpty() ? "add brokers" : "add brokers, or undrain brokers " + drained;
+    }
+
     /**
      * Includes an existing topic's partitions, so that the topic as a whole is balanced after partitions are added.
      *

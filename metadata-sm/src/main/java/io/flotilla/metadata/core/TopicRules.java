@@ -98,11 +98,14 @@ final class TopicRules {
                             "replication_factor", Integer.toString(factor),
                             "available_brokers", Integer.toString(brokers)));
         }
-        String remedy = brokers == 0 ? "; start brokers first" : "; ask for 1 to " + brokers + " or add brokers";
+        String remedy = image.brokers().isEmpty()
+                ? "start brokers first"
+                : (brokers == 0 ? "" : "ask for 1 to " + brokers + " or ")
+                        + ReplicaPlacer.remedyForTooFewBrokers(image);
         return refused(
                 ErrorCode.INVALID_REPLICATION_FACTOR,
                 "replication factor " + factor + " of topic '" + command.name() + "' does not fit the " + brokers
-                        + " registered brokers" + remedy,
+                        + " brokers that can take replicas; " + remedy,
                 Map.of(
                         "replication_factor", Integer.toString(factor),
                         "available_brokers", Integer.toString(brokers)));

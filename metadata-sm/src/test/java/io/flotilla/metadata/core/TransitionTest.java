@@ -274,6 +274,17 @@ class TransitionTest {
         }
 
         @Test
+        void shouldNameADrainedBrokerThatTheReplicationFactorNeeds() {
+            MetadataImage image =
+                    imageAfter(THREE_BROKERS, topic("old", 1, 3), new MetadataCommand.DrainBroker(2, true));
+
+            assertThat(rejected(image, topic("new", 1, 3)).message()).endsWith("undrain brokers [2]");
+            assertThat(rejected(image, new MetadataCommand.AddPartitions("old", 2, List.of()))
+                            .message())
+                    .endsWith("undrain brokers [2]");
+        }
+
+        @Test
         void shouldBoundTheReplicationFactorHoweverManyBrokersThereAre() {
             MetadataImage image = MetadataImage.empty("c");
             for (int id = 0; id <= Limits.REPLICATION_FACTOR_MAX; id++) {
