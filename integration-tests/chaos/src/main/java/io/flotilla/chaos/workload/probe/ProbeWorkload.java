@@ -36,6 +36,7 @@ public final class ProbeWorkload implements AutoCloseable {
     public static final Topic EMPTY_TOPIC = new Topic("probed-empty", 1, 3, Map.of());
 
     private static final Duration DATA_PAUSE = Duration.ofSeconds(1);
+    private static final Duration COMMIT_INTERVAL = Duration.ofMillis(500);
     private static final Duration CONTROL_PAUSE = Duration.ofSeconds(5);
 
     /** The pause of partition 0, in which its Raft group hibernates. */
@@ -120,10 +121,14 @@ public final class ProbeWorkload implements AutoCloseable {
         void startMember(Map<PartitionName, Probe> reads) {
             var member = new ProbeMember(client, group(), TOPIC, POLL_INTERVAL_MAX);
             Probe commit = probe("commit");
-            repeat(commit, DATA_PAUSE.dividedBy(2), () -> {
-                member.poll().forEach(partition -> Objects.requireNonNull(reads.get(partition))
-                        .complete(CallResult.ok(true)));
+            // No pause: Kafka's consumer needs several polls on one connection to follow a new leader.
+            repeat(commit, Duration.ZERO, () -> {
                 commit.complete(member.commit());
+                long nextCommitNanos = context.recorder().nanos() + COMMIT_INTERVAL.toNanos();
+                while (context.recorder().nanos() < nextCommitNanos) {
+                    member.poll().forEach(partition -> Objects.requireNonNull(reads.get(partition))
+                            .complete(CallResult.ok(true)));
+                }
             });
         }
 
