@@ -88,8 +88,8 @@ public final class HeldPlan {
             case ROLLING_RESTART, RESTORE_ALL -> List.of(new FaultSpec(kind, Target.of(Role.ALL), drawn.parameters()));
             // The probes delete some of the other topics.
             case MEMBERSHIP -> List.of(with(drawn, "topic", TOPIC));
-            // As in Kafka, a new coordinator restarts all sessions, so it must outlast one to remove a dead member.
-            case TRANSFER_STORM -> List.of(with(drawn, "every.ms", "10000"));
+            // A drained broker gets no new replicas, and a coordinator must outlast a session to remove a dead member.
+            case TRANSFER_STORM -> List.of(with(with(drawn, "every.ms", "3000"), "pause.ms", "7000"));
             case METADATA_LOSS -> List.of(with(drawn, "how", select(List.of("pause", "kill"), seed)));
             case SCARCE_RESOURCES -> List.of(with(drawn, "what", select(List.of("cpu", "descriptors", "gc"), seed)));
             case DEAD_LISTENER -> List.of(with(drawn, "listener", select(LISTENERS, seed)));

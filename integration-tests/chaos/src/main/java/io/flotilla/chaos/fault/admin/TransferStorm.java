@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * N23: transfers leaderships repeatedly. It drains one broker after the other for {@code every.ms}, 100 to 30,000 and
- * 1,000 by default, and the cluster chooses the new leaders. {@code changes} leader changes, 3 by default, verify the
- * fault. All brokers take part, whatever the target.
+ * 1,000 by default, and the cluster chooses the new leaders. In between, none is drained for {@code pause.ms}, 1 to 20,000
+ * and 1 by default. {@code changes} leader changes, 3 by default, verify the fault.
+ * All brokers take part, whatever the target.
  */
 public final class TransferStorm implements SlowRecoveryFault {
     private static final Duration PROOF_TIMEOUT = Duration.ofSeconds(30);
@@ -27,6 +28,7 @@ public final class TransferStorm implements SlowRecoveryFault {
 
     private final FaultContext faultContext;
     private final long everyNanos;
+    private final Duration pause;
     private final long changes;
     private final List<Integer> brokers;
     private final Map<TopicPartition, Integer> epochs = new HashMap<>();
@@ -37,6 +39,7 @@ public final class TransferStorm implements SlowRecoveryFault {
         this.faultContext = faultContext;
         Parameters parameters = Parameters.of(spec);
         this.everyNanos = TimeUnit.MILLISECONDS.toNanos(parameters.number("every.ms", 1000, 100, 30_000));
+        this.pause = Duration.ofMillis(parameters.number("pause.ms", 1, 1, 20_000));
         this.changes = parameters.number("changes", 3, 1, 10_000);
         parameters.requireAllKnown();
         this.brokers = faultContext.cluster().brokerIds();
@@ -46,7 +49,7 @@ public final class TransferStorm implements SlowRecoveryFault {
     @Override
     public List<Integer> arm() {
         epochs.putAll(epochsNow());
-        storm = RepeatingTask.start(this::drainNext, Duration.ofMillis(1));
+        storm = RepeatingTask.start(this::drainNext, pause);
         return brokers;
     }
 
