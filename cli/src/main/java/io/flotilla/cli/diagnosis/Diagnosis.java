@@ -56,9 +56,13 @@ public final class Diagnosis {
 
     /**
      * Returns the later findings that the earlier sample had too. A broker that had any finding and is now down counts as well,
-     * because the watchdog ends a broker just after its alarm.
+     * because the watchdog ends a broker just after its alarm. A sample that reached no broker refutes nothing, so two samples
+     * with findings confirm each other if one of them is such a sample.
      */
     public static List<Finding> confirmed(List<Finding> earlier, List<Finding> later) {
+        if (!earlier.isEmpty() && (reachedNoBroker(earlier) || reachedNoBroker(later))) {
+            return later;
+        }
         Set<Map.Entry<Cause, Subject>> seen =
                 earlier.stream().map(Diagnosis::identity).collect(Collectors.toSet());
         return later.stream()
@@ -66,6 +70,10 @@ public final class Diagnosis {
                         || (finding.cause() == Cause.BROKER_DOWN
                                 && earlier.stream().map(Finding::subject).anyMatch(finding.subject()::equals)))
                 .toList();
+    }
+
+    private static boolean reachedNoBroker(List<Finding> findings) {
+        return findings.stream().anyMatch(finding -> finding.cause() == Cause.CLUSTER_UNREACHABLE);
     }
 
     private static Map.Entry<Cause, Subject> identity(Finding finding) {

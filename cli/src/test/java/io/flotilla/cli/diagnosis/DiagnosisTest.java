@@ -140,6 +140,19 @@ class DiagnosisTest {
     }
 
     @Test
+    void shouldNotFindAllWellIfOnlyOneOfTwoBadSamplesReachedABroker() {
+        List<Finding> unreachable = List.of(
+                new Finding(Cause.CLUSTER_UNREACHABLE, Subject.CLUSTER, "No broker responds.", List.of(), "", ""));
+        fail(3, ErrorCode.TIMEOUT);
+
+        assertThat(Diagnosis.confirmed(unreachable, findings()))
+                .map(Finding::cause)
+                .contains(Cause.BROKER_DOWN);
+        assertThat(Diagnosis.confirmed(findings(), unreachable)).isEqualTo(unreachable);
+        assertThat(Diagnosis.confirmed(List.of(), unreachable)).isEmpty();
+    }
+
+    @Test
     void shouldConfirmABrokerThatExitsAfterItsAlarm() {
         List<BrokerAlarm> alarms = List.of(new BrokerAlarm("listener_down", "closed", true));
         report(new BrokerStatus(3, "c", "0.4.0", List.of(), Optional.empty()), alarms);
