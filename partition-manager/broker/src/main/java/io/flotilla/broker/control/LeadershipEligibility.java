@@ -2,6 +2,7 @@ package io.flotilla.broker.control;
 
 import io.flotilla.broker.disk.DiskHealth;
 import io.flotilla.broker.peer.heartbeat.MetadataContact;
+import io.flotilla.broker.peer.state.NetworkHealth;
 import io.flotilla.broker.peer.state.PeerStates;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.raftlog.raft.PeerId;
@@ -14,9 +15,10 @@ import java.util.stream.Collectors;
 
 /**
  * Decides which brokers should lead, from what the metadata does not show: a broker is in service from its registration on,
- * before it serves clients, and whatever the speed of its disk.
+ * before it serves clients, and whatever the speed of its disk and network.
  */
-public record LeadershipEligibility(PeerId self, Supplier<DiskHealth> disk, MetadataContact contact, PeerStates peers) {
+public record LeadershipEligibility(
+        PeerId self, Supplier<DiskHealth> disk, MetadataContact contact, NetworkHealth network, PeerStates peers) {
     private static final long CONFIRM_MILLIS_MAX = 500;
 
     /** Returns whether this broker may keep its leaderships, or another broker may get some. Does not block. */
@@ -29,7 +31,7 @@ public record LeadershipEligibility(PeerId self, Supplier<DiskHealth> disk, Meta
         }
         // A stall is left to the isolation, so that nothing moves when all disks stall and resume together.
         DiskHealth.State state = disk.get().state();
-        return state == DiskHealth.State.HEALTHY || state == DiskHealth.State.STALLED;
+        return !network.isSlow() && (state == DiskHealth.State.HEALTHY || state == DiskHealth.State.STALLED);
     }
 
     /** Asks the brokers that are in service, and returns a test for those that accept leaderships. Waits briefly. */

@@ -139,12 +139,12 @@ public final class PeerClient implements AutoCloseable {
 
     /** Calls a broker at its registered address, without the locator and the request pool, which may wait for the disk. */
     public <Q, R> CompletableFuture<R> callDirect(
-            BrokerRegistration broker, String clusterId, MethodDescriptor<Q, R> method, Q request) {
+            BrokerRegistration broker, String clusterId, Duration deadline, MethodDescriptor<Q, R> method, Q request) {
         HostPort address = new HostPort(broker.grpc().host(), broker.grpc().port());
         return send(
                 "broker " + broker.id(),
                 RecipientCheck.addressedTo(broker.id(), clusterId, channelTo(address)),
-                within(SHORT_DEADLINE).withExecutor(Runnable::run),
+                within(deadline).withExecutor(Runnable::run),
                 method,
                 request);
     }

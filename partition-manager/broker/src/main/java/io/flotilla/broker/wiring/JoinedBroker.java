@@ -37,6 +37,8 @@ import io.flotilla.broker.peer.replica.ReplicaClient;
 import io.flotilla.broker.peer.replica.ReplicaService;
 import io.flotilla.broker.peer.replica.ReplicaStatesService;
 import io.flotilla.broker.peer.replica.ReplicaSurvey;
+import io.flotilla.broker.peer.state.BrokerState;
+import io.flotilla.broker.peer.state.NetworkHealth;
 import io.flotilla.broker.peer.state.PeerStates;
 import io.flotilla.broker.throttle.ReplicationThrottle;
 import io.flotilla.broker.voter.LocalVoter;
@@ -80,6 +82,7 @@ public final class JoinedBroker implements Stage {
     final PeerServer peerServer;
     final PeerStates peerStates;
     final MetadataContact contact;
+    final NetworkHealth network;
     final SwitchingMetadata metadata;
     final ClusterClock clock;
     final PartitionHost partitions;
@@ -120,9 +123,9 @@ public final class JoinedBroker implements Stage {
                 config.control().controller().sessionTimeout());
         broker.health().addAlarms(contact::alarms);
         peerStates = new PeerStates(config.nodeId(), metadata::image, broker.peerClient);
-        peerServer.serve(InternalServiceGrpc.getGetBrokerStateMethod(), request -> broker.stalls
-                .state(broker.health().isServing() && contact.isStable())
-                .toResponse());
+        network = new NetworkHealth(config.nodeId());
+        broker.health().addAlarms(network::alarms);
+        peerServer.serve(InternalServiceGrpc.getGetBrokerStateMethod(), request -> state().toResponse());
 
         GroupId metadataGroup = membership.metadataGroup();
         MetadataClient client = new MetadataClient(broker.peerClient);
@@ -197,6 +200,14 @@ public final class JoinedBroker implements Stage {
         ScheduledFuture<?> scheduled =
                 broker.threads.timer().scheduleWithFixedDelay(task, millis, millis, TimeUnit.MILLISECONDS);
         own(() -> scheduled.cancel(false));
+    }
+
+    private BrokerState state() {
+        boolean acceptsLeadership = broker.health().isServing()
+                && contact.isStable()
+                && !network.isSlow()
+                && broker.stalls.alarms().isEmpty();
+        return new BrokerState(acceptsLeadership, broker.stalls.times(), network.fastPeer());
     }
 
     /** The state machines get this lookup before the host exists, but use it only when the host runs them. */

@@ -13,6 +13,7 @@ import io.flotilla.broker.metadata.BrokerMetadata;
 import io.flotilla.broker.metadata.ImageAwaiter;
 import io.flotilla.broker.peer.heartbeat.HeartbeatClient;
 import io.flotilla.broker.peer.heartbeat.InitialClusterTime;
+import io.flotilla.broker.peer.state.NetworkProbe;
 import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.manager.LocalReplicas;
 import io.flotilla.manager.ReplicaReconciler;
@@ -81,10 +82,14 @@ public final class RegisteredBroker implements Stage {
                 new FeatureLevelUpdater(broker.directory, joined.partitions, broker.threads.requests())::onImage));
         joined.own(metadata.listen(registration::onImage));
         startReplicaTasks(registeredAt);
+        NetworkProbe probe = new NetworkProbe(config.nodeId(), joined.peerStates, joined.network);
+        joined.repeat(
+                new BackgroundTask("probing the network", () -> probe.run(metadata.image())), NetworkProbe.INTERVAL);
         controlPlane = joined.own(new ControlPlaneTasks(
                 config,
                 joined.self,
-                new LeadershipEligibility(joined.self, broker.stalls::health, joined.contact, joined.peerStates),
+                new LeadershipEligibility(
+                        joined.self, broker.stalls::health, joined.contact, joined.network, joined.peerStates),
                 metadata,
                 joined.role,
                 joined.partitions,

@@ -7,7 +7,6 @@ import io.flotilla.broker.disk.StallDetector;
 import io.flotilla.broker.health.Alarm;
 import io.flotilla.broker.network.BrokerNetwork;
 import io.flotilla.broker.network.ClientGate;
-import io.flotilla.broker.peer.state.BrokerState;
 import io.flotilla.raftlog.link.LinkIsolation;
 import io.flotilla.raftlog.link.LinkObserver;
 import java.nio.file.Path;
@@ -61,11 +60,8 @@ final class StallWiring implements AutoCloseable {
                 : List.of(new Alarm(Alarm.Kind.DISK_SLOW, disk.reason()));
     }
 
-    /** @param serving whether the broker has started, is not stopping, and has contact with the metadata leader */
-    BrokerState state(boolean serving) {
-        return new BrokerState(
-                serving && alarms().isEmpty(),
-                detector.map(StallDetector::times).orElse(DiskTimes.UNMEASURED));
+    DiskTimes times() {
+        return detector.map(StallDetector::times).orElse(DiskTimes.UNMEASURED);
     }
 
     @Override

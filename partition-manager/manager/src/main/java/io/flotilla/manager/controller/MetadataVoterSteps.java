@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reconciles the metadata group's own voters with their target, on the metadata leader. A leader that is to leave, or
- * whose broker is draining or has a full or slow disk, transfers its leadership to a voter that stays. New voters ask for
+ * whose broker is draining, has a full disk or is not eligible, transfers its leadership to a voter that stays. New voters ask for
  * admission themselves and replace those that leave, and the remaining surplus voters are removed. One change is in
  * flight at a time; after a failure and a backoff, it is decided again.
  *

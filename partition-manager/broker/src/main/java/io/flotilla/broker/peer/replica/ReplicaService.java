@@ -80,7 +80,7 @@ public final class ReplicaService {
                                         new Refused(
                                                 ErrorCode.LEADER_NOT_READY,
                                                 "broker " + successor.nodeId()
-                                                        + " does not serve clients yet, is cut off, or has a slow disk; try again")),
+                                                        + " does not serve clients yet, is cut off, or has a slow disk or network; try again")),
                         requests);
     }
 

@@ -16,8 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * A cache of the other brokers' states. Reading a state refreshes it in the background, so a balanced cluster with fast disks
- * makes no calls.
+ * A cache of the other brokers' states. Reading a state refreshes it in the background, so a state that nobody reads costs no calls.
  *
  * <p>Threading: thread-safe. No method blocks or needs the request pool, whose threads may all wait for the disk.
  */
@@ -26,6 +25,9 @@ public final class PeerStates {
 
     /** How long a response is used after its refresh was due; longer than the time between two passes of the balancer. */
     private static final Duration EXPIRY = Duration.ofSeconds(7);
+
+    /** Long enough for a broker with a slow network to find its successors. */
+    static final Duration POLL_DEADLINE = Duration.ofSeconds(4);
 
     private final int self;
     private final Supplier<MetadataImage> image;
@@ -50,7 +52,7 @@ public final class PeerStates {
 
     /** Asks a broker whether it accepts leaderships, without the cache. Completes with false if it does not respond. */
     public CompletableFuture<Boolean> confirmAcceptsLeadership(int broker) {
-        return fetch(broker)
+        return fetch(broker, PeerClient.SHORT_DEADLINE)
                 .thenApply(state -> state.filter(BrokerState::acceptsLeadership).isPresent());
     }
 
@@ -74,7 +76,8 @@ public final class PeerStates {
         Poll poll = polls.get(broker);
         if (poll == null
                 || (poll.call().isDone() && since(poll.requestedNanos()).compareTo(refreshInterval) >= 0)) {
-            poll = new Poll(System.nanoTime(), fetch(broker), poll == null ? Optional.empty() : poll.latest());
+            poll = new Poll(
+                    System.nanoTime(), fetch(broker, POLL_DEADLINE), poll == null ? Optional.empty() : poll.latest());
             polls.put(broker, poll);
             polls.keySet().retainAll(image.get().brokers().keySet());
         }
@@ -83,7 +86,8 @@ public final class PeerStates {
                         since(response.requestedNanos()).minus(refreshInterval).compareTo(EXPIRY) < 0);
     }
 
-    private CompletableFuture<Optional<BrokerState>> fetch(int broker) {
+    /** Asks a broker, without the cache. The result is empty if it does not respond. */
+    CompletableFuture<Optional<BrokerState>> fetch(int broker, Duration deadline) {
         MetadataImage known = image.get();
         Optional<BrokerRegistration> registered = known.broker(broker);
         if (registered.isEmpty()) {
@@ -93,7 +97,11 @@ public final class PeerStates {
                 .setClusterId(known.clusterId())
                 .build();
         return client.callDirect(
-                        registered.get(), known.clusterId(), InternalServiceGrpc.getGetBrokerStateMethod(), request)
+                        registered.get(),
+                        known.clusterId(),
+                        deadline,
+                        InternalServiceGrpc.getGetBrokerStateMethod(),
+                        request)
                 .thenApply(response -> Optional.of(BrokerState.of(response)))
                 .exceptionally(failure -> RemoteErrors.isUnknownMethod(failure)
                         ? Optional.of(BrokerState.OLDER_RELEASE)

@@ -1,0 +1,82 @@
+package io.flotilla.chaos.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.flotilla.chaos.backend.local.LocalBackend;
+import io.flotilla.chaos.backend.local.LocalSettings;
+import io.flotilla.chaos.fault.Fault;
+import io.flotilla.chaos.fault.FaultId;
+import io.flotilla.chaos.fault.FaultSpec;
+import io.flotilla.chaos.fault.Target;
+import io.flotilla.client.Admin;
+import io.flotilla.client.BrokerAddress;
+import io.flotilla.client.BrokerAlarm;
+import io.flotilla.client.FlotillaClient;
+import io.flotilla.client.NewTopic;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("faults")
+final class SlowNetworkTest {
+    private static final Duration PATIENCE = Duration.ofSeconds(45);
+    private static final int HEAP_MIB = 192;
+
+    /** With these election timeouts, the delay itself causes no election. */
+    private static final Map<String, String> SETTINGS = Map.of(
+            "raft.election.timeout.min.ms",
+            "2500",
+            "raft.election.timeout.max.ms",
+            "3500",
+            "leader.return.delay.ms",
+            "0");
+
+    private static final FaultSpec DELAY = new FaultSpec(
+            FaultId.SLOW_LINK, Target.of(Target.Role.CONTROLLER), new TreeMap<>(Map.of("delay.ms", "1000")));
+
+    @Test
+    @Timeout(180)
+    void shouldLeadNothingWhileItsLinksAreSlow(@TempDir Path directory) throws IOException {
+        try (LocalBackend backend = LocalBackend.open(new LocalSettings(3, directory, HEAP_MIB, SETTINGS, List.of()));
+                FlotillaClient client = FlotillaClient.connect(backend.bootstrap())) {
+            Admin admin = client.admin();
+            admin.createTopic(NewTopic.of("orders", 3, 3));
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(leaders(admin)).containsOnly(1, 2, 3));
+
+            Fault fault = backend.fault(DELAY, 1);
+            int slow = fault.arm().get(0);
+
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(leaders(admin)).doesNotContain(0, slow));
+            assertThat(admin.brokerReport(BrokerAddress.parse(backend.address(slow)), false)
+                            .alarms())
+                    .extracting(BrokerAlarm::kind)
+                    .containsExactly("network_slow");
+
+            fault.disarm();
+
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(leaders(admin)).containsOnly(1, 2, 3));
+        }
+    }
+
+    /** Returns the leaders of the metadata and the partitions, with 0 for none. */
+    private static List<Integer> leaders(Admin admin) {
+        return Stream.concat(
+                        Stream.of(admin.describeCluster().metadataLeaderBrokerId()),
+                        admin.describeTopic("orders").partitions().stream()
+                                .map(partition -> partition.leaderBrokerId()))
+                .map(leader -> leader.orElse(0))
+                .toList();
+    }
+}

@@ -1,0 +1,91 @@
+package io.flotilla.broker.peer.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.flotilla.broker.health.Alarm;
+import java.time.Duration;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+
+final class NetworkHealthTest {
+    private static final Duration FAST = Duration.ofMillis(999);
+    private static final Duration LATE = Duration.ofMillis(2_050);
+
+    private final NetworkHealth health = new NetworkHealth(1);
+
+    @Test
+    void shouldBeSlowAfterFiveIntervalsInWhichOnlyTheOthersHaveAFastLink() {
+        assertThat(isSlowAfter(4, this::slow)).isFalse();
+        assertThat(isSlowAfter(1, this::slow)).isTrue();
+        assertThat(health.alarms())
+                .extracting(Alarm::message)
+                .containsExactly("a round trip to the other brokers took 2050 ms, and less than 1000 ms between them");
+    }
+
+    @Test
+    void shouldIgnoreOneSlowLink() {
+        assertThat(isSlowAfter(50, this::slow, this::fast)).isFalse();
+        assertThat(health.fastPeer()).hasValue(3);
+    }
+
+    @Test
+    void shouldIgnoreThatAllLinksAreSlow() {
+        assertThat(isSlowAfter(50, () -> health.responded(2, LATE, OptionalInt.empty())))
+                .isFalse();
+        assertThat(health.fastPeer()).isEmpty();
+    }
+
+    @Test
+    void shouldIgnoreBusyBrokersToWhichThisOneRespondsQuickly() {
+        assertThat(isSlowAfter(50, () -> health.responded(2, LATE, OptionalInt.of(1))))
+                .isFalse();
+    }
+
+    @Test
+    void shouldIgnoreResponsesThatArriveTogetherAfterAnOutage() {
+        for (int outage = 0; outage < 50; outage++) {
+            assertThat(isSlowAfter(5)).isFalse();
+            assertThat(isSlowAfter(1, this::slow, this::slow, this::slow, this::slow, this::slow))
+                    .isFalse();
+        }
+    }
+
+    @Test
+    void shouldStartCountingAgainAfterAFastResponseButNotAfterNone() {
+        isSlowAfter(4, this::slow);
+        isSlowAfter(1, this::fast);
+
+        assertThat(isSlowAfter(4, this::slow)).isFalse();
+        assertThat(isSlowAfter(1)).isFalse();
+        assertThat(isSlowAfter(2, this::slow)).isTrue();
+    }
+
+    @Test
+    void shouldRecoverTenIntervalsAfterTheLastSlowOne() {
+        isSlowAfter(1_000, this::slow);
+        isSlowAfter(8, this::fast);
+        isSlowAfter(1, this::slow);
+
+        assertThat(isSlowAfter(9, this::fast)).isTrue();
+        assertThat(isSlowAfter(1, this::fast)).isFalse();
+        assertThat(health.alarms()).isEmpty();
+    }
+
+    private void slow() {
+        health.responded(2, LATE, OptionalInt.of(3));
+    }
+
+    private void fast() {
+        health.responded(3, FAST, OptionalInt.of(2));
+    }
+
+    private boolean isSlowAfter(int intervals, Runnable... responses) {
+        for (int interval = 0; interval < intervals; interval++) {
+            for (Runnable response : responses) {
+                response.run();
+            }
+            health.endInterval();
+        }
+        return health.isSlow();
+    }
+}
