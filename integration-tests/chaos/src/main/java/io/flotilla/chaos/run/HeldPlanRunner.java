@@ -66,8 +66,12 @@ final class HeldPlanRunner {
     private void hold(Episode episode) {
         Duration length = Duration.ofMillis(episode.lengthMillis());
         try {
-            // A fault without a length has ended by now, and the clients need time to reconnect, as after healing.
-            runner.hold(episode, nodes -> watch(length, length.isZero() ? recorder.nanos() : 0));
+            runner.hold(episode, nodes -> {
+                // A fault without a length is already being undone: its brokers are starting.
+                if (!length.isZero()) {
+                    watch(length, 0);
+                }
+            });
         } catch (FaultException notInjected) {
             context.remark("episode " + episode.number() + ": " + notInjected.getMessage());
         }
