@@ -19,10 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * Followers that can catch up from the leader's log, although it starts after the index that the leader has recorded
- * for them.
- */
+/** Followers that catch up after the leader has purged its log beyond the index that it has recorded for them. */
 class PurgedLogPrefixTest extends GroupFixture {
     /** As many of these fill a file of the log that the next begins another, whatever else is in it. */
     private static final int BIG = 8000;
@@ -72,6 +69,45 @@ class PurgedLogPrefixTest extends GroupFixture {
 
         awaitApplied(follower, propose());
         assertThat(group.state(follower).installed()).isZero();
+    }
+
+    @Test
+    void shouldContinueAfterASnapshotIfEveryResponseArrivesAfterTheNextRequest() throws IOException {
+        purgeWithoutFollower();
+        group.setOutgoing(follower, new Faults(false, 0, 0, 0, 1_000));
+
+        group.resume(follower);
+        await().atMost(TIMEOUT).until(() -> group.state(follower).installed() > 0);
+
+        awaitApplied(follower, propose());
+    }
+
+    @Test
+    void shouldStopAFollowerThatCannotStartItsFetch() throws IOException {
+        Error noThread = new OutOfMemoryError("unable to create native thread");
+        purgeWithoutFollower();
+        group.setIncoming(follower, Faults.CUT);
+        group.resume(follower);
+        RecordingStateMachine state = group.state(follower);
+        state.throwOnFetch(noThread);
+
+        group.setAll(Faults.NONE);
+
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(state.failure()).hasRootCause(noThread));
+        group.suspend(follower);
+        group.resume(follower);
+        awaitApplied(follower, propose());
+    }
+
+    private void purgeWithoutFollower() throws IOException {
+        long first = propose();
+        follower = leader % NODES.size() + 1;
+        awaitApplied(follower, first);
+        group.suspend(follower);
+        fillFile();
+        fillFile();
+        checkpoint(leader);
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(logFiles()).hasSize(1));
     }
 
     /**

@@ -51,6 +51,7 @@ public final class RecordingStateMachine implements ReplicatedState, CatchUp {
     private int installed;
 
     private volatile @Nullable Throwable failure;
+    private volatile @Nullable Error fetchError;
     private volatile boolean closed;
 
     RecordingStateMachine(
@@ -110,6 +111,9 @@ public final class RecordingStateMachine implements ReplicatedState, CatchUp {
 
     @Override
     public CompletableFuture<LogPosition> fetch(long minIndex) {
+        if (fetchError != null) {
+            throw fetchError;
+        }
         for (RecordingStateMachine other : others.get()) {
             if (other != this && !other.closed && other.giveTo(durableEntries, minIndex)) {
                 return CompletableFuture.completedFuture(
@@ -117,6 +121,10 @@ public final class RecordingStateMachine implements ReplicatedState, CatchUp {
             }
         }
         return CompletableFuture.failedFuture(new IOException("nobody has entry " + minIndex));
+    }
+
+    void throwOnFetch(Error error) {
+        fetchError = error;
     }
 
     private synchronized boolean giveTo(DurableEntries asking, long minIndex) {

@@ -370,6 +370,15 @@ final class GroupStateMachine extends BaseStateMachine
     @Override
     public CompletableFuture<@Nullable TermIndex> notifyInstallSnapshotFromLeader(
             RoleInfoProto role, TermIndex firstAvailable) {
+        try {
+            return onInstallSnapshot(firstAvailable);
+        } catch (RuntimeException | Error failure) {
+            taskFailed(failure); // Ratis would report the installation as in progress forever
+            return CompletableFuture.failedFuture(failure);
+        }
+    }
+
+    private CompletableFuture<@Nullable TermIndex> onInstallSnapshot(TermIndex firstAvailable) {
         long applied = getLastAppliedTermIndex().getIndex();
         InstallSnapshotFetcher notices = snapshotFetcher;
         if (notices == null) {

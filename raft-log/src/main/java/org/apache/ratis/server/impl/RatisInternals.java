@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Field;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RatisInternals {
     private static final Field EXECUTOR = field(RaftServerImpl.class, "serverExecutor");
+    private static final Field START_COMPLETE = field(RaftServerImpl.class, "startComplete");
     private static final Field CHAINED_APPENDS = field(RaftServerImpl.class, "appendLogTermIndices");
 
     private static final Field METADATA_FILE = field(RaftStorageImpl.class, "metaFile");
@@ -41,6 +43,11 @@ public final class RatisInternals {
     /** Replaces the implementation of a starting member's term and vote file. */
     public static void replaceMetadataFile(RaftStorage storage, DelegatingMetadataFile file) {
         write(METADATA_FILE_REFERENCE, read(METADATA_FILE, storage), new AtomicReference<>(file));
+    }
+
+    /** Returns whether a member has loaded its hard state, has a role, and can apply entries. */
+    public static boolean hasStarted(RaftServer.Division member) {
+        return ((AtomicBoolean) read(START_COMPLETE, member)).get();
     }
 
     /** Makes a starting member respond to its leader on the shared pool instead of its own. */

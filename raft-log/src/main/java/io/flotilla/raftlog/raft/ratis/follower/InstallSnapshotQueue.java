@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicReference;
 /**
  * Serializes the InstallSnapshot requests of each group. Ratis writes the group's configuration file for each request
  * and expects no concurrent writer. Of the requests that arrive meanwhile, only the newest is kept, because the leader
- * ignores responses to older ones.
+ * needs only one response.
  *
  * <p>Threading: thread-safe.
  *

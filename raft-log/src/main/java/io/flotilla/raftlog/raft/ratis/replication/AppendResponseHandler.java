@@ -148,7 +148,6 @@ final class AppendResponseHandler {
 
     void onFailure(long call, String why) {
         heartbeats.onFailure(call);
-        installSnapshots.onFailure(call);
         if (inFlightAppends.remove(call) == null) {
             return;
         }

@@ -23,7 +23,10 @@ final class InstallSnapshotSender {
 
     private final PipelinedAppender appender;
     private final FollowerListing listing;
-    private long call = NONE;
+
+    /** The first call since the last accepted response. Later calls do not replace it, because a response may take longer than a tick. */
+    private long firstCall = NONE;
+
     private Timestamp sentAt = Timestamp.currentTime();
     private long lastLogged = NONE;
 
@@ -47,19 +50,16 @@ final class InstallSnapshotSender {
             lastLogged = firstAvailable.getIndex();
             LOG.info("{} notifies the follower at {} to fetch files up to {}", appender, next(), firstAvailable);
         }
-        call = appender.nextCallId();
+        long call = appender.nextCallId();
+        if (firstCall == NONE) {
+            firstCall = call;
+        }
         sentAt = Timestamp.currentTime();
         appender.sendInstallSnapshot(call, firstAvailable);
     }
 
-    void onFailure(long failed) {
-        if (failed == call) {
-            call = NONE;
-        }
-    }
-
     void reset() {
-        call = NONE;
+        firstCall = NONE;
         followerSnapshotIndex = NONE;
     }
 
@@ -72,13 +72,13 @@ final class InstallSnapshotSender {
     }
 
     /**
-     * @param answered the response's call id; responses to earlier calls are ignored, because they may be out of date
+     * @param answered the response's call id; one before {@link #firstCall} is ignored, because it may be out of date
      */
     void onReply(long answered, InstallSnapshotReplyProto reply) {
-        if (answered != call || !appender.isRunning()) {
+        if (firstCall == NONE || answered < firstCall || !appender.isRunning()) {
             return;
         }
-        call = NONE;
+        firstCall = NONE;
         FollowerInfo follower = appender.getFollower();
         if (reply.getResult() == InstallSnapshotResult.NOT_LEADER) {
             appender.stepDownIfStale(reply.getTerm());

@@ -26,6 +26,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
@@ -48,6 +49,7 @@ import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,6 +57,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A real follower, whose leader is the test. */
 class CheckedGrpcTest {
     private static final int ROUNDS_MAX = 1_000;
+    private static final String BEFORE_START_COMPLETES = "RaftServerImpl.startComplete";
     private static final String FOLLOWER = "1-a";
     private static final String LEADER = "2-b";
     private static final RaftGroup GROUP =
@@ -239,6 +242,25 @@ class CheckedGrpcTest {
             RaftServer.Division member = server.getDivision(GROUP.getGroupId());
             assertThat(member.getInfo().getCurrentRole()).isEqualTo(RaftPeerRole.FOLLOWER);
             assertThat(member.getInfo().getCurrentTerm()).isZero();
+        }
+    }
+
+    @Test
+    void shouldRejectInstallSnapshotUntilAFollowerHasCompletedItsStart(@TempDir Path directory) throws IOException {
+        BaseStateMachine stateMachine = new BaseStateMachine();
+        AtomicReference<Throwable> refusal = new AtomicReference<>();
+        CodeInjectionForTesting.put(BEFORE_START_COMPLETES, (local, remote, arguments) -> {
+            RaftServer starting = CheckedGrpc.checked(stateMachine.getServer().join());
+            refusal.set(catchThrowable(() -> starting.installSnapshot(notice())));
+            return true;
+        });
+
+        try (RaftServer server = follower(directory, stateMachine)) {
+            assertThat(refusal.get()).isInstanceOf(ServerNotReadyException.class);
+            assertThat(CheckedGrpc.checked(server).installSnapshot(notice()).getResult())
+                    .isEqualTo(InstallSnapshotResult.SNAPSHOT_UNAVAILABLE);
+        } finally {
+            CodeInjectionForTesting.remove(BEFORE_START_COMPLETES);
         }
     }
 
