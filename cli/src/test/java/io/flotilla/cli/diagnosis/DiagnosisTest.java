@@ -140,6 +140,18 @@ class DiagnosisTest {
     }
 
     @Test
+    void shouldExplainASlowNetwork() {
+        report(status(3), List.of(new BrokerAlarm("network_slow", "a round trip took 2004 ms", false)));
+
+        assertThat(findings()).singleElement().satisfies(finding -> {
+            assertThat(finding.cause()).isEqualTo(Cause.NETWORK_SLOW);
+            assertThat(finding.summary()).contains("3 has a slow network");
+            assertThat(finding.evidence()).containsExactly("It reports: a round trip took 2004 ms.");
+            assertThat(finding.remedy()).contains("links to the other brokers");
+        });
+    }
+
+    @Test
     void shouldNotFindAllWellIfOnlyOneOfTwoBadSamplesReachedABroker() {
         List<Finding> unreachable = List.of(
                 new Finding(Cause.CLUSTER_UNREACHABLE, Subject.CLUSTER, "No broker responds.", List.of(), "", ""));

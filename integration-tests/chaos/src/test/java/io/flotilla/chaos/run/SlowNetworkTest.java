@@ -3,6 +3,8 @@ package io.flotilla.chaos.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.flotilla.broker.internal.v1.GetBrokerStateRequest;
+import io.flotilla.broker.internal.v1.InternalServiceGrpc;
 import io.flotilla.chaos.backend.local.LocalBackend;
 import io.flotilla.chaos.backend.local.LocalSettings;
 import io.flotilla.chaos.fault.Fault;
@@ -14,6 +16,8 @@ import io.flotilla.client.BrokerAddress;
 import io.flotilla.client.BrokerAlarm;
 import io.flotilla.client.FlotillaClient;
 import io.flotilla.client.NewTopic;
+import io.grpc.ManagedChannel;
+import io.grpc.ManagedChannelBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,11 +66,28 @@ final class SlowNetworkTest {
                             .alarms())
                     .extracting(BrokerAlarm::kind)
                     .containsExactly("network_slow");
+            assertThat(acceptsLeadership(admin, backend.address(slow))).isFalse();
+            assertThat(acceptsLeadership(admin, backend.address(slow % 3 + 1))).isTrue();
 
             fault.disarm();
 
             await().atMost(PATIENCE)
                     .untilAsserted(() -> assertThat(leaders(admin)).containsOnly(1, 2, 3));
+        }
+    }
+
+    private static boolean acceptsLeadership(Admin admin, String address) {
+        GetBrokerStateRequest request = GetBrokerStateRequest.newBuilder()
+                .setClusterId(admin.describeCluster().clusterId())
+                .build();
+        ManagedChannel broker =
+                ManagedChannelBuilder.forTarget(address).usePlaintext().build();
+        try {
+            return InternalServiceGrpc.newBlockingStub(broker)
+                    .getBrokerState(request)
+                    .getAcceptsLeadership();
+        } finally {
+            broker.shutdownNow();
         }
     }
 
