@@ -11,7 +11,6 @@ import io.flotilla.raftlog.background.DaemonThreads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -26,16 +25,22 @@ import org.slf4j.LoggerFactory;
  * does not lose its last lines. Once a wait has timed out, nobody waits until that event is written. Events that do not fit
  * in the queue meanwhile are dropped and counted.
  *
+ * <p>Nobody waits for the replicas' events below WARN while the writer keeps up. One thread logs every change of leadership, and
+ * two context switches for each would delay a failover.
+ *
  * <p>Threading: thread-safe; one thread of its own writes.
  */
 public final class NonBlockingAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
     static final int QUEUED_MAX = 4096;
+    private static final int UNAWAITED_MAX = 64;
+
+    private static final String REPLICA_LOGGERS = "io.flotilla.raftlog.";
     private static final long WAIT_MILLIS_MAX = 250;
 
     private final Logger logger;
     private final Appender<ILoggingEvent> target;
     private final AtomicLong dropped = new AtomicLong();
-    private final ExecutorService writer = new ThreadPoolExecutor(
+    private final ThreadPoolExecutor writer = new ThreadPoolExecutor(
             1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(QUEUED_MAX), DaemonThreads.named("log-writer"));
 
     private volatile CountDownLatch overdue = new CountDownLatch(0);
@@ -70,7 +75,12 @@ public final class NonBlockingAppender extends UnsynchronizedAppenderBase<ILoggi
         CountDownLatch written = new CountDownLatch(1);
         try {
             writer.execute(() -> write(event, written));
-            if (overdue.getCount() == 0 && !written.await(WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS)) {
+            if (overdue.getCount() == 0
+                    && isAwaited(
+                            event.getLevel(),
+                            event.getLoggerName(),
+                            writer.getQueue().size())
+                    && !written.await(WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS)) {
                 overdue = written;
             }
         } catch (RejectedExecutionException full) {
@@ -78,6 +88,10 @@ public final class NonBlockingAppender extends UnsynchronizedAppenderBase<ILoggi
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    static boolean isAwaited(Level level, String loggerName, int queued) {
+        return level.isGreaterOrEqual(Level.WARN) || !loggerName.startsWith(REPLICA_LOGGERS) || queued > UNAWAITED_MAX;
     }
 
     private void write(ILoggingEvent event, CountDownLatch written) {

@@ -2,6 +2,7 @@ package io.flotilla.broker.logging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -12,8 +13,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NonBlockingAppenderTest {
+    @ParameterizedTest
+    @CsvSource({
+        "INFO, io.flotilla.raftlog.raft.ratis.LeadershipTracker, 64, false",
+        "INFO, io.flotilla.raftlog.raft.ratis.LeadershipTracker, 640, true",
+        "WARN, io.flotilla.raftlog.raft.ratis.LeadershipTracker, 0, true",
+        "INFO, flotilla.audit, 0, true"
+    })
+    void shouldWaitForAllButAFewRoutineLinesOfReplicas(String level, String logger, int queued, boolean awaited) {
+        assertThat(NonBlockingAppender.isAwaited(Level.valueOf(level), logger, queued))
+                .isEqualTo(awaited);
+    }
+
     @Test
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void shouldDropAndCountWhatDoesNotFitWhileTheLogIsStalled() throws InterruptedException {
