@@ -172,7 +172,8 @@ public final class WorkerPool implements Executor, AutoCloseable {
                 takenBefore = taken;
                 waitingBefore = waiting();
             }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(MONITOR_INTERVAL_MILLIS));
+            // The blocker lets the watchdog recognize this wait without a stack.
+            LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(MONITOR_INTERVAL_MILLIS));
             synchronized (this) {
                 long moved = taken - takenBefore;
                 if (moved == 0 && waiting() == 0) {

@@ -1,8 +1,10 @@
 package io.flotilla.broker.watchdog;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.management.ThreadMXBean;
 import io.flotilla.broker.health.Alarm;
 import io.flotilla.broker.peer.BlockingCalls;
 import io.flotilla.protocol.record.BatchBuilder;
@@ -10,10 +12,12 @@ import io.flotilla.protocol.record.BatchRules;
 import io.flotilla.protocol.record.BatchValidator;
 import io.flotilla.protocol.record.Compression;
 import io.flotilla.raftlog.background.DaemonThreads;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
+import java.nio.channels.Pipe;
+import java.nio.channels.Selector;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -107,6 +111,69 @@ final class ThreadCheckTest {
         await().until(() -> after(Watchdog.ROUNDS).stream().anyMatch(Symptom::fatal));
     }
 
+    @Test
+    void shouldReportAThreadThatBlocksAfterItWasIdle() {
+        start(ESSENTIAL, "park", () -> 0);
+        assertThat(after(MANY_ROUNDS)).isEmpty();
+
+        pools.get(0).execute(released::join);
+
+        await().until(() -> after(Watchdog.ROUNDS).stream().anyMatch(Symptom::fatal));
+    }
+
+    @Test
+    void shouldReportASelectorThreadThatBlocksInNativeCode() throws IOException {
+        Pipe pipe = Pipe.open();
+        try (Selector selector = Selector.open();
+                var source = pipe.source();
+                var sink = pipe.sink()) {
+            ByteBuffer buffer = ByteBuffer.allocateDirect(1);
+            sink.write(ByteBuffer.allocate(1));
+            start(ESSENTIAL, "doSelect", () -> source.read(buffer) + selector.select() + source.read(buffer.clear()));
+            assertThat(after(MANY_ROUNDS)).isEmpty();
+
+            selector.wakeup();
+
+            await().until(() -> after(Watchdog.ROUNDS).stream().anyMatch(Symptom::fatal));
+        }
+    }
+
+    @Test
+    void shouldWarnOfABackgroundThreadThatWaitsForAMonitor() {
+        Object monitor = new Object();
+        synchronized (monitor) {
+            start("flotilla-retention", "enter", () -> enter(monitor));
+
+            await().until(() -> !after(Watchdog.ROUNDS).isEmpty());
+        }
+    }
+
+    private static int enter(Object monitor) {
+        synchronized (monitor) {
+            return 0;
+        }
+    }
+
+    @Test
+    void shouldReadNoStackOfAThreadThatCompletesItsTasks() throws Exception {
+        start(ESSENTIAL, "park", () -> 0);
+        Thread worker = threads.get(0);
+        long[] ids = {worker.getId()};
+        ThreadSampler sampler = new ThreadSampler(ManagementFactory.getPlatformMXBean(ThreadMXBean.class));
+        Callable<ThreadSampler.Sample> next =
+                () -> requireNonNull(sampler.sample(ids).get(ids[0]));
+        await().until(() -> worker.getState() == Thread.State.WAITING);
+        await().until(() -> next.call().activity() == ThreadRules.Activity.IDLE);
+
+        for (int i = 0; i < Watchdog.ROUNDS; i++) {
+            pools.get(0).submit(() -> new byte[1]).get();
+            await().pollInterval(Duration.ofMillis(1)).until(() -> worker.getState() == Thread.State.WAITING);
+
+            assertThat(next.call().stack()).isEmpty();
+            assertThat(next.call().stack()).isEmpty();
+        }
+    }
+
     private int spin() {
         while (!released.isDone()) {
             Thread.onSpinWait();
@@ -126,7 +193,7 @@ final class ThreadCheckTest {
             }
             return bytes;
         });
-        ThreadMXBean jvm = ManagementFactory.getThreadMXBean();
+        ThreadMXBean jvm = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
         long id = threads.get(0).getId();
 
         for (int i = 0; i < 3 * Watchdog.ROUNDS; i++) {
