@@ -10,6 +10,7 @@ import io.flotilla.chaos.fault.FaultId;
 import io.flotilla.chaos.history.Event;
 import io.flotilla.chaos.history.Outcome;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,6 +77,18 @@ final class AvailabilityChecksTest {
         holdFrom100To200(fault, 1);
         history.add(new Event.LogComplaint(at(time), node, ProcessCheck.WATCHDOG_EXIT));
         history.add(new Event.NodeExited(at(time), node, 10, true));
+
+        assertThat(statusAt(210, CheckId.C21)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"sleep, VALID", "exception, INVALID"})
+    void shouldLetTheWatchdogStopABrokerOnlyForAFailpointThatSleeps(String action, Status expected) {
+        history.add(new Event.FaultStep(
+                at(100), 1, "FAILPOINT", "armed", List.of(1), new TreeMap<>(Map.of("action", action)), ""));
+        history.add(new Event.LogComplaint(at(120), 1, ProcessCheck.WATCHDOG_EXIT));
+        history.add(new Event.NodeExited(at(120), 1, 10, true));
+        history.fault(200, 1, "FAILPOINT", "disarmed");
 
         assertThat(statusAt(210, CheckId.C21)).isEqualTo(expected);
     }

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Checks that brokers exit only when a fault explains it, and log no forbidden line (C21). After bit rot a broker may
@@ -39,11 +40,8 @@ public final class ProcessCheck implements Check {
             "rejecting a leader whose history conflicts");
 
     /** The faults that explain a line only while they are active on its broker, by a part of that line. */
-    private static final Map<String, Set<FaultId>> EXPLANATIONS_WHILE_ACTIVE = Map.of(
-            WATCHDOG_EXIT,
-            Set.of(FaultId.STUCK_THREAD, FaultId.FULL_HEAP, FaultId.DEAD_LISTENER),
-            OUT_OF_MEMORY,
-            Set.of(FaultId.FULL_HEAP));
+    private static final Map<String, Predicate<FaultTimeline.Interval>> EXPLANATIONS_WHILE_ACTIVE =
+            Map.of(WATCHDOG_EXIT, ProcessCheck::breaksJvm, OUT_OF_MEMORY, fault -> fault.is(FaultId.FULL_HEAP));
 
     private static final String BIT_ROT = "BIT_ROT";
 
@@ -110,8 +108,16 @@ public final class ProcessCheck implements Check {
     private boolean isExplainedByActiveFault(LogComplaint complaint) {
         return EXPLANATIONS_WHILE_ACTIVE.entrySet().stream()
                 .filter(explanation -> complaint.line().contains(explanation.getKey()))
-                .flatMap(explanation -> explanation.getValue().stream())
-                .anyMatch(fault -> faultTimeline.isActiveOn(fault, complaint.node()));
+                .anyMatch(explanation -> faultTimeline.isActiveOn(explanation.getValue(), complaint.node()));
+    }
+
+    /** A failpoint can sleep for longer than the watchdog's timeout. */
+    private static boolean breaksJvm(FaultTimeline.Interval fault) {
+        return fault.is(FaultId.STUCK_THREAD)
+                || fault.is(FaultId.FULL_HEAP)
+                || fault.is(FaultId.DEAD_LISTENER)
+                || (fault.is(FaultId.FAILPOINT)
+                        && "sleep".equals(fault.armed().parameters().get("action")));
     }
 
     private void explain(String text, FaultStep step) {

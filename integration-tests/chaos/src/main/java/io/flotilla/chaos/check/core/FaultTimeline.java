@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The faults of a history and the intervals in which they were active. */
@@ -116,10 +117,10 @@ public final class FaultTimeline {
         return open.values().stream().anyMatch(acting -> acting.element().is(id));
     }
 
-    public boolean isActiveOn(FaultId id, int node) {
+    public boolean isActiveOn(Predicate<Interval> kind, int node) {
         return open.values().stream()
                 .flatMap(ArrayDeque::stream)
-                .anyMatch(fault -> fault.is(id) && fault.armed.nodes().contains(node));
+                .anyMatch(fault -> kind.test(fault) && fault.armed.nodes().contains(node));
     }
 
     /** Describes the faults that were active at a time, or else the last one before it. */
