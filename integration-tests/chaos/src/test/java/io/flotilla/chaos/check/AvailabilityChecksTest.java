@@ -82,10 +82,14 @@ final class AvailabilityChecksTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"sleep, VALID", "exception, INVALID"})
-    void shouldLetTheWatchdogStopABrokerOnlyForAFailpointThatSleeps(String action, Status expected) {
-        history.add(new Event.FaultStep(
-                at(100), 1, "FAILPOINT", "armed", List.of(1), new TreeMap<>(Map.of("action", action)), ""));
+    @CsvSource({"sleep, 15000, VALID", "sleep, 14999, INVALID", "sleep, , INVALID", "exception, 15000, INVALID"})
+    void shouldLetTheWatchdogStopABrokerOnlyForAFailpointThatSleepsPastItsTimeout(
+            String action, String sleepMillis, Status expected) {
+        TreeMap<String, String> parameters = new TreeMap<>(Map.of("action", action));
+        if (sleepMillis != null) {
+            parameters.put("sleep.ms", sleepMillis);
+        }
+        history.add(new Event.FaultStep(at(100), 1, "FAILPOINT", "armed", List.of(1), parameters, ""));
         history.add(new Event.LogComplaint(at(120), 1, ProcessCheck.WATCHDOG_EXIT));
         history.add(new Event.NodeExited(at(120), 1, 10, true));
         history.fault(200, 1, "FAILPOINT", "disarmed");

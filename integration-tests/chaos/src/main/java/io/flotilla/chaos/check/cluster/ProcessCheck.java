@@ -43,6 +43,9 @@ public final class ProcessCheck implements Check {
     private static final Map<String, Predicate<FaultTimeline.Interval>> EXPLANATIONS_WHILE_ACTIVE =
             Map.of(WATCHDOG_EXIT, ProcessCheck::breaksJvm, OUT_OF_MEMORY, fault -> fault.is(FaultId.FULL_HEAP));
 
+    /** The brokers' {@code watchdog.timeout.ms}. */
+    private static final long WATCHDOG_TIMEOUT_MILLIS = 15_000;
+
     private static final String BIT_ROT = "BIT_ROT";
 
     /** The faults that explain a line, by a part of that line. */
@@ -111,13 +114,19 @@ public final class ProcessCheck implements Check {
                 .anyMatch(explanation -> faultTimeline.isActiveOn(explanation.getValue(), complaint.node()));
     }
 
-    /** A failpoint can sleep for longer than the watchdog's timeout. */
     private static boolean breaksJvm(FaultTimeline.Interval fault) {
         return fault.is(FaultId.STUCK_THREAD)
                 || fault.is(FaultId.FULL_HEAP)
                 || fault.is(FaultId.DEAD_LISTENER)
                 || (fault.is(FaultId.FAILPOINT)
-                        && "sleep".equals(fault.armed().parameters().get("action")));
+                        && sleepsPastWatchdogTimeout(fault.armed().parameters()));
+    }
+
+    private static boolean sleepsPastWatchdogTimeout(Map<String, String> failpoint) {
+        String sleepMillis = failpoint.get("sleep.ms");
+        return "sleep".equals(failpoint.get("action"))
+                && sleepMillis != null
+                && Long.parseLong(sleepMillis) >= WATCHDOG_TIMEOUT_MILLIS;
     }
 
     private void explain(String text, FaultStep step) {
