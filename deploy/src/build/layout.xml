@@ -3,7 +3,7 @@
   Sorts the jars of ${dependencies} and of this module into these directories of target:
 
     lib/         what a broker and the command line need
-    tools/       chaos, bench, console and dev, and every class that can inject a fault
+    tools/       chaos, bench, console and dev, and every class that injects a fault
     share/       help, man page, completion
     archived/    the largest jars as the archive has them: not compressed, and without native code for other systems
 -->
@@ -23,7 +23,6 @@
     <include name="io/flotilla/broker/ports/**"/>
     <include name="io/flotilla/launcher/ClassArchiveRun*"/>
     <include name="io/flotilla/launcher/Dev*"/>
-    <include name="io/flotilla/raftlog/link/LinkHandler*"/>
     <include name="io/flotilla/raftlog/link/ObservedServerChannel*"/>
     <include name="META-INF/services/io.flotilla.cli.CommandProvider"/>
   </patternset>
