@@ -161,7 +161,10 @@ public final class JoinedBroker implements Stage {
             // Before the role, which may wait for voters that are lost.
             serveRecovery(raft, identify, restart);
             repeat(
-                    new BackgroundTask("checking for a cluster recovery", () -> recoveries.poll(metadata.image())),
+                    new BackgroundTask(
+                            "checking for a cluster recovery",
+                            () -> recoveries.poll(
+                                    metadata.image(), broker.health().isServing() && contact.isStable())),
                     RecoveryWatcher.INTERVAL);
 
             role = own(MetadataRole.start(

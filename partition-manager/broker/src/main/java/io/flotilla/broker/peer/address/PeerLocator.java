@@ -10,6 +10,7 @@ import io.flotilla.metadata.BrokerRegistration;
 import io.flotilla.metadata.Limits;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.protocol.address.HostPort;
+import io.flotilla.protocol.time.Backoff;
 import io.flotilla.raftlog.background.LogThrottle;
 import io.flotilla.raftlog.raft.PeerId;
 import java.time.Duration;
@@ -38,9 +39,10 @@ public final class PeerLocator {
     private static final Logger LOG = LoggerFactory.getLogger(PeerLocator.class);
 
     /** The least time between two searches for a broker. It doubles with each search, until the broker is heard of. */
-    private static final Duration INTERVAL_MIN = Duration.ofMillis(50);
+    private static final Backoff UNKNOWN_BACKOFF = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(1));
 
-    private static final Duration INTERVAL_MAX = Duration.ofSeconds(1);
+    /** The same for a broker that has a location. Most likely it is only down, and if it has moved, it announces that. */
+    private static final Backoff LOCATED_BACKOFF = new Backoff(Duration.ofSeconds(2), Duration.ofSeconds(4));
 
     /** After this time the next search may start, so that a lost callback does not hide a broker forever. */
     private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(10);
@@ -63,9 +65,10 @@ public final class PeerLocator {
     private volatile Map<Integer, BrokerRegistration> registered = Map.of();
     private volatile @Nullable HostPort duplicate;
 
-    private record Search(long startNanos, long intervalNanos, CompletableFuture<BrokerLocation> result) {
-        boolean isCurrent(long nowNanos) {
-            return !result.isDone() || nowNanos - startNanos < intervalNanos;
+    /** @param number counts the searches since the backoff was reset, up to a number that no backoff needs */
+    private record Search(long startNanos, int number, CompletableFuture<BrokerLocation> result) {
+        boolean isCurrent(long nowNanos, Backoff backoff) {
+            return !result.isDone() || nowNanos - startNanos < backoff.pauseNanos(number);
         }
     }
 
@@ -111,7 +114,8 @@ public final class PeerLocator {
         Map<Integer, BrokerRegistration> before = registered;
         registered = image.brokers();
         image.brokers().forEach((id, broker) -> {
-            if (!broker.equals(before.get(id))) {
+            BrokerRegistration former = before.get(id);
+            if (!broker.equals(former) && (!located.containsKey(id) || !hasSameAddresses(broker, former))) {
                 resetBackoff(id);
                 refresh(id, image);
             }
@@ -122,6 +126,12 @@ public final class PeerLocator {
                 searches.remove(id);
             }
         }
+    }
+
+    private static boolean hasSameAddresses(BrokerRegistration broker, @Nullable BrokerRegistration former) {
+        return former != null
+                && broker.grpc().equals(former.grpc())
+                && broker.raft().equals(former.raft());
     }
 
     /** Returns the request that announces this broker's address. */
@@ -141,11 +151,12 @@ public final class PeerLocator {
     public synchronized void onIdentify(IdentifyRequest request, IdentifyResponse.Builder response) {
         if (request.hasCaller()) {
             int caller = request.getCaller().getBrokerId();
-            if (!located.containsKey(caller)) {
-                resetBackoff(caller);
-            }
             announced.remove(caller);
             announced.putAll(BrokerLocation.decode(List.of(request.getCaller())));
+            BrokerLocation known = located.get(caller);
+            if (known == null || !known.grpc().equals(announced.get(caller))) {
+                resetBackoff(caller);
+            }
             if (announced.size() > Limits.BROKERS_MAX) {
                 announced.remove(announced.keySet().iterator().next());
             }
@@ -176,22 +187,19 @@ public final class PeerLocator {
     /** Returns the running or recent search for a broker, or else starts one. */
     private CompletableFuture<BrokerLocation> search(int brokerId, MetadataImage image) {
         long nowNanos = System.nanoTime();
+        Backoff backoff = located.containsKey(brokerId) ? LOCATED_BACKOFF : UNKNOWN_BACKOFF;
         CompletableFuture<MetadataImage> start = new CompletableFuture<>();
         Search search = searches.compute(
                 brokerId,
-                (id, last) -> last != null && last.isCurrent(nowNanos)
+                (id, last) -> last != null && last.isCurrent(nowNanos, backoff)
                         ? last
                         : new Search(
                                 nowNanos,
-                                intervalNanosAfter(last),
+                                last == null ? 1 : Math.min(last.number() + 1, Long.SIZE),
                                 start.thenComposeAsync(newest -> run(id, newest), executor)
                                         .orTimeout(SEARCH_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)));
         start.complete(image); // outside the map's lock
         return search.result();
-    }
-
-    private static long intervalNanosAfter(@Nullable Search last) {
-        return last == null ? INTERVAL_MIN.toNanos() : Math.min(2 * last.intervalNanos(), INTERVAL_MAX.toNanos());
     }
 
     private CompletableFuture<BrokerLocation> run(int brokerId, MetadataImage image) {

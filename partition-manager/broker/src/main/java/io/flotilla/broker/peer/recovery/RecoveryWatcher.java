@@ -8,9 +8,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,6 +25,9 @@ import org.slf4j.LoggerFactory;
 public final class RecoveryWatcher {
     /** Each poll asks one broker, so its cost does not grow with the cluster. */
     public static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    /** While this broker is healthy, it asks the brokers that are in service only in every tenth interval. */
+    private static final int IN_SERVICE_INTERVALS = 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(RecoveryWatcher.class);
 
@@ -73,14 +78,32 @@ public final class RecoveryWatcher {
         return directory.identity().membership().orElseThrow();
     }
 
-    /** Asks the next broker without waiting, and restarts this one if the data directory has switched. */
-    public void poll(MetadataImage image) {
-        List<Integer> brokers = client.otherBrokers(image);
-        if (brokers.isEmpty()) {
-            return;
-        }
-        int next = brokers.get(Math.floorMod(polls.getAndIncrement(), brokers.size()));
-        var unused = client.membershipOf(next, image).thenAccept(theirs -> {
+    /**
+     * Asks the next broker without waiting, and restarts this one if the data directory has switched.
+     *
+     * @param healthy whether this broker serves and reaches the metadata leader
+     */
+    public void poll(MetadataImage image, boolean healthy) {
+        IntPredicate inService = id ->
+                image.broker(id).filter(broker -> broker.status().isInService()).isPresent();
+        next(polls.getAndIncrement(), client.otherBrokers(image), healthy ? inService : id -> false)
+                .ifPresent(broker -> ask(broker, image));
+    }
+
+    /** Chooses the broker to ask in an interval. One that has joined another metadata group does not stay in service in this one. */
+    static OptionalInt next(int interval, List<Integer> brokers, IntPredicate inService) {
+        List<Integer> suspects =
+                brokers.stream().filter(id -> !inService.test(id)).toList();
+        boolean asksAny = suspects.size() < brokers.size() && interval % IN_SERVICE_INTERVALS == 0;
+        List<Integer> candidates = asksAny ? brokers : suspects;
+        int turn = asksAny ? interval / IN_SERVICE_INTERVALS : interval;
+        return candidates.isEmpty()
+                ? OptionalInt.empty()
+                : OptionalInt.of(candidates.get(Math.floorMod(turn, candidates.size())));
+    }
+
+    private void ask(int broker, MetadataImage image) {
+        var unused = client.membershipOf(broker, image).thenAccept(theirs -> {
             try {
                 if (theirs.isPresent() && adopt(theirs.get())) {
                     restart.run();

@@ -19,6 +19,7 @@ public final class NetworkHealth {
 
     private static final int SLOW_INTERVALS = 5;
     private static final int RECOVERY_INTERVALS = 10;
+    private static final int HEALTHY_SKIPS = 2;
 
     private final int self;
 
@@ -42,6 +43,9 @@ public final class NetworkHealth {
     @GuardedBy("this")
     private int untilRecovered;
 
+    @GuardedBy("this")
+    private int skips;
+
     public NetworkHealth(int self) {
         this.self = self;
     }
@@ -56,7 +60,13 @@ public final class NetworkHealth {
         }
     }
 
+    /** Returns whether to extend the current interval instead of ending it. A healthy network is measured less often. */
+    synchronized boolean skipProbe() {
+        return nextFastPeer.isPresent() && !isSlow() && skips++ < HEALTHY_SKIPS;
+    }
+
     synchronized void endInterval() {
+        skips = 0;
         fastPeer = nextFastPeer;
         boolean slow = fastPeer.isEmpty() && othersAreFaster;
         if (slow) {

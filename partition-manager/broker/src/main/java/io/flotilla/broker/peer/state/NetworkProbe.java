@@ -14,6 +14,9 @@ public record NetworkProbe(int self, PeerStates peers, NetworkHealth health) {
 
     /** Ends an interval, and starts the calls of the next one. Does not block. */
     public void run(MetadataImage image) {
+        if (health.skipProbe()) {
+            return;
+        }
         health.endInterval();
         Set<Integer> brokers = image.brokers().keySet();
         if (brokers.size() < BROKERS_MIN) {

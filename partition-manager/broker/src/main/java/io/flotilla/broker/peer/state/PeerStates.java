@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  * <p>Threading: thread-safe. No method blocks or needs the request pool, whose threads may all wait for the disk.
  */
 public final class PeerStates {
-    private static final Duration LEADERSHIP_REFRESH = Duration.ofMillis(500);
+    private static final Duration LEADERSHIP_REFRESH = Duration.ofSeconds(2);
 
     /** How long a response is used after its refresh was due; longer than the time between two passes of the balancer. */
     private static final Duration EXPIRY = Duration.ofSeconds(7);

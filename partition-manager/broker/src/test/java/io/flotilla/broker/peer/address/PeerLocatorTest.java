@@ -141,13 +141,21 @@ final class PeerLocatorTest {
         assertThat(locator.grpcAddress(4, IMAGE)).isCompletedExceptionally();
 
         run(4, "new-4", SEEDS);
-        locator.onIdentify(
-                IdentifyRequest.newBuilder()
-                        .setCaller(BrokerLocation.encode(4, grpc("new-4")))
-                        .build(),
-                IdentifyResponse.newBuilder());
+        announce(4, "new-4");
 
         assertThat(locator.grpcAddress(4, IMAGE)).isCompletedWithValue(grpc("new-4"));
+    }
+
+    @Test
+    void shouldSearchAgainAtOnceWhenALocatedBrokerAnnouncesAnotherAddress() {
+        run(4, "old-4", SEEDS);
+        assertThat(locator.grpcAddress(4, IMAGE)).isCompletedWithValue(grpc("old-4"));
+
+        network.remove("old-4");
+        run(4, "new-4", SEEDS);
+        announce(4, "new-4");
+
+        assertThat(locator.raftAddress(PeerId.of(4, "disk"), IMAGE)).isCompletedWithValue(new HostPort("new-4", 9095));
     }
 
     @Test
@@ -164,6 +172,14 @@ final class PeerLocatorTest {
         assertThat(response.getAnnouncedList())
                 .hasSize(Limits.BROKERS_MAX)
                 .allMatch(contact -> contact.getBrokerId() > 9 * Limits.BROKERS_MAX);
+    }
+
+    private void announce(int id, String host) {
+        locator.onIdentify(
+                IdentifyRequest.newBuilder()
+                        .setCaller(BrokerLocation.encode(id, grpc(host)))
+                        .build(),
+                IdentifyResponse.newBuilder());
     }
 
     /** Adds a broker that responds as those of 0.3.0 do. */

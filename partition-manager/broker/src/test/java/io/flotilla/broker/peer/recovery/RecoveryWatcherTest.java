@@ -27,6 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -69,6 +71,23 @@ final class RecoveryWatcherTest {
                 server.shutdownNow();
             }
         }
+    }
+
+    @Test
+    void shouldAskBrokersThatAreInServiceInTurnInEveryTenthInterval() {
+        assertThat(askedIn(40, id -> true)).containsExactly(2, 3, 2, 3);
+    }
+
+    @Test
+    void shouldAskABrokerThatIsOutOfServiceInTheOtherIntervals() {
+        assertThat(askedIn(10, id -> id == 2)).containsExactly(2, 3, 3, 3, 3, 3, 3, 3, 3, 3);
+        assertThat(askedIn(4, id -> false)).containsExactly(2, 3, 2, 3);
+    }
+
+    private static int[] askedIn(int intervals, IntPredicate inService) {
+        return IntStream.range(0, intervals)
+                .flatMap(interval -> RecoveryWatcher.next(interval, List.of(2, 3), inService).stream())
+                .toArray();
     }
 
     private static BrokerConfig configOf(DataDirectory directory, int port, int seedPort) {

@@ -71,6 +71,26 @@ final class NetworkHealthTest {
         assertThat(health.alarms()).isEmpty();
     }
 
+    @Test
+    void shouldSkipTwoOfThreeProbesOnlyWhileTheNetworkIsHealthy() {
+        assertThat(probesOfNine(this::fast)).isEqualTo(3);
+        assertThat(probesOfNine(this::slow)).isEqualTo(9);
+        assertThat(health.isSlow()).isTrue();
+        assertThat(probesOfNine(this::fast)).as("while it recovers").isEqualTo(9);
+    }
+
+    private int probesOfNine(Runnable response) {
+        int probes = 0;
+        for (int due = 0; due < 9; due++) {
+            if (!health.skipProbe()) {
+                health.endInterval();
+                response.run();
+                probes++;
+            }
+        }
+        return probes;
+    }
+
     private void slow() {
         health.responded(2, LATE, OptionalInt.of(3));
     }
