@@ -12,8 +12,11 @@ import io.flotilla.broker.internal.v1.ClusterMembership;
 import io.flotilla.broker.internal.v1.IdentifyRequest;
 import io.flotilla.broker.internal.v1.IdentifyResponse;
 import io.flotilla.broker.peer.VoterContacts;
+import io.flotilla.metadata.Endpoint;
 import io.flotilla.metadata.Limits;
+import io.flotilla.metadata.MetadataCommand.RegisterBroker;
 import io.flotilla.metadata.MetadataImage;
+import io.flotilla.metadata.core.Transition;
 import io.flotilla.protocol.address.HostPort;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.PeerId;
@@ -159,6 +162,20 @@ final class PeerLocatorTest {
     }
 
     @Test
+    void shouldSearchAfterANewRegistrationOnlyIfItsAddressHasChanged() {
+        run(2, "new-2", SEEDS);
+        locator.onImage(imageWithBroker2("new-2", "rack-a"));
+        network.remove("new-2");
+        run(2, "old-2", SEEDS.replace("new-2", "old-2"));
+
+        locator.onImage(imageWithBroker2("new-2", "rack-b"));
+        assertThat(locator.grpcAddress(2, IMAGE)).isCompletedWithValue(grpc("new-2"));
+
+        locator.onImage(imageWithBroker2("old-2", "rack-b"));
+        assertThat(locator.grpcAddress(2, IMAGE)).isCompletedWithValue(grpc("old-2"));
+    }
+
+    @Test
     void shouldKeepTheNewestOfTenTimesTooManyAnnouncements() {
         IdentifyResponse.Builder response = IdentifyResponse.newBuilder();
         for (int id = 1; id <= 10 * Limits.BROKERS_MAX; id++) {
@@ -172,6 +189,11 @@ final class PeerLocatorTest {
         assertThat(response.getAnnouncedList())
                 .hasSize(Limits.BROKERS_MAX)
                 .allMatch(contact -> contact.getBrokerId() > 9 * Limits.BROKERS_MAX);
+    }
+
+    private static MetadataImage imageWithBroker2(String host, String rack) {
+        var command = new RegisterBroker(2, "disk", new Endpoint(host, 9094), new Endpoint(host, 9095), rack, 0, 0);
+        return Transition.apply(IMAGE, command).image();
     }
 
     private void announce(int id, String host) {
