@@ -44,11 +44,11 @@ final class AlarmChecks {
                         Cause.DISK_SLOW,
                         "has a much slower disk than the other brokers",
                         "Check for a failing disk, another process that uses it, or a volume without burst credit.");
-            case "network_slow" ->
+            case "network_degraded" ->
                 new Explanation(
-                        Cause.NETWORK_SLOW,
-                        "has a slow network",
-                        "Check its links to the other brokers for delay, packet loss and saturation, and its processor load.");
+                        Cause.NETWORK_DEGRADED,
+                        "has a slow or unstable network",
+                        "Check its links to the other brokers for delay, packet loss, saturation and a firewall or proxy that resets connections, and its processor load.");
             case "replica_diverged" ->
                 new Explanation(
                         Cause.REPLICA_DIVERGED,

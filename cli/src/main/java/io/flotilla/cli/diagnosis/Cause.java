@@ -15,7 +15,7 @@ public enum Cause {
     BROKER_DOWN(Severity.WARNING),
     BROKER_ISOLATED(Severity.WARNING),
     DISK_SLOW(Severity.WARNING),
-    NETWORK_SLOW(Severity.WARNING),
+    NETWORK_DEGRADED(Severity.WARNING),
     BACKGROUND_THREAD_STUCK(Severity.WARNING),
     REPLICA_DIVERGED(Severity.WARNING),
     BROKER_ALARM(Severity.WARNING),

@@ -140,12 +140,12 @@ class DiagnosisTest {
     }
 
     @Test
-    void shouldExplainASlowNetwork() {
-        report(status(3), List.of(new BrokerAlarm("network_slow", "a round trip took 2004 ms", false)));
+    void shouldExplainADegradedNetwork() {
+        report(status(3), List.of(new BrokerAlarm("network_degraded", "a round trip took 2004 ms", false)));
 
         assertThat(findings()).singleElement().satisfies(finding -> {
-            assertThat(finding.cause()).isEqualTo(Cause.NETWORK_SLOW);
-            assertThat(finding.summary()).contains("3 has a slow network");
+            assertThat(finding.cause()).isEqualTo(Cause.NETWORK_DEGRADED);
+            assertThat(finding.summary()).contains("3 has a slow or unstable network");
             assertThat(finding.evidence()).containsExactly("It reports: a round trip took 2004 ms.");
             assertThat(finding.remedy()).contains("links to the other brokers");
         });

@@ -31,7 +31,7 @@ public record LeadershipEligibility(
         }
         // A stall is left to the isolation, so that nothing moves when all disks stall and resume together.
         DiskHealth.State state = disk.get().state();
-        return !network.isSlow() && (state == DiskHealth.State.HEALTHY || state == DiskHealth.State.STALLED);
+        return !network.isDegraded() && (state == DiskHealth.State.HEALTHY || state == DiskHealth.State.STALLED);
     }
 
     /** Asks the brokers that are in service, and returns a test for those that accept leaderships. Waits briefly. */

@@ -14,7 +14,7 @@ public record Alarm(Kind kind, String message) {
         DISK_STALLED(true),
         DISK_SLOW(false),
         BROKER_ISOLATED(false),
-        NETWORK_SLOW(false),
+        NETWORK_DEGRADED(false),
         REPLICA_DIVERGED(false),
         THREAD_STUCK(true),
         BACKGROUND_THREAD_STUCK(false),

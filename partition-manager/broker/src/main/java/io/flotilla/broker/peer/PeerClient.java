@@ -4,6 +4,7 @@ import io.flotilla.broker.config.BrokerConfig;
 import io.flotilla.broker.identity.DataDirectory;
 import io.flotilla.broker.internal.v1.InternalServiceGrpc;
 import io.flotilla.broker.network.BrokerNetwork;
+import io.flotilla.broker.network.ReconnectTracker;
 import io.flotilla.broker.peer.address.PeerLocator;
 import io.flotilla.metadata.BrokerRegistration;
 import io.flotilla.metadata.MetadataImage;
@@ -51,9 +52,11 @@ public final class PeerClient implements AutoCloseable {
     private final BiConsumer<NettyChannelBuilder, HostPort> protection;
 
     /** One for each address that a broker of the cluster has had since this process started. */
-    private final Map<HostPort, ManagedChannel> channels = new ConcurrentHashMap<>();
+    private final Map<HostPort, TrackedChannel> channels = new ConcurrentHashMap<>();
 
     private final AtomicBoolean closed = new AtomicBoolean();
+
+    private record TrackedChannel(ManagedChannel channel, ReconnectTracker reconnects) {}
 
     /**
      * @param executor runs callbacks
@@ -129,7 +132,8 @@ public final class PeerClient implements AutoCloseable {
     }
 
     private Channel channelTo(HostPort address) {
-        ManagedChannel channel = channels.computeIfAbsent(address, this::connect);
+        ManagedChannel channel =
+                channels.computeIfAbsent(address, this::connect).channel();
         if (closed.get()) { // a search may still be running
             channel.shutdownNow();
         }
@@ -140,29 +144,41 @@ public final class PeerClient implements AutoCloseable {
     /** Calls a broker at its registered address, without the locator and the request pool, which may wait for the disk. */
     public <Q, R> CompletableFuture<R> callDirect(
             BrokerRegistration broker, String clusterId, Duration deadline, MethodDescriptor<Q, R> method, Q request) {
-        HostPort address = new HostPort(broker.grpc().host(), broker.grpc().port());
         return send(
                 "broker " + broker.id(),
-                RecipientCheck.addressedTo(broker.id(), clusterId, channelTo(address)),
+                RecipientCheck.addressedTo(broker.id(), clusterId, channelTo(addressOf(broker))),
                 within(deadline).withExecutor(Runnable::run),
                 method,
                 request);
     }
 
-    private ManagedChannel connect(HostPort address) {
-        NettyChannelBuilder channel = network.channelTo(address);
-        protection.accept(channel, address);
-        return channel.executor(executor)
+    /** Returns whether the connection of {@link #callDirect} has replaced an earlier one within the period. */
+    public boolean hasReconnectedWithin(BrokerRegistration broker, Duration period) {
+        TrackedChannel tracked = channels.get(addressOf(broker));
+        return tracked != null && tracked.reconnects().hasReconnectedWithin(period);
+    }
+
+    private static HostPort addressOf(BrokerRegistration broker) {
+        return new HostPort(broker.grpc().host(), broker.grpc().port());
+    }
+
+    private TrackedChannel connect(HostPort address) {
+        NettyChannelBuilder builder = network.channelTo(address);
+        protection.accept(builder, address);
+        var reconnects = new ReconnectTracker(System::nanoTime);
+        ManagedChannel channel = builder.executor(executor)
+                .addTransportFilter(reconnects)
                 .maxInboundMessageSize(MESSAGE_BYTES_MAX)
                 .keepAliveTime(KEEPALIVE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)
                 .keepAliveTimeout(KEEPALIVE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .build();
+        return new TrackedChannel(channel, reconnects);
     }
 
     @Override
     public void close() {
         closed.set(true);
-        channels.values().forEach(ManagedChannel::shutdownNow);
+        channels.values().forEach(tracked -> tracked.channel().shutdownNow());
     }
 
     /** The one response of a unary call. */

@@ -208,7 +208,7 @@ public final class JoinedBroker implements Stage {
     private BrokerState state() {
         boolean acceptsLeadership = broker.health().isServing()
                 && contact.isStable()
-                && !network.isSlow()
+                && !network.isDegraded()
                 && broker.stalls.alarms().isEmpty();
         return new BrokerState(acceptsLeadership, broker.stalls.times(), network.fastPeer());
     }

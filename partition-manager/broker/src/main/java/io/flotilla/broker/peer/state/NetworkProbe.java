@@ -12,6 +12,9 @@ public record NetworkProbe(int self, PeerStates peers, NetworkHealth health) {
     /** With fewer brokers, there is no other link to compare with. */
     private static final int BROKERS_MIN = 3;
 
+    /** Longer than an interval, but so short that one reconnect cannot make the network count as degraded. */
+    private static final Duration STABLE_CONNECTION_AGE_MIN = Duration.ofSeconds(2);
+
     /** Ends an interval, and starts the calls of the next one. Does not block. */
     public void run(MetadataImage image) {
         if (health.skipProbe()) {
@@ -31,7 +34,12 @@ public record NetworkProbe(int self, PeerStates peers, NetworkHealth health) {
     private void call(int broker) {
         long sentNanos = System.nanoTime();
         var unused = peers.fetch(broker, PeerStates.POLL_DEADLINE)
-                .thenAccept(response -> response.ifPresent(state ->
-                        health.responded(broker, Duration.ofNanos(System.nanoTime() - sentNanos), state.fastPeer())));
+                .thenAccept(response -> response.ifPresent(state -> {
+                    if (peers.hasReconnectedWithin(broker, STABLE_CONNECTION_AGE_MIN)) {
+                        health.respondedAfterReconnect(state.fastPeer());
+                    } else {
+                        health.responded(broker, Duration.ofNanos(System.nanoTime() - sentNanos), state.fastPeer());
+                    }
+                }));
     }
 }

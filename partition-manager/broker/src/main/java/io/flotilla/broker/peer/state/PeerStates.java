@@ -86,6 +86,13 @@ public final class PeerStates {
                         since(response.requestedNanos()).minus(refreshInterval).compareTo(EXPIRY) < 0);
     }
 
+    boolean hasReconnectedWithin(int broker, Duration period) {
+        return image.get()
+                .broker(broker)
+                .filter(registered -> client.hasReconnectedWithin(registered, period))
+                .isPresent();
+    }
+
     /** Asks a broker, without the cache. The result is empty if it does not respond. */
     CompletableFuture<Optional<BrokerState>> fetch(int broker, Duration deadline) {
         MetadataImage known = image.get();

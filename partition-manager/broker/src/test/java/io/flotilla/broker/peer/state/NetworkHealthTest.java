@@ -14,60 +14,80 @@ final class NetworkHealthTest {
     private final NetworkHealth health = new NetworkHealth(1);
 
     @Test
-    void shouldBeSlowAfterFiveIntervalsInWhichOnlyTheOthersHaveAFastLink() {
-        assertThat(isSlowAfter(4, this::slow)).isFalse();
-        assertThat(isSlowAfter(1, this::slow)).isTrue();
+    void shouldBeDegradedAfterFiveIntervalsInWhichOnlyTheOthersHaveAFastLink() {
+        assertThat(isDegradedAfter(4, this::slow)).isFalse();
+        assertThat(isDegradedAfter(1, this::slow)).isTrue();
         assertThat(health.alarms())
                 .extracting(Alarm::message)
                 .containsExactly("a round trip to the other brokers took 2050 ms, and less than 1000 ms between them");
     }
 
     @Test
+    void shouldBeDegradedAfterFiveIntervalsInWhichOnlyTheOthersHaveAStableLink() {
+        assertThat(isDegradedAfter(4, this::reconnected)).isFalse();
+        assertThat(isDegradedAfter(1, this::reconnected)).isTrue();
+        assertThat(health.alarms())
+                .extracting(Alarm::message)
+                .containsExactly("the connections to the other brokers keep breaking, but not those between them");
+    }
+
+    @Test
+    void shouldIgnoreOneUnstableLink() {
+        assertThat(isDegradedAfter(50, this::reconnected, this::fast)).isFalse();
+    }
+
+    @Test
+    void shouldIgnoreThatAllLinksAreUnstable() {
+        assertThat(isDegradedAfter(50, () -> health.respondedAfterReconnect(OptionalInt.empty())))
+                .isFalse();
+    }
+
+    @Test
     void shouldIgnoreOneSlowLink() {
-        assertThat(isSlowAfter(50, this::slow, this::fast)).isFalse();
+        assertThat(isDegradedAfter(50, this::slow, this::fast)).isFalse();
         assertThat(health.fastPeer()).hasValue(3);
     }
 
     @Test
     void shouldIgnoreThatAllLinksAreSlow() {
-        assertThat(isSlowAfter(50, () -> health.responded(2, LATE, OptionalInt.empty())))
+        assertThat(isDegradedAfter(50, () -> health.responded(2, LATE, OptionalInt.empty())))
                 .isFalse();
         assertThat(health.fastPeer()).isEmpty();
     }
 
     @Test
     void shouldIgnoreBusyBrokersToWhichThisOneRespondsQuickly() {
-        assertThat(isSlowAfter(50, () -> health.responded(2, LATE, OptionalInt.of(1))))
+        assertThat(isDegradedAfter(50, () -> health.responded(2, LATE, OptionalInt.of(1))))
                 .isFalse();
     }
 
     @Test
     void shouldIgnoreResponsesThatArriveTogetherAfterAnOutage() {
         for (int outage = 0; outage < 50; outage++) {
-            assertThat(isSlowAfter(5)).isFalse();
-            assertThat(isSlowAfter(1, this::slow, this::slow, this::slow, this::slow, this::slow))
+            assertThat(isDegradedAfter(5)).isFalse();
+            assertThat(isDegradedAfter(1, this::slow, this::slow, this::slow, this::slow, this::slow))
                     .isFalse();
         }
     }
 
     @Test
     void shouldStartCountingAgainAfterAFastResponseButNotAfterNone() {
-        isSlowAfter(4, this::slow);
-        isSlowAfter(1, this::fast);
+        isDegradedAfter(4, this::slow);
+        isDegradedAfter(1, this::fast);
 
-        assertThat(isSlowAfter(4, this::slow)).isFalse();
-        assertThat(isSlowAfter(1)).isFalse();
-        assertThat(isSlowAfter(2, this::slow)).isTrue();
+        assertThat(isDegradedAfter(4, this::slow)).isFalse();
+        assertThat(isDegradedAfter(1)).isFalse();
+        assertThat(isDegradedAfter(2, this::slow)).isTrue();
     }
 
     @Test
     void shouldRecoverTenIntervalsAfterTheLastSlowOne() {
-        isSlowAfter(1_000, this::slow);
-        isSlowAfter(8, this::fast);
-        isSlowAfter(1, this::slow);
+        isDegradedAfter(1_000, this::slow);
+        isDegradedAfter(8, this::fast);
+        isDegradedAfter(1, this::slow);
 
-        assertThat(isSlowAfter(9, this::fast)).isTrue();
-        assertThat(isSlowAfter(1, this::fast)).isFalse();
+        assertThat(isDegradedAfter(9, this::fast)).isTrue();
+        assertThat(isDegradedAfter(1, this::fast)).isFalse();
         assertThat(health.alarms()).isEmpty();
     }
 
@@ -75,7 +95,7 @@ final class NetworkHealthTest {
     void shouldSkipTwoOfThreeProbesOnlyWhileTheNetworkIsHealthy() {
         assertThat(probesOfNine(this::fast)).isEqualTo(3);
         assertThat(probesOfNine(this::slow)).isEqualTo(9);
-        assertThat(health.isSlow()).isTrue();
+        assertThat(health.isDegraded()).isTrue();
         assertThat(probesOfNine(this::fast)).as("while it recovers").isEqualTo(9);
     }
 
@@ -95,17 +115,21 @@ final class NetworkHealthTest {
         health.responded(2, LATE, OptionalInt.of(3));
     }
 
+    private void reconnected() {
+        health.respondedAfterReconnect(OptionalInt.of(3));
+    }
+
     private void fast() {
         health.responded(3, FAST, OptionalInt.of(2));
     }
 
-    private boolean isSlowAfter(int intervals, Runnable... responses) {
+    private boolean isDegradedAfter(int intervals, Runnable... responses) {
         for (int interval = 0; interval < intervals; interval++) {
             for (Runnable response : responses) {
                 response.run();
             }
             health.endInterval();
         }
-        return health.isSlow();
+        return health.isDegraded();
     }
 }

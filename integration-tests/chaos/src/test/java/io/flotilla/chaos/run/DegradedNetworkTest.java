@@ -13,7 +13,6 @@ import io.flotilla.chaos.fault.FaultSpec;
 import io.flotilla.chaos.fault.Target;
 import io.flotilla.client.Admin;
 import io.flotilla.client.BrokerAddress;
-import io.flotilla.client.BrokerAlarm;
 import io.flotilla.client.FlotillaClient;
 import io.flotilla.client.NewTopic;
 import io.grpc.ManagedChannel;
@@ -31,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("faults")
-final class SlowNetworkTest {
+final class DegradedNetworkTest {
     private static final Duration PATIENCE = Duration.ofSeconds(45);
     private static final int HEAP_MIB = 192;
 
@@ -47,9 +46,23 @@ final class SlowNetworkTest {
     private static final FaultSpec DELAY = new FaultSpec(
             FaultId.SLOW_LINK, Target.of(Target.Role.CONTROLLER), new TreeMap<>(Map.of("delay.ms", "1000")));
 
+    private static final FaultSpec RESETS =
+            new FaultSpec(FaultId.RESET, Target.of(Target.Role.CONTROLLER), new TreeMap<>(Map.of("clients", "false")));
+
     @Test
     @Timeout(180)
     void shouldLeadNothingWhileItsLinksAreSlow(@TempDir Path directory) throws IOException {
+        assertLeadsNothingDuring(DELAY, "a round trip", directory);
+    }
+
+    @Test
+    @Timeout(180)
+    void shouldLeadNothingWhileItsConnectionsAreReset(@TempDir Path directory) throws IOException {
+        assertLeadsNothingDuring(RESETS, "keep breaking", directory);
+    }
+
+    private static void assertLeadsNothingDuring(FaultSpec spec, String observation, Path directory)
+            throws IOException {
         try (LocalBackend backend = LocalBackend.open(new LocalSettings(3, directory, HEAP_MIB, SETTINGS, List.of()));
                 FlotillaClient client = FlotillaClient.connect(backend.bootstrap())) {
             Admin admin = client.admin();
@@ -57,17 +70,22 @@ final class SlowNetworkTest {
             await().atMost(PATIENCE)
                     .untilAsserted(() -> assertThat(leaders(admin)).containsOnly(1, 2, 3));
 
-            Fault fault = backend.fault(DELAY, 1);
-            int slow = fault.arm().get(0);
+            Fault fault = backend.fault(spec, 1);
+            int target = fault.arm().get(0);
+            BrokerAddress address = BrokerAddress.parse(backend.address(target));
 
-            await().atMost(PATIENCE)
-                    .untilAsserted(() -> assertThat(leaders(admin)).doesNotContain(0, slow));
-            assertThat(admin.brokerReport(BrokerAddress.parse(backend.address(slow)), false)
-                            .alarms())
-                    .extracting(BrokerAlarm::kind)
-                    .containsExactly("network_slow");
-            assertThat(acceptsLeadership(admin, backend.address(slow))).isFalse();
-            assertThat(acceptsLeadership(admin, backend.address(slow % 3 + 1))).isTrue();
+            await().atMost(PATIENCE).untilAsserted(() -> {
+                assertThat(admin.brokerReport(address, false).alarms())
+                        .singleElement()
+                        .satisfies(alarm -> {
+                            assertThat(alarm.kind()).isEqualTo("network_degraded");
+                            assertThat(alarm.message()).contains(observation);
+                        });
+                assertThat(leaders(admin)).doesNotContain(0, target);
+            });
+            assertThat(acceptsLeadership(admin, backend.address(target))).isFalse();
+            assertThat(acceptsLeadership(admin, backend.address(target % 3 + 1)))
+                    .isTrue();
 
             fault.disarm();
 
