@@ -295,7 +295,7 @@ public final class BrokerKeys {
             "watchdog.timeout.ms",
             0,
             3_600_000,
-            "0",
+            "15000",
             "How long in milliseconds a thread may be stuck or the heap exhausted before the broker exits. A closed listener gets a third of it. 0 disables the watchdog, and other values count as at least 1000.");
 
     static final ConfigKey REPLICAS_MAX = integer(
@@ -323,7 +323,7 @@ public final class BrokerKeys {
             "disk.stall.timeout.ms",
             0,
             600_000,
-            "0",
+            "5000",
             "How long a read, write or sync may take, in milliseconds, before the broker leaves its leaderships and clients to"
                     + " the other brokers. Values below 1000 count as 1000, except 0, which disables the detection of stalled and slow disks.");
 
