@@ -14,6 +14,7 @@ var tests = map[string]func(servers []string, topic string){
 	"sarama-round-trip":   saramaRoundTrip,
 	"sarama-recreated":    saramaRecreated,
 	"sarama-commit":       saramaCommit,
+	"sarama-transaction":  saramaTransaction,
 	"kafka-go-round-trip": kafkaGoRoundTrip,
 	"kafka-go-commit":     kafkaGoCommit,
 	"kafka-go-new-topics": kafkaGoNewTopics,

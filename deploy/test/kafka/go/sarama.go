@@ -51,6 +51,31 @@ func (saramaMember) ConsumeClaim(session sarama.ConsumerGroupSession, claim sara
 	return nil
 }
 
+// saramaTransaction is described in transaction/run.
+func saramaTransaction(servers []string, topic string) {
+	config := saramaConfig()
+	config.Producer.Transaction.ID = topic
+	config.Producer.Idempotent = true
+	config.Producer.RequiredAcks = sarama.WaitForAll
+	config.Net.MaxOpenRequests = 1
+	config.Producer.Partitioner = sarama.NewManualPartitioner
+	producer := must(sarama.NewSyncProducer(servers, config))
+	check(producer.BeginTxn())
+	for partition := int32(0); partition < 3; partition++ {
+		_, _, err := producer.SendMessage(&sarama.ProducerMessage{Topic: topic, Partition: partition, Value: sarama.StringEncoder("record")})
+		check(err)
+	}
+	fmt.Println("open")
+	must(fmt.Scanln())
+	err := producer.CommitTxn()
+	if errors.Is(err, sarama.ErrProducerFenced) || errors.Is(err, sarama.ErrInvalidProducerEpoch) {
+		fmt.Println("fenced")
+		return
+	}
+	check(err)
+	fmt.Println("committed")
+}
+
 func saramaRecreated(servers []string, topic string) {
 	admin := must(sarama.NewClusterAdmin(servers, saramaConfig()))
 	check(saramaCreate(admin, topic))

@@ -59,7 +59,8 @@ public final class Transition implements MetadataCommand.Cases<Applied> {
 
     @Override
     public Applied changeGroups(MetadataCommand.ChangeGroups command) {
-        return GroupTransition.apply(before, groups, command.change());
+        return StagedOffsetRules.discardSuperseded(
+                transactions, command.change(), GroupTransition.apply(before, groups, command.change()));
     }
 
     /**

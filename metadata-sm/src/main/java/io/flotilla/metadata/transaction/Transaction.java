@@ -47,11 +47,9 @@ public record Transaction(
         return state == TransactionState.ONGOING && nowMillis - startMillis > timeoutMillis;
     }
 
-    /** Returns whether the id is to be forgotten. One that had a single transaction goes sooner, because Flink leaves many. */
-    public boolean hasExpired(long retentionMillis, long nowMillis) {
-        long keptMillis =
-                number == 1 ? Math.min(retentionMillis, TransactionLimits.SINGLE_USE_KEPT_MILLIS) : retentionMillis;
-        return !state.isActive() && nowMillis - usedMillis > keptMillis;
+    /** Returns whether the id has had no transaction and no new producer for longer than this. */
+    public boolean isIdleFor(long idleMillis, long nowMillis) {
+        return !state.isActive() && nowMillis - usedMillis > idleMillis;
     }
 
     int offsetCount() {

@@ -108,7 +108,7 @@ public sealed interface TransactionCommand {
         }
     }
 
-    /** Forgets the id if {@link Transaction#hasExpired}. */
+    /** Forgets the id if it is still {@linkplain Transaction#isIdleFor idle for} that long. */
     record ExpireId(String id, long retentionMillis) implements TransactionCommand {
         @Override
         public <R> R match(Cases<R> cases) {

@@ -19,7 +19,5 @@ public final class TransactionLimits {
     /** No id is added above this size, so that a flood of new ones does not stop the transactions of the others. */
     public static final long NEW_ID_BYTES_MAX = 24L << 20;
 
-    static final long SINGLE_USE_KEPT_MILLIS = 24 * 3_600_000;
-
     private TransactionLimits() {}
 }

@@ -28,6 +28,9 @@ public final class TransactionRules implements TransactionCommand.Cases<Transact
         void commit(String group, Map<PartitionId, CommittedOffset> offsets);
     }
 
+    /** Release 0.3.0 proposed the expiry of an id with one transaction after a day, and its entries must replay as they applied. */
+    private static final long SINGLE_USE_IDLE_MILLIS = 24 * 3_600_000;
+
     private final Offsets groups;
     private final long atMillis;
     private Transactions transactions;
@@ -300,8 +303,10 @@ public final class TransactionRules implements TransactionCommand.Cases<Transact
 
     @Override
     public TransactionResult expireId(TransactionCommand.ExpireId command) {
-        Optional<Transaction> expired =
-                transactions.get(command.id()).filter(each -> each.hasExpired(command.retentionMillis(), atMillis));
+        Optional<Transaction> expired = transactions
+                .get(command.id())
+                .filter(each -> each.isIdleFor(command.retentionMillis(), atMillis)
+                        || (each.number() == 1 && each.isIdleFor(SINGLE_USE_IDLE_MILLIS, atMillis)));
         expired.ifPresent(idle -> transactions = transactions.without(idle));
         return expired.map(TransactionResult::of)
                 .orElseGet(() -> TransactionResult.refused(

@@ -1,13 +1,16 @@
 package io.flotilla.metadata.transaction;
 
+import io.flotilla.metadata.group.CommittedOffset;
 import io.flotilla.metadata.group.HashTrie;
 import io.flotilla.raftlog.partition.PartitionId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** All transactional ids. Immutable; see {@link HashTrie}. Encoded form: {@code transaction.proto}. */
@@ -63,6 +66,21 @@ public final class Transactions {
         active.forEach(each ->
                 unstable.addAll(each.offsets().getOrDefault(group, Map.of()).keySet()));
         return unstable;
+    }
+
+    /** Without the offsets that open transactions have staged for these partitions of a group. */
+    public Transactions withoutStagedOffsets(String group, Predicate<PartitionId> partitions) {
+        Transactions after = this;
+        for (Transaction open : active()) {
+            Map<PartitionId, CommittedOffset> staged =
+                    new HashMap<>(open.offsets().getOrDefault(group, Map.of()));
+            if (staged.keySet().removeIf(partitions)) {
+                Map<String, Map<PartitionId, CommittedOffset>> offsets = new HashMap<>(open.offsets());
+                offsets.put(group, Map.copyOf(staged));
+                after = after.with(open.withOffsets(offsets));
+            }
+        }
+        return after;
     }
 
     public int size() {

@@ -31,6 +31,7 @@ import io.flotilla.metadata.transaction.TransactionResult;
 import io.flotilla.metadata.transaction.TransactionState;
 import io.flotilla.metadata.transaction.Transactions;
 import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.raft.LogPosition;
 import java.io.IOException;
@@ -46,6 +47,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every command and result also passes through its encoding. */
@@ -165,6 +168,57 @@ class TransactionRulesTest {
         assertRefused(add(ended.producer(), SECOND), ErrorCode.CONCURRENT_TRANSACTIONS);
     }
 
+    static Stream<Arguments> changesFromOutsideTheGroup() {
+        GroupCommand.Commit rewind = new GroupCommand.Commit(
+                "billing", Optional.empty(), List.of(new GroupCommand.Position(FIRST, 2, 3, "")));
+        return Stream.of(
+                Arguments.of(new GroupCommand.DeleteGroup("billing"), Optional.empty()),
+                Arguments.of(new GroupCommand.DeleteOffsets("billing", List.of(FIRST)), Optional.empty()),
+                Arguments.of(GroupCommand.ResetOffsets.of("billing", Map.of(FIRST, 2L), 1), Optional.of(2L)),
+                Arguments.of(new GroupCommand.CommitOffsets(List.of(rewind), 1), Optional.of(2L)),
+                Arguments.of(GroupCommand.ResetOffsets.of("billing", Map.of(SECOND, 2L), 1), Optional.of(7L)),
+                Arguments.of(GroupCommand.ResetOffsets.of("other", Map.of(FIRST, 2L), 1), Optional.of(7L)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("changesFromOutsideTheGroup")
+    void shouldNotLetACommitUndoALaterChangeOfItsOffset(GroupCommand change, Optional<Long> expected) {
+        assertThat(offsetAfterCommitDespite(change, Feature.STAGED_OFFSET_ORDER.level()))
+                .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @MethodSource("changesFromOutsideTheGroup")
+    void shouldKeepStagedOffsetsAtTheFifthFeatureLevel(GroupCommand change) {
+        assertThat(offsetAfterCommitDespite(change, 5)).contains(7L);
+    }
+
+    @Test
+    void shouldKeepStagedOffsetsAfterARefusedCommit() {
+        GroupCommand.Commit tooLarge = new GroupCommand.Commit(
+                "billing", Optional.empty(), List.of(new GroupCommand.Position(FIRST, 2, 3, "x".repeat(100_000))));
+
+        assertThat(offsetAfterCommitDespite(
+                        new GroupCommand.CommitOffsets(List.of(tooLarge), 1), Feature.STAGED_OFFSET_ORDER.level()))
+                .contains(7L);
+    }
+
+    private Optional<Long> offsetAfterCommitDespite(GroupCommand change, int level) {
+        changeGroups(GroupCommand.ResetOffsets.of("billing", Map.of(FIRST, 5L), 1), level);
+        ProducerEpoch producer = begin();
+        apply(staging(producer, 7, Optional.empty()));
+        changeGroups(change, level);
+        assertThat(end(producer, true, true).refusal()).isEmpty();
+        return committedOffset();
+    }
+
+    private void changeGroups(GroupCommand change, int level) {
+        Applied applied =
+                Transition.apply(imageAt(level), groups, transactions, new MetadataCommand.ChangeGroups(change));
+        groups = applied.changedGroups().orElseThrow();
+        transactions = applied.changedTransactions().orElse(transactions);
+    }
+
     @Test
     void shouldRefuseTheOffsetsOfAMemberThatIsGone() {
         assertRefused(
@@ -230,15 +284,16 @@ class TransactionRulesTest {
     }
 
     @Test
-    void shouldForgetAnIdAfterADayIfItHadOneTransactionAndNeverWhileOneIsActive() {
+    void shouldReplayTheEarlyExpiryOfASingleUseIdAndNeverExpireAnActiveOne() {
         ProducerEpoch producer = begin();
         nowMillis += 2 * DAY_MILLIS;
         assertRefused(apply(new ExpireId(ID, 1)), ErrorCode.INVALID_TRANSACTION_STATE);
         assertThat(end(producer, true, false).refusal()).isEmpty();
         complete();
 
-        assertThat(current().hasExpired(7 * DAY_MILLIS, nowMillis + DAY_MILLIS)).isFalse();
-        nowMillis += DAY_MILLIS + 1;
+        nowMillis += DAY_MILLIS;
+        assertRefused(apply(new ExpireId(ID, 7 * DAY_MILLIS)), ErrorCode.INVALID_TRANSACTION_STATE);
+        nowMillis++;
         apply(new ExpireId(ID, 7 * DAY_MILLIS));
 
         assertThat(transactions).isEqualTo(Transactions.NONE);

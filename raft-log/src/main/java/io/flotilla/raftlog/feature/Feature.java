@@ -67,7 +67,9 @@ public enum Feature {
     /** A data directory can name the metadata group of a cluster recovery, which sets this format whatever the cluster's level. */
     CLUSTER_RECOVERY(6),
     /** At the size limit of the groups, only the changes that make a group larger are rejected. */
-    GROUP_GROWTH_LIMIT(6);
+    GROUP_GROWTH_LIMIT(6),
+    /** A change from outside a group discards the offsets that open transactions have staged for its partitions. */
+    STAGED_OFFSET_ORDER(6);
 
     private final int level;
 

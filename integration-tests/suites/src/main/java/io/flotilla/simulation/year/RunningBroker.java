@@ -61,7 +61,7 @@ final class RunningBroker {
             1_000);
 
     private static final TransactionSettings TRANSACTIONS =
-            new TransactionSettings(Duration.ofHours(1), Duration.ofDays(7), 2);
+            new TransactionSettings(Duration.ofHours(1), Duration.ZERO, Duration.ofDays(7), 2);
 
     private final Timeline time;
     private final DurableState durable;

@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
         name = "kafka-systems",
         description = "Runs systems of the Kafka ecosystem against Flotilla while each broker is killed in"
                 + " turn, and compares their output with their input. Needs PostgreSQL and python3-confluent-kafka.")
-@Listing(duration = "14 min", needs = "2 cores, 8 GiB")
+@Listing(duration = "18 min", needs = "2 cores, 8 GiB")
 public final class SystemsSuite extends Suite {
     enum Kind {
         STREAMS,
@@ -30,7 +30,9 @@ public final class SystemsSuite extends Suite {
         SPARK,
         HADOOP,
         MIRROR,
-        EXACTLY_ONCE
+        EXACTLY_ONCE,
+        TRANSACTION_CLIENTS,
+        FLINK_RESTORE
     }
 
     @Option(
@@ -70,6 +72,8 @@ public final class SystemsSuite extends Suite {
                 case STREAMS -> SystemScenarios.streams(systemHarness);
                 case CONNECT -> new ConnectScenario(systemHarness).run();
                 case EXACTLY_ONCE -> new ExactlyOnceScenario(systemHarness).run();
+                case TRANSACTION_CLIENTS -> new TransactionScenarios(cluster, systemHarness).runClients();
+                case FLINK_RESTORE -> new TransactionScenarios(cluster, systemHarness).restoreFlink();
                 case FLINK -> SystemScenarios.flink(systemHarness);
                 case SPARK -> SystemScenarios.spark(systemHarness);
                 case HADOOP -> SystemScenarios.hadoop(systemHarness);

@@ -48,8 +48,6 @@ public final class TransactionCoordinator {
     /** How often timeouts are checked and markers are sent again. */
     public static final Duration TICK = Duration.ofMillis(100);
 
-    private static final Duration EXPIRY_INTERVAL_MAX = Duration.ofMinutes(1);
-    private static final int EXPIRED_PER_CHECK_MAX = 20_000;
     private static final int ITEM_BYTES = 64;
     private static final int CHARACTER_BYTES_MAX = 3;
 
@@ -60,12 +58,12 @@ public final class TransactionCoordinator {
     private final Batcher<TransactionCommand, TransactionResult> commands;
     private final MarkerSender markers;
     private final Completions completions;
+    private final IdExpiry expiry;
     private final Set<String> timingOut = ConcurrentHashMap.newKeySet();
     private final LongAdder commits = new LongAdder();
     private final LongAdder aborts = new LongAdder();
     private final LongAdder timeouts = new LongAdder();
     private final LogThrottle limitWarnings = new LogThrottle(System.nanoTime());
-    private long expiredAtMillis;
 
     /**
      * Creates a coordinator whose owner calls {@link #tick} every {@link #TICK}.
@@ -86,6 +84,7 @@ public final class TransactionCoordinator {
         this.commands = new Batcher<>(this::proposeAll, TransactionCoordinator::bytesOf, executor);
         this.markers = new MarkerSender(store::image, brokers, executor);
         this.completions = new Completions(markers, commands::submit);
+        this.expiry = new IdExpiry(store::transactions, commands::submit, settings.idRetention(), clock, executor);
     }
 
     public boolean isCoordinator() {
@@ -129,7 +128,21 @@ public final class TransactionCoordinator {
         return asCoordinator(() -> producerIds
                 .get()
                 .thenCompose(spare ->
-                        submit(new TransactionCommand.InitProducer(id, expected, (int) timeoutMillis, spare))));
+                        evictingIfFull(new TransactionCommand.InitProducer(id, expected, (int) timeoutMillis, spare))));
+    }
+
+    /** If other new ids take the freed space first, or all ids are active, the client is told to retry. */
+    private CompletableFuture<TransactionResult> evictingIfFull(TransactionCommand.InitProducer command) {
+        return submit(command)
+                .thenCompose(result -> result.isRefusedWith(ErrorCode.CONFLICT)
+                        ? expiry.evict().thenCompose(evicted -> submit(command))
+                        : CompletableFuture.completedFuture(result))
+                .thenApply(result -> result.isRefusedWith(ErrorCode.CONFLICT)
+                        ? TransactionResult.refused(
+                                ErrorCode.OVERLOADED,
+                                result.refusal().orElseThrow().message())
+                        : result)
+                .thenApply(this::warnIfAtLimit);
     }
 
     /**
@@ -141,12 +154,12 @@ public final class TransactionCoordinator {
                 .get(command.id())
                 .filter(known -> command.verifyOnly() && TransactionRules.contains(known, command))
                 .map(known -> CompletableFuture.completedFuture(TransactionResult.of(known)))
-                .orElseGet(() -> submit(command)));
+                .orElseGet(() -> submit(command).thenApply(this::warnIfAtLimit)));
     }
 
     /** See {@link TransactionCommand.StageOffsets}. */
     public CompletableFuture<TransactionResult> stageOffsets(TransactionCommand.StageOffsets command) {
-        return asCoordinator(() -> submit(command));
+        return asCoordinator(() -> submit(command).thenApply(this::warnIfAtLimit));
     }
 
     /** See {@link TransactionCommand.EndTransaction}. In the first protocol it is queued before this method returns. */
@@ -243,9 +256,6 @@ public final class TransactionCoordinator {
                     || command instanceof TransactionCommand.AbortTransaction) {
                 var unused = completeIfPrepared(command.id());
             }
-            if (result.isRefusedWith(ErrorCode.CONFLICT) || result.isRefusedWith(ErrorCode.OVERLOADED)) {
-                warnOfLimit(result);
-            }
             return result;
         });
     }
@@ -256,8 +266,14 @@ public final class TransactionCoordinator {
     }
 
     /** Kafka's responses have no place for the reason. */
-    private synchronized void warnOfLimit(TransactionResult result) {
-        String reason = result.refusal().orElseThrow().message();
+    private TransactionResult warnIfAtLimit(TransactionResult result) {
+        if (result.isRefusedWith(ErrorCode.CONFLICT) || result.isRefusedWith(ErrorCode.OVERLOADED)) {
+            warnOfLimit(result.refusal().orElseThrow().message());
+        }
+        return result;
+    }
+
+    private synchronized void warnOfLimit(String reason) {
         limitWarnings
                 .onFailure(reason, System.nanoTime())
                 .ifPresent(since -> LOG.warn("refused a transactional producer: {}", reason));
@@ -299,23 +315,16 @@ public final class TransactionCoordinator {
 
     /** Completes prepared transactions, aborts those that have timed out, and forgets unused ids. One thread at a time calls it. */
     public void tick() {
-        Transactions known = isCoordinator() ? store.transactions() : Transactions.NONE;
-        List<Transaction> active = known.active();
-        long nowMillis = clock.millis();
+        boolean coordinates = isCoordinator();
+        List<Transaction> active = coordinates ? store.transactions().active() : List.of();
         completions.tick(
                 active.stream().filter(each -> each.state().isPrepared()).toList(), term());
+        long dueMillis = clock.millis() - settings.abortDelay().toMillis();
         active.stream()
-                .filter(each -> each.hasTimedOut(nowMillis) && timingOut.add(each.id()))
+                .filter(each -> each.hasTimedOut(dueMillis) && timingOut.add(each.id()))
                 .forEach(this::timeOut);
-        long retentionMillis = settings.idRetention().toMillis();
-        if (Math.abs(nowMillis - expiredAtMillis) >= Math.min(retentionMillis, EXPIRY_INTERVAL_MAX.toMillis())) {
-            expiredAtMillis = nowMillis;
-            known.all().stream()
-                    .filter(each -> each.hasExpired(retentionMillis, nowMillis))
-                    .limit(EXPIRED_PER_CHECK_MAX)
-                    .forEach(idle -> {
-                        var unused = propose(new TransactionCommand.ExpireId(idle.id(), retentionMillis));
-                    });
+        if (coordinates) {
+            expiry.expire();
         }
     }
 

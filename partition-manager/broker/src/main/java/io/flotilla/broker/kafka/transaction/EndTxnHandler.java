@@ -11,10 +11,15 @@ import io.flotilla.thirdparty.kafka.common.message.EndTxnResponseData;
 import io.flotilla.thirdparty.kafka.common.protocol.Errors;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 
 /** Handles EndTxn. The response does not wait for the markers. */
 final class EndTxnHandler implements Handler<EndTxnRequestData> {
     private static final int VERSION_THAT_BUMPS_EPOCHS = 5;
+
+    /** Longer than a close follows the data before it, including a retransmission of TCP. */
+    private static final Executor AFTER_HOLD = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run);
 
     private final TransactionCoordinator coordinator;
     private final EndTxnOrder order;
@@ -31,13 +36,41 @@ final class EndTxnHandler implements Handler<EndTxnRequestData> {
             return CompletableFuture.completedFuture(refusal(denied.get()));
         }
         boolean bumpsEpoch = context.version() >= VERSION_THAT_BUMPS_EPOCHS;
-        if (bumpsEpoch
-                || coordinator.transactions().get(request.transactionalId()).isEmpty()) {
+        if (bumpsEpoch || !isFromCurrentProducer(request)) {
             return end(request, bumpsEpoch);
         }
         if (!coordinator.isCoordinator()) {
             return CompletableFuture.completedFuture(refusal(Errors.NOT_COORDINATOR));
         }
+        return order.isUnknown(request.transactionalId(), context.connectedNanos())
+                ? endIfStillConnected(request, context)
+                : endInOrder(request, context);
+    }
+
+    /** The rules refuse the request of any other producer, so its order does not matter, and it must learn why. */
+    private boolean isFromCurrentProducer(EndTxnRequestData request) {
+        return coordinator
+                .transactions()
+                .get(request.transactionalId())
+                .filter(known -> known.producer().equals(producerOf(request)))
+                .isPresent();
+    }
+
+    /**
+     * A client that has given up on a request has closed its connection, which cancels the response. One that is still waiting
+     * means the request, and may be unable to repeat it, as kafkajs is.
+     */
+    private CompletableFuture<Response> endIfStillConnected(EndTxnRequestData request, RequestContext context) {
+        CompletableFuture<Response> response = new CompletableFuture<>();
+        var unused = CompletableFuture.supplyAsync(response::isCancelled, AFTER_HOLD)
+                .thenCompose(closed ->
+                        closed ? CompletableFuture.completedFuture(Response.NONE) : endInOrder(request, context))
+                .handle((result, failure) ->
+                        failure == null ? response.complete(result) : response.completeExceptionally(failure));
+        return response;
+    }
+
+    private CompletableFuture<Response> endInOrder(EndTxnRequestData request, RequestContext context) {
         return order.end(request.transactionalId(), context.connectedNanos(), () -> end(request, false))
                 .orElseGet(() -> CompletableFuture.completedFuture(Response.CLOSE));
     }

@@ -14,8 +14,7 @@ import java.util.function.Supplier;
 /**
  * Keeps a delayed EndTxn of the first protocol from ending its producer's next transaction (KAFKA-17754). A client repeats a
  * request only on a new connection, so an EndTxn may be such a leftover if its connection is older than the one that last added
- * to a transaction of the id. Its connection is then closed. A client that is still waiting sends it again on a new one, so it
- * does no harm to err on that side where the order is not known.
+ * to a transaction of the id. Its connection is then closed.
  *
  * <p>Threading: thread-safe. Requests reach the coordinator under the lock, so that no other comes between the check and them.
  */
@@ -57,10 +56,16 @@ final class EndTxnOrder {
         return request.get();
     }
 
-    /** Runs an EndTxn, unless it may belong to an earlier transaction. */
+    /** Returns whether a newer connection may have added to a transaction of the id without this coordinator knowing it. */
+    synchronized boolean isUnknown(String id, long connectedNanos) {
+        followTerm();
+        return !newest.containsKey(keyOf(id)) && connectedNanos - othersNanos < 0;
+    }
+
+    /** Runs an EndTxn, unless a newer connection is known to have added to a transaction of the id. */
     synchronized <T> Optional<T> end(String id, long connectedNanos, Supplier<T> request) {
         followTerm();
-        return connectedNanos - newest.getOrDefault(keyOf(id), othersNanos) < 0
+        return connectedNanos - newest.getOrDefault(keyOf(id), connectedNanos) < 0
                 ? Optional.empty()
                 : Optional.of(request.get());
     }

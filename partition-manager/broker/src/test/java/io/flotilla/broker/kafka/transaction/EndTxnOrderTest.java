@@ -31,22 +31,24 @@ class EndTxnOrderTest {
     }
 
     @Test
-    void shouldOnlyTrustNewConnectionsForATransactionOfAnotherCoordinator() {
+    void shouldNotKnowTheOrderOfConnectionsThatAreOlderThanItsTerm() {
         add("pay", 10);
 
         term++;
         nowNanos = 50;
 
-        assertThat(List.of(ends("pay", 10), ends("pay", 60))).containsExactly(false, true);
+        assertThat(List.of(order.isUnknown("pay", 10), order.isUnknown("pay", 60)))
+                .containsExactly(true, false);
+        assertThat(ends("pay", 10)).isTrue();
     }
 
     @Test
-    void shouldStillDropALateEndOfAnIdThatItHasForgotten() {
+    void shouldNotKnowTheOrderOfAnIdThatItHasForgotten() {
         add("pay", 20);
 
         IntStream.range(0, 10 * EndTxnOrder.TRACKED_MAX).forEach(other -> add("other-" + other, 5));
 
-        assertThat(List.of(ends("pay", 10), ends("other-0", 10), ends("pay", 20)))
-                .containsExactly(false, false, true);
+        assertThat(List.of(order.isUnknown("pay", 10), order.isUnknown("other-0", 10), order.isUnknown("pay", 20)))
+                .containsExactly(true, true, false);
     }
 }
