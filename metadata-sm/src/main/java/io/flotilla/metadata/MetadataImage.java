@@ -400,11 +400,12 @@ public final class MetadataImage {
         return withTopics(changed, shrunk, usedIds);
     }
 
-    /** The next version, without this deleted topic. */
-    public MetadataImage withPurged(DeletedTopic deleted) {
+    /** The next version, without these deleted topics. */
+    public MetadataImage withPurged(List<DeletedTopic> purged) {
+        List<UUID> ids = purged.stream().map(deleted -> deleted.topic().id()).toList();
         SortedMap<UUID, DeletedTopic> shrunk = new TreeMap<>(deletedTopics);
-        shrunk.remove(deleted.topic().id());
-        return withTopics(topics, shrunk, usedIds.plus(List.of(deleted.topic().id())));
+        ids.forEach(id -> shrunk.remove(id));
+        return withTopics(topics, shrunk, usedIds.plus(ids));
     }
 
     private MetadataImage withTopics(Topics changed, SortedMap<UUID, DeletedTopic> deleted, UsedIds purged) {

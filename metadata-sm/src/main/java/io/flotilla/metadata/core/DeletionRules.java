@@ -54,8 +54,8 @@ final class DeletionRules {
         }
         Optional<DeletedTopic> deleted =
                 command.graceMillis() == 0 ? deletedOfId(before, command.name()) : Optional.empty();
-        return deleted.map(
-                        topic -> Applied.accepted(before.withPurged(topic), new Result.TopicDeleted(topic.topic(), 0)))
+        return deleted.map(topic ->
+                        Applied.accepted(before.withPurged(List.of(topic)), new Result.TopicDeleted(topic.topic(), 0)))
                 .orElseGet(() -> Applied.rejected(before, unknownTopic(before, command.name())));
     }
 
@@ -147,7 +147,7 @@ final class DeletionRules {
                                     + " ms more; delete it without a grace period to purge it earlier",
                             Map.of("topic_id", deleted.topic().idText())));
         }
-        return Applied.accepted(before.withPurged(deleted), new Result.TopicPurged(true));
+        return Applied.accepted(before.withPurged(List.of(deleted)), new Result.TopicPurged(true));
     }
 
     private static Optional<DeletedTopic> deletedOfId(MetadataImage image, String id) {

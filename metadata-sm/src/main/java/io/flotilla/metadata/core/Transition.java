@@ -2,7 +2,6 @@ package io.flotilla.metadata.core;
 
 import io.flotilla.metadata.BrokerRegistration;
 import io.flotilla.metadata.BrokerStatus;
-import io.flotilla.metadata.LayeredConfig;
 import io.flotilla.metadata.LeaderReport;
 import io.flotilla.metadata.Limits;
 import io.flotilla.metadata.MetadataCommand;
@@ -10,12 +9,10 @@ import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome;
 import io.flotilla.metadata.PartitionAssignment;
 import io.flotilla.metadata.Result;
-import io.flotilla.metadata.SettingScope;
 import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.group.Groups;
 import io.flotilla.metadata.transaction.Transactions;
 import io.flotilla.protocol.error.ErrorCode;
-import io.flotilla.raftlog.raft.PeerId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 
 /** The rules of cluster metadata: no clock, randomness, I/O or logger, so replay repeats history exactly. */
 public final class Transition implements MetadataCommand.Cases<Applied> {
@@ -102,52 +98,9 @@ public final class Transition implements MetadataCommand.Cases<Applied> {
         return Applied.accepted(after, new Result.BrokerRegistered(broker));
     }
 
-    /** Idempotent: a retry after an unknown outcome returns the topic that the first command created. */
     @Override
     public Applied createTopic(MetadataCommand.CreateTopic command) {
-        Optional<Topic> made =
-                before.topic(command.id()).filter(topic -> topic.name().equals(command.name()));
-        if (made.isPresent()) {
-            return Applied.accepted(before, new Result.TopicCreated(made.get()));
-        }
-        Optional<Outcome.Rejected> refusal = TopicRules.validate(before, command);
-        if (refusal.isPresent()) {
-            return Applied.rejected(before, refusal.get());
-        }
-        boolean pinned = !command.assignments().isEmpty();
-        Optional<List<List<PeerId>>> placed = pinned
-                ? Optional.of(AssignmentRules.peersOf(before, command.assignments()))
-                : ReplicaPlacer.in(before).place(command.partitionCount(), command.replicationFactor());
-        if (placed.isEmpty()) {
-            return Applied.rejected(
-                    before,
-                    insufficientCapacity(command, ReplicaPlacer.in(before).freeCapacity()));
-        }
-        List<List<PeerId>> replicas = placed.get();
-        List<PartitionAssignment> partitions = IntStream.range(0, replicas.size())
-                .mapToObj(partition -> ClaimRules.newPartition(before, partition, replicas.get(partition)))
-                .toList();
-        Topic topic = new Topic(
-                        command.id(),
-                        command.name(),
-                        command.replicationFactor(),
-                        LayeredConfig.of(command.config(), command.brokerKeys(), 0),
-                        partitions,
-                        pinned)
-                .inheriting(before.settings().topicDefaults(SettingScope.CLUSTER));
-        return Applied.accepted(before.with(List.of(topic)), new Result.TopicCreated(topic));
-    }
-
-    private static Outcome.Rejected insufficientCapacity(MetadataCommand.CreateTopic command, long freeCapacity) {
-        return new Outcome.Rejected(
-                ErrorCode.INVALID_PARTITION_COUNT,
-                "topic '" + command.name() + "' of " + command.partitionCount() + " partitions with "
-                        + command.replicationFactor() + " replicas each does not fit: the brokers have capacity for "
-                        + freeCapacity
-                        + " more replicas; ask for fewer, add brokers, or give them more memory and a larger replicas.max",
-                Map.of(
-                        "partition_count", Integer.toString(command.partitionCount()),
-                        "replicas_room", Long.toString(freeCapacity)));
+        return EarlyPurge.ifNeeded(before, image -> CreationRules.create(image, command));
     }
 
     @Override
@@ -192,7 +145,7 @@ public final class Transition implements MetadataCommand.Cases<Applied> {
 
     @Override
     public Applied addPartitions(MetadataCommand.AddPartitions command) {
-        return PartitionCountRules.addPartitions(before, command);
+        return EarlyPurge.ifNeeded(before, image -> PartitionCountRules.addPartitions(image, command));
     }
 
     @Override

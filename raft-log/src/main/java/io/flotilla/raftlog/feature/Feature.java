@@ -69,7 +69,9 @@ public enum Feature {
     /** At the size limit of the groups, only the changes that make a group larger are rejected. */
     GROUP_GROWTH_LIMIT(6),
     /** A change from outside a group discards the offsets that open transactions have staged for its partitions. */
-    STAGED_OFFSET_ORDER(6);
+    STAGED_OFFSET_ORDER(6),
+    /** Deleted topics are purged before the end of their grace period if new partitions need their capacity. */
+    EARLY_PURGE(6);
 
     private final int level;
 

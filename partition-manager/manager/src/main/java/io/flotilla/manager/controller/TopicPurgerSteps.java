@@ -1,30 +1,44 @@
 package io.flotilla.manager.controller;
 
 import io.flotilla.manager.ClusterMetadata;
+import io.flotilla.metadata.BrokerRegistration;
 import io.flotilla.metadata.DeletedTopic;
+import io.flotilla.metadata.MetadataCommand;
+import io.flotilla.metadata.MetadataCommand.DeleteTopic;
 import io.flotilla.metadata.MetadataCommand.PurgeTopic;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome;
 import io.flotilla.metadata.Result;
+import io.flotilla.metadata.Topic;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.raftlog.clock.SteadyClock;
+import io.flotilla.raftlog.raft.PeerId;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Purges deleted topics whose grace period has ended, the most overdue first, with one command in flight at a time. An
- * unknown outcome is harmless, since purging is idempotent.
+ * unknown outcome is harmless, since purging is idempotent. Those that have a replica on a full disk are purged earlier.
  *
  * <p>Threading: not thread-safe; the owner runs one step at a time.
  */
 final class TopicPurgerSteps {
     private static final Logger LOG = LoggerFactory.getLogger(TopicPurgerSteps.class);
+
+    /**
+     * The time for a broker to delete a topic's files and report its free space. It halves with each further topic, so that thousands of
+     * small ones do not keep the disk full.
+     */
+    private static final long EARLY_PURGE_PAUSE_MILLIS = 4_000;
 
     private final ClusterMetadata metadata;
     private final BooleanSupplier isResponsible;
@@ -33,6 +47,7 @@ final class TopicPurgerSteps {
     private @Nullable CompletableFuture<Outcome> inFlight;
     private int failures;
     private long backoffUntilMillis = Long.MIN_VALUE;
+    private long earlyPauseMillis = EARLY_PURGE_PAUSE_MILLIS;
 
     /**
      * @param isResponsible whether this broker should purge now; if two do, they waste commands but do no harm
@@ -68,15 +83,19 @@ final class TopicPurgerSteps {
         }
         Optional<DeletedTopic> next = nextOf(metadata.image());
         if (next.isEmpty()) {
+            earlyPauseMillis = EARLY_PURGE_PAUSE_MILLIS;
             return settings.interval().toMillis();
         }
         long steadyMillis = clock.millis();
         if (steadyMillis < next.get().purgeAtMillis()) {
+            purgeFromFullDisk(nowMillis, onComplete);
             return Math.min(
                     next.get().purgeAtMillis() - steadyMillis,
                     settings.interval().toMillis());
         }
-        send(next.get(), steadyMillis, onComplete);
+        Topic due = next.get().topic();
+        LOG.info("purging topic name={} id={}", due.name(), due.idText());
+        send(new PurgeTopic(due.id(), steadyMillis), onComplete);
         return settings.interval().toMillis();
     }
 
@@ -84,21 +103,45 @@ final class TopicPurgerSteps {
         return image.deletedTopics().values().stream().min(Comparator.comparingLong(DeletedTopic::purgeAtMillis));
     }
 
+    private void purgeFromFullDisk(long nowMillis, Runnable onComplete) {
+        Optional<Topic> inTheWay = nextOnFullDisk(metadata.image());
+        if (inTheWay.isEmpty()) {
+            earlyPauseMillis = EARLY_PURGE_PAUSE_MILLIS;
+            return;
+        }
+        LOG.warn(
+                "purging a deleted topic before the end of its grace period, because a disk is full name={} id={}",
+                inTheWay.get().name(),
+                inTheWay.get().idText());
+        backoffUntilMillis = nowMillis + earlyPauseMillis;
+        earlyPauseMillis /= 2;
+        send(new DeleteTopic(inTheWay.get().idText(), clock.millis(), 0), onComplete);
+    }
+
+    /** A fenced broker would not free anything, and its last report may be outdated. */
+    private static Optional<Topic> nextOnFullDisk(MetadataImage image) {
+        Set<PeerId> full = image.brokers().values().stream()
+                .filter(broker -> broker.status().diskFull() && !broker.status().isFenced())
+                .map(BrokerRegistration::peerId)
+                .collect(Collectors.toSet());
+        return image.deletedTopics().values().stream()
+                .filter(deleted -> !full.isEmpty()
+                        && deleted.topic().partitions().stream()
+                                .anyMatch(partition -> !Collections.disjoint(full, partition.replicas())))
+                .min(Comparator.comparingLong(DeletedTopic::purgeAtMillis))
+                .map(DeletedTopic::topic);
+    }
+
     @SuppressWarnings("FutureReturnValueIgnored") // the next step checks inFlight
-    private void send(DeletedTopic topic, long steadyMillis, Runnable onComplete) {
-        LOG.info(
-                "purging topic name={} id={}",
-                topic.topic().name(),
-                topic.topic().idText());
-        CompletableFuture<Outcome> sent =
-                metadata.submit(new PurgeTopic(topic.topic().id(), steadyMillis));
+    private void send(MetadataCommand command, Runnable onComplete) {
+        CompletableFuture<Outcome> sent = metadata.submit(command);
         inFlight = sent;
         sent.whenComplete((outcome, failure) -> onComplete.run());
     }
 
     private void handleOutcome(CompletableFuture<Outcome> sent, long nowMillis) {
         try {
-            sent.join().resultAs(Result.TopicPurged.class);
+            sent.join().resultAs(Result.class);
             failures = 0;
         } catch (CompletionException | LogException failed) {
             failures++;

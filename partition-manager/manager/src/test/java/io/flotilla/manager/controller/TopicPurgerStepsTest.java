@@ -3,6 +3,7 @@ package io.flotilla.manager.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.manager.FakeMetadata;
+import io.flotilla.metadata.MetadataCommand;
 import io.flotilla.metadata.MetadataCommand.DeleteTopic;
 import io.flotilla.metadata.MetadataCommand.PurgeTopic;
 import io.flotilla.metadata.MetadataCommand.UndeleteTopic;
@@ -11,6 +12,7 @@ import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.time.Backoff;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -89,5 +91,24 @@ class TopicPurgerStepsTest {
 
         assertThat(stepAt(0)).isEqualTo(INTERVAL_MILLIS);
         assertThat(metadata.submitted()).isEmpty();
+    }
+
+    @Test
+    void shouldPurgeEarlyOnlyWhileADiskIsFull() {
+        List.of("first", "second").forEach(name -> metadata.create(name, 1, 3));
+        String directoryId = metadata.image().broker(1).orElseThrow().directoryId();
+        metadata.change(
+                new DeleteTopic("second", 0, 90_000),
+                new DeleteTopic("first", 0, 60_000),
+                new MetadataCommand.ReportDisk(1, directoryId, true));
+
+        stepAt(0);
+        stepAt(3_000);
+        metadata.change(new MetadataCommand.ReportDisk(1, directoryId, false));
+        stepAt(10_000);
+
+        assertThat(metadata.image().deletedTopics().values())
+                .extracting(deleted -> deleted.topic().name())
+                .containsExactly("second");
     }
 }
