@@ -9,7 +9,7 @@ RUN --mount=type=bind,target=/context \
     && useradd --uid 10001 --user-group --home-dir /var/lib/flotilla --shell /usr/sbin/nologin flotilla \
     && install -d -o flotilla -g flotilla /var/lib/flotilla
 
-# The data directory is one level below the volume, because a new volume contains lost+found. FLOTILLA_SECURITY is
+# The data directory is one level below the volume, which may contain other directories. FLOTILLA_SECURITY is
 # deliberately unset, so a new broker starts only after the operator has chosen a value.
 ENV PATH="/opt/flotilla/bin:${PATH}" \
     FLOTILLA_DATA_DIR="/var/lib/flotilla/data" \

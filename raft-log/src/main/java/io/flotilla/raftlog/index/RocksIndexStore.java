@@ -10,9 +10,11 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
@@ -50,6 +52,9 @@ import org.slf4j.LoggerFactory;
  * using a closed RocksDB would crash the process.
  */
 public final class RocksIndexStore implements IndexStore {
+    /** The system property that names a private directory for the native library, in place of the temporary directory. */
+    public static final String LIBRARY_DIRECTORY_PROPERTY = "flotilla.rocksdb.library.dir";
+
     private static final Logger log = LoggerFactory.getLogger(RocksIndexStore.class);
 
     static final String PROBE_FILE = "room-probe";
@@ -96,14 +101,18 @@ public final class RocksIndexStore implements IndexStore {
         }
     }
 
-    /** RocksDB unpacks its native library into the temporary directory and loads it from there. */
+    /** RocksDB unpacks its native library into a directory and loads it from there. */
     private static void loadLibrary() throws IOException {
+        String directory = System.getProperty(LIBRARY_DIRECTORY_PROPERTY);
         try {
+            if (directory != null) {
+                NativeLibraryLoader.getInstance().loadLibrary(directory);
+            }
             RocksDB.loadLibrary();
         } catch (RuntimeException | UnsatisfiedLinkError notLoaded) {
             throw new IOException(
                     "cannot load the native library of the index: " + notLoaded.getMessage() + "; check that "
-                            + System.getProperty("java.io.tmpdir")
+                            + Objects.requireNonNullElse(directory, System.getProperty("java.io.tmpdir"))
                             + " is writable and allows programs to run (no noexec), or name another directory with the"
                             + " JVM's flag -Djava.io.tmpdir=DIRECTORY",
                     notLoaded);

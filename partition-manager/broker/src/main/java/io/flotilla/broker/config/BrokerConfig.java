@@ -20,7 +20,9 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The validated configuration of one broker. {@link BrokerKeys} documents the settings.
@@ -139,6 +141,24 @@ public record BrokerConfig(
      */
     public record Disk(long reserveBytes, Duration checkInterval, Optional<Duration> stallTimeout) {
         private static final int STALL_TIMEOUT_MILLIS_MIN = 1000;
+        private static final int RESERVE_DIVISOR = 8;
+
+        /** The default shrinks to fit a small volume. */
+        private static long reserveOf(Settings settings) {
+            long bytes = settings.integer(BrokerKeys.DISK_RESERVE);
+            return settings.isSet(BrokerKeys.DISK_RESERVE)
+                    ? bytes
+                    : Math.min(bytes, sizeOf(settings.directory(BrokerKeys.DATA_DIR)) / RESERVE_DIVISOR);
+        }
+
+        /** A directory that does not exist yet will be on the disk of its parent. An unknown size counts as unlimited. */
+        private static long sizeOf(Path directory) {
+            return Stream.iterate(directory, Objects::nonNull, Path::getParent)
+                    .mapToLong(path -> path.toFile().getTotalSpace())
+                    .filter(bytes -> bytes > 0)
+                    .findFirst()
+                    .orElse(Long.MAX_VALUE);
+        }
 
         private static Optional<Duration> stallTimeoutOf(long millis) {
             return millis == 0
@@ -239,7 +259,7 @@ public record BrokerConfig(
                 Duration.ofMillis(settings.integer(BrokerKeys.WATCHDOG_TIMEOUT)),
                 Capacity.of(Capacity.Machine.current(), settings.integer(BrokerKeys.REPLICAS_MAX)),
                 new Disk(
-                        settings.integer(BrokerKeys.DISK_RESERVE),
+                        Disk.reserveOf(settings),
                         Duration.ofMillis(settings.integer(BrokerKeys.DISK_CHECK_INTERVAL)),
                         Disk.stallTimeoutOf(settings.integer(BrokerKeys.DISK_STALL_TIMEOUT))),
                 control(settings),
@@ -345,16 +365,18 @@ public record BrokerConfig(
         return settings.flag(BrokerKeys.AUTO_CREATE_TOPICS);
     }
 
+    /** Some defaults depend on other settings, or on the disk. */
+    private static String valueInForce(Settings settings, ConfigKey key) {
+        if (key.equals(BrokerKeys.REPLICATION_FACTOR)) {
+            return Integer.toString(topicDefaults(settings).replicationFactor());
+        }
+        return key.equals(BrokerKeys.DISK_RESERVE) ? Long.toString(Disk.reserveOf(settings)) : settings.text(key);
+    }
+
     private static List<DescribedSetting> describe(Settings settings) {
         return BrokerKeys.ALL.stream()
                 .map(key -> new DescribedSetting(
-                        key.name(),
-                        key.equals(BrokerKeys.REPLICATION_FACTOR)
-                                ? Integer.toString(topicDefaults(settings).replicationFactor())
-                                : settings.text(key),
-                        settings.isSet(key),
-                        key.type(),
-                        key.doc()))
+                        key.name(), valueInForce(settings, key), settings.isSet(key), key.type(), key.doc()))
                 .toList();
     }
 

@@ -312,7 +312,7 @@ public final class BrokerKeys {
             Integer.toString(256 << 20),
             "The free space in bytes to keep on the disk of data.dir. Below it, this broker's leaders refuse"
                     + " appends, and below half of it, its replicas pause. Both resume when space is freed. 0 disables the"
-                    + " reserve.");
+                    + " reserve. The default is at most an eighth of the disk.");
     static final ConfigKey DISK_CHECK_INTERVAL = integer(
             "disk.check.interval.ms",
             10,

@@ -190,8 +190,10 @@ final class KafkaAddresses {
         String host = firstHost
                 .or(() -> seeds.flatMap(KafkaSeeds::ownHost))
                 .orElseGet(() -> withoutPort(bound.reachable().grpc()));
+        // The other brokers derive this one's seed from its voter, whatever it advertises to clients.
+        String ownHost = seeds.flatMap(KafkaSeeds::ownHost).orElse(host);
         StringJoiner converted =
-                ownListeners(host, bound.grpc().port(), bound.internal().port());
+                ownListeners(ownHost, bound.grpc().port(), bound.internal().port());
         List<KafkaListenerEntry> unused = new ArrayList<>(entries.get());
         for (ClientListener listener : opened) {
             (opened.size() == 1 ? first : entryFor(listener, entries.get())).ifPresent(entry -> {

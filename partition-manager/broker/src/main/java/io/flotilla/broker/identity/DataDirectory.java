@@ -23,6 +23,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,6 +45,8 @@ public final class DataDirectory implements AutoCloseable {
 
     /** A line in Kafka's file of the same name; ours has {@code format.version}. */
     private static final String KAFKA_VERSION = "\nversion=";
+
+    private static final Pattern VOLUME_DIRECTORY = Pattern.compile("lost\\+found|System Volume Information|[.#@$~].*");
 
     private static final int DIRECTORY_ID_BYTES = 8;
 
@@ -188,7 +191,7 @@ public final class DataDirectory implements AutoCloseable {
     /** Refuses to format a directory that has data, which would then be served under a new identity. */
     private static void refuseDataWithoutIdentity(Path path, Path file) throws IOException {
         try (Stream<Path> entries = Files.list(path)) {
-            Optional<Path> data = entries.filter(entry -> Files.isDirectory(entry) && !entry.endsWith("lost+found"))
+            Optional<Path> data = entries.filter(entry -> Files.isDirectory(entry) && !isOfTheVolume(entry))
                     .findFirst();
             if (data.isPresent()) {
                 throw new IOException("data directory " + path + " holds "
@@ -196,6 +199,11 @@ public final class DataDirectory implements AutoCloseable {
                         + " or empty the directory so that the broker joins as a new one");
             }
         }
+    }
+
+    /** File systems and storage servers create directories such as {@code .snapshot}, {@code .zfs} and {@code #recycle} in a new volume. */
+    private static boolean isOfTheVolume(Path directory) {
+        return VOLUME_DIRECTORY.matcher(String.valueOf(directory.getFileName())).matches();
     }
 
     private static String newDirectoryId() {

@@ -66,6 +66,7 @@ public final class ListeningBroker implements AutoCloseable {
         Resources opened = new Resources();
         try {
             directory = opened.own(DataDirectory.open(config.dataDirectory(), config.nodeId()));
+            NativeLibraries.prepare(directory.path());
             InsecureListenerException.check(
                             config, directory.identity().membership().isPresent())
                     .ifPresent(LOG::warn);

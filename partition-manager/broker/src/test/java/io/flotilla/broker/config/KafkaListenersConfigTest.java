@@ -112,6 +112,19 @@ class KafkaListenersConfigTest {
     }
 
     @Test
+    void shouldAdvertiseTheVotersHostToBrokersAndTheListenersHostToClients() {
+        BrokerConfig config = load("KAFKA_", COMPOSE + """
+            #CONTROLLER_QUORUM_VOTERS=1@n1:9093,2@n2:9093,3@n3:9093
+            #LISTENERS=PLAINTEXT://:9092,CONTROLLER://:9093
+            #ADVERTISED_LISTENERS=PLAINTEXT://docker-host:19092
+            """).config();
+
+        assertThat(config.seeds()).hasToString("1@n1:9194,2@n2:9194,3@n3:9194");
+        assertThat(config.advertised().internal()).hasToString("n1:9195");
+        assertThat(textOf(config.advertised())).isEqualTo("KAFKA=docker-host:19092");
+    }
+
+    @Test
     void shouldKeepThePortsOfAClusterThatWasFormedWithOneListener() throws IOException {
         try (DataDirectory data = DataDirectory.open(directory, 1)) {
             data.join(new Membership("old", List.of(new Peer(PeerId.of(1, "aa"), "kafka", 9095))));
