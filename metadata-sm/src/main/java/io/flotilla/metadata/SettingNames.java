@@ -1,6 +1,7 @@
 package io.flotilla.metadata;
 
 import java.util.List;
+import java.util.Map;
 
 /** The names of the {@link RuntimeSettings} other than the defaults in {@link TopicConfig}. They are Kafka's. */
 public final class SettingNames {
@@ -22,6 +23,17 @@ public final class SettingNames {
 
     /** The settings of a group. */
     public static final List<String> OF_GROUPS = List.of(GROUP_HEARTBEAT_INTERVAL, GROUP_SESSION_TIMEOUT);
+
+    /**
+     * Further settings of a group, which are stored without effect, with their lowest values. Streams applications set them whichever
+     * protocol they use.
+     */
+    public static final Map<String, Integer> OF_STREAMS_GROUPS = Map.of(
+            "streams.session.timeout.ms", 1,
+            "streams.heartbeat.interval.ms", 1,
+            "streams.num.standby.replicas", 0,
+            "streams.initial.rebalance.delay.ms", 0,
+            "streams.assignment.interval.ms", 0);
 
     private SettingNames() {}
 }

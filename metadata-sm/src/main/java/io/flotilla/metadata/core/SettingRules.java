@@ -81,6 +81,13 @@ final class SettingRules {
             return Optional.of("a setting's name has " + name.length() + " characters and its value " + value.length()
                     + "; give each " + Limits.RUNTIME_SETTING_LENGTH_MAX + " at most");
         }
+        Integer streamsMin = SettingNames.OF_STREAMS_GROUPS.get(name);
+        if (scope.kind() == SettingScope.Kind.GROUP && streamsMin != null) {
+            return image.supports(Feature.STREAMS_GROUP_SETTINGS)
+                    ? faultOfNumber(name, value, streamsMin, Integer.MAX_VALUE)
+                    : Optional.of(
+                            name + " needs " + Feature.STREAMS_GROUP_SETTINGS.requirementAt(image.featureLevel()));
+        }
         if (scope.kind() == SettingScope.Kind.GROUP) {
             return SettingNames.OF_GROUPS.contains(name)
                     ? faultOfNumber(name, value, 1, Integer.MAX_VALUE)

@@ -71,7 +71,9 @@ public enum Feature {
     /** A change from outside a group discards the offsets that open transactions have staged for its partitions. */
     STAGED_OFFSET_ORDER(6),
     /** Deleted topics are purged before the end of their grace period if new partitions need their capacity. */
-    EARLY_PURGE(6);
+    EARLY_PURGE(6),
+    /** Groups store the settings of Kafka's streams groups, which have no effect. */
+    STREAMS_GROUP_SETTINGS(6);
 
     private final int level;
 

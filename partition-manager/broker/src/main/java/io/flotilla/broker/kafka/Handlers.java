@@ -1,5 +1,6 @@
 package io.flotilla.broker.kafka;
 
+import java.util.concurrent.CopyOnWriteArrayList;
 import io.flotilla.broker.kafka.codec.Api;
 import io.flotilla.broker.kafka.codec.KafkaRequest;
 import io.flotilla.broker.metrics.ClientMetrics;
@@ -25,21 +26,22 @@ public final class Handlers {
     private final Map<Api, Handler<ApiMessage>> handlers = new EnumMap<>(Api.class);
 
     private final ClientMetrics metrics;
-    private volatile Supplier<Optional<Feature>> feature = Optional::empty;
+    private final List<Supplier<Optional<Feature>>> features = new CopyOnWriteArrayList<>();
 
     /**
      * A feature that ApiVersions reports as finalized (KIP-584).
      *
+     * @param levelMin the lowest level that it reports as supported
      * @param epoch clients keep what has the highest one
      */
-    public record Feature(String name, short level, long epoch) {}
+    public record Feature(String name, short levelMin, short level, long epoch) {}
 
     public Handlers(ClientMetrics metrics) {
         this.metrics = metrics;
         with(
                 ApiVersionsRequestData.class,
                 (request, context) -> CompletableFuture.completedFuture(
-                        Response.of(withFeature(versions(List.copyOf(handlers.keySet()))))));
+                        Response.of(withFeatures(versions(List.copyOf(handlers.keySet()))))));
     }
 
     /** Adds the handler for a class of requests, which must belong to an {@link Api}. */
@@ -50,7 +52,7 @@ public final class Handlers {
 
     /** Makes ApiVersions report a feature whenever it is present. */
     public void advertise(Supplier<Optional<Feature>> current) {
-        feature = current;
+        features.add(current);
     }
 
     /** Authorizes and handles a request. The future fails only because of a bug. */
@@ -75,13 +77,13 @@ public final class Handlers {
         }
     }
 
-    private ApiVersionsResponseData withFeature(ApiVersionsResponseData response) {
-        feature.get().ifPresent(known -> {
-            response.setFinalizedFeaturesEpoch(known.epoch());
+    private ApiVersionsResponseData withFeatures(ApiVersionsResponseData response) {
+        features.stream().flatMap(feature -> feature.get().stream()).forEach(known -> {
+            response.setFinalizedFeaturesEpoch(Math.max(response.finalizedFeaturesEpoch(), known.epoch()));
             response.supportedFeatures()
                     .add(new SupportedFeatureKey()
                             .setName(known.name())
-                            .setMinVersion((short) 1)
+                            .setMinVersion(known.levelMin())
                             .setMaxVersion(known.level()));
             response.finalizedFeatures()
                     .add(new FinalizedFeatureKey()

@@ -165,6 +165,33 @@ class KafkaOperationsTest {
         }
     }
 
+    @Test
+    void shouldShowWhatWebUisLookFor() throws Exception {
+        assertThat(admin.describeFeatures().featureMetadata().get().finalizedFeatures())
+                .hasEntrySatisfying("metadata.version", range -> assertThat(range.maxVersionLevel())
+                        .isEqualTo((short) 25))
+                .containsKeys("group.version", "transaction.version");
+        assertThat(setting(broker(2), "inter.broker.protocol.version").value()).isEqualTo("4.0-IV3");
+        assertThat(setting(broker(2), "broker.id").value()).isEqualTo("2");
+        assertThat(setting(broker(2), "log.dirs").value())
+                .isEqualTo(data.resolve("broker-2").toString());
+        assertThat(setting(broker(2), "log.retention.hours").value()).isEqualTo("168");
+    }
+
+    @Test
+    void shouldStoreAGroupsStreamsSettings() throws Exception {
+        ConfigResource group = new ConfigResource(ConfigResource.Type.GROUP, "word-count");
+        String name = "streams.num.standby.replicas";
+
+        alter(group, OpType.SET, name, "0").get();
+
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(setting(group, name))
+                .isNotNull()
+                .extracting(ConfigEntry::value)
+                .isEqualTo("0"));
+        assertThatThrownBy(() -> alter(group, OpType.SET, name, "many").get()).hasMessageContaining("whole number");
+    }
+
     private static void assertThatEveryBrokerShowsPreferredLeaders(String topic, int partitions) throws IOException {
         MetadataRequestData request = new MetadataRequestData()
                 .setTopics(List.of(new MetadataRequestData.MetadataRequestTopic().setName(topic)));

@@ -53,6 +53,7 @@ public final class AdminHandlers {
                                 config.topicDefaults().replicationFactor()))
                 .with(DeleteTopicsRequestData.class, new DeleteTopicsHandler(metadata, topics, propagation))
                 .with(CreatePartitionsRequestData.class, new CreatePartitionsHandler(metadata, topics, leaders));
+        KafkaVersion.advertise(handlers, metadata);
         addConfigs(handlers, config, metadata, topics, propagation);
         addCluster(handlers, config, metadata, partitions, peerClient, propagation);
     }

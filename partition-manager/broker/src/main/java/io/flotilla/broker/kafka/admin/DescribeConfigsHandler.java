@@ -98,7 +98,7 @@ final class DescribeConfigsHandler implements Handler<DescribeConfigsRequestData
             return DescribedConfig.ofCluster(image.settings());
         }
         ConfigResources.requireSelf(config.nodeId(), name);
-        return DescribedConfig.ofBroker(config, image.settings(), settings::isReadOnly);
+        return DescribedConfig.withKafkaNames(DescribedConfig.ofBroker(config, image.settings(), settings::isReadOnly));
     }
 
     private static DescribeConfigsResourceResult toResponse(

@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -150,8 +152,61 @@ record DescribedConfig(String name, String value, boolean readOnly, byte type, L
                 .toList();
     }
 
-    /** Returns a group's settings. Each has a broker setting with the prefix {@code group.} as its default. */
+    /** Returns a broker's settings, and also those under whose names Kafka's tools look for the same facts, sorted by name. */
+    static List<DescribedConfig> withKafkaNames(List<DescribedConfig> ofBroker) {
+        Map<String, DescribedConfig> all = new TreeMap<>();
+        ofBroker.forEach(setting -> all.put(setting.name(), setting));
+        List<DescribedConfig> further = new ArrayList<>();
+        for (DescribedConfig setting : ofBroker) {
+            switch (setting.name()) {
+                case "node.id" -> further.add(setting.alias("broker.id", setting.value(), INT));
+                case "data.dir" -> further.add(setting.alias("log.dirs", setting.value(), STRING));
+                case "log.retention.ms" ->
+                    further.add(setting.alias("log.retention.hours", hoursOf(setting.value()), INT));
+                default -> {}
+            }
+        }
+        further.add(new DescribedConfig(
+                "inter.broker.protocol.version", KafkaVersion.NAME, true, STRING, List.of(), NO_EFFECT));
+        further.forEach(setting -> all.put(setting.name(), setting));
+        return List.copyOf(all.values());
+    }
+
+    private DescribedConfig alias(String otherName, String otherValue, byte otherType) {
+        return new DescribedConfig(
+                otherName,
+                otherValue,
+                true,
+                otherType,
+                List.of(new Synonym(
+                        otherName, otherValue, source() == Source.DEFAULT.code ? Source.DEFAULT : Source.FILE)),
+                "The value of " + name + ".");
+    }
+
+    /** Rounds up, so that a short retention is not shown as none. */
+    private static String hoursOf(String millis) {
+        long value = Long.parseLong(millis);
+        long hours = value <= 0 ? value : 1 + TimeUnit.MILLISECONDS.toHours(value - 1);
+        return Long.toString(Math.min(hours, Integer.MAX_VALUE));
+    }
+
+    /** Returns a group's settings, and those that are set for it without effect. */
     static List<DescribedConfig> ofGroup(BrokerConfig config, RuntimeSettings settings, String group) {
+        Stream<DescribedConfig> withoutEffect = settings.of(SettingScope.group(group)).entrySet().stream()
+                .filter(set -> !SettingNames.OF_GROUPS.contains(set.getKey()))
+                .map(set -> new DescribedConfig(
+                        set.getKey(),
+                        set.getValue(),
+                        false,
+                        INT,
+                        List.of(new Synonym(set.getKey(), set.getValue(), Source.GROUP)),
+                        NO_EFFECT));
+        return Stream.concat(inForce(config, settings, group).stream(), withoutEffect)
+                .toList();
+    }
+
+    /** Each has a broker setting with the prefix {@code group.} as its default. */
+    private static List<DescribedConfig> inForce(BrokerConfig config, RuntimeSettings settings, String group) {
         return SettingNames.OF_GROUPS.stream()
                 .map(name -> {
                     List<Synonym> synonyms = new ArrayList<>();

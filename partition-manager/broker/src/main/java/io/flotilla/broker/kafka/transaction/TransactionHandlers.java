@@ -42,6 +42,6 @@ public final class TransactionHandlers {
                 .advertise(() -> Optional.of(metadata.image())
                         .filter(image -> image.supports(Feature.TRANSACTIONS))
                         .map(image -> new Handlers.Feature(
-                                "transaction.version", (short) settings.kafkaVersion(), image.version())));
+                                "transaction.version", (short) 1, (short) settings.kafkaVersion(), image.version())));
     }
 }
