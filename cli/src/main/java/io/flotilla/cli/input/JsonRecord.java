@@ -15,6 +15,8 @@ import io.flotilla.protocol.record.RecordHeader;
 import io.flotilla.protocol.text.MomentText;
 import io.flotilla.protocol.text.UnclearText;
 import java.nio.CharBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -26,18 +28,12 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Parses the JSON object that {@code consume -o jsonl} prints for a record. Field names match in any letter case. */
+/** Parses the JSON object that {@code consume} or {@code kcat -J} prints for a record. Field names match in any letter case. */
 final class JsonRecord {
     private static final Gson STRICT =
             new GsonBuilder().setStrictness(Strictness.STRICT).create();
-    private static final Pattern EXPORTED =
-            Pattern.compile("\\{\"topic\":\"[^\"]+\",\"partition\":\\d+,\"offset\":\\d+,\"timestamp\":\"");
-
-    /** Enough for the fields of {@link #EXPORTED}, with the longest topic name. */
-    private static final int EXPORTED_PREFIX_BYTES = 350;
 
     private static final Set<String> FIELDS =
             Set.of("topic", "partition", "offset", "timestamp", "key", "keybase64", "value", "valuebase64", "headers");
@@ -49,16 +45,12 @@ final class JsonRecord {
 
     private final long lineNumber;
 
-    private JsonRecord(long lineNumber) {
-        this.lineNumber = lineNumber;
-    }
+    /** kcat copies binary data into its strings unchanged. ISO 8859-1 then preserves each byte. */
+    private final Charset charset;
 
-    /** Returns whether a line begins as those of {@code consume -o jsonl} do. */
-    static boolean looksExported(byte[] line) {
-        return line.length > 0
-                && line[0] == '{'
-                && EXPORTED.matcher(new String(line, 0, Math.min(line.length, EXPORTED_PREFIX_BYTES), UTF_8))
-                        .lookingAt();
+    private JsonRecord(long lineNumber, Charset charset) {
+        this.lineNumber = lineNumber;
+        this.charset = charset;
     }
 
     /**
@@ -66,9 +58,14 @@ final class JsonRecord {
      * @throws UnreadableInput if the line is not such an object
      */
     static RecordLine parse(byte[] line, long lineNumber, java.util.function.Consumer<String> unknownField) {
-        JsonRecord parser = new JsonRecord(lineNumber);
-        Map<String, JsonElement> fields = parser.fieldsOf(parser.tree(line), "is not a JSON object");
-        if (!fields.containsKey("value") && !fields.containsKey("valuebase64")) {
+        boolean binary = JsonDump.isOfKcat(line) && !TextDetection.isUtf8(line);
+        JsonRecord parser = new JsonRecord(lineNumber, binary ? StandardCharsets.ISO_8859_1 : UTF_8);
+        Map<String, JsonElement> fields =
+                parser.fieldsOf(parser.tree(JsonDump.withoutComma(line)), "is not a JSON object");
+        if (!hasValue(fields) && fields.containsKey("payload")) {
+            KcatFields.convert(fields);
+        }
+        if (!hasValue(fields)) {
             throw parser.wrong(
                     "has no field \"value\" or \"valueBase64\"",
                     "write \"value\":null for a tombstone, or leave --input-format out to store each line as it is");
@@ -82,16 +79,21 @@ final class JsonRecord {
                 parser.partition(fields));
     }
 
+    private static boolean hasValue(Map<String, JsonElement> fields) {
+        return fields.containsKey("value") || fields.containsKey("valuebase64");
+    }
+
     private JsonElement tree(byte[] line) {
-        if (!TextDetection.isUtf8(line)) {
+        if (charset.equals(UTF_8) && !TextDetection.isUtf8(line)) {
             throw wrong("is not UTF-8", "name its encoding, such as --encoding windows-1252");
         }
         try {
-            return STRICT.fromJson(new String(line, UTF_8), JsonElement.class);
+            return STRICT.fromJson(new String(line, charset), JsonElement.class);
         } catch (JsonParseException malformed) {
             throw wrong(
                     "is not one JSON object",
-                    "give one object on each line, as `flotilla consume -o jsonl` prints them; --skip-lines skips a title");
+                    "give one object on each line, as `flotilla consume -o jsonl` prints them; `jq -c '.items[]'` converts an"
+                            + " indented list, and --skip-lines skips a title");
         }
     }
 
@@ -113,7 +115,7 @@ final class JsonRecord {
         JsonElement plain = fields.getOrDefault(name, JsonNull.INSTANCE);
         JsonElement encoded = fields.getOrDefault(name + "base64", JsonNull.INSTANCE);
         if (encoded.isJsonNull()) {
-            return plain.isJsonNull() ? null : utf8(textOf(plain), name);
+            return plain.isJsonNull() ? null : encode(textOf(plain), name);
         }
         if (!plain.isJsonNull()) {
             throw wrong("has both \"" + name + "\" and \"" + name + "Base64\"", "remove one");
@@ -131,13 +133,13 @@ final class JsonRecord {
         return element.isJsonPrimitive() ? element.getAsString() : element.toString();
     }
 
-    private byte[] utf8(String text, String name) {
-        if (!UTF_8.newEncoder().canEncode(CharBuffer.wrap(text))) {
+    private byte[] encode(String text, String name) {
+        if (!charset.newEncoder().canEncode(CharBuffer.wrap(text))) {
             throw wrong(
                     "has half of a surrogate pair in \"" + name + "\"",
                     "give bytes that are not text as \"" + name + "Base64\"");
         }
-        return text.getBytes(UTF_8);
+        return text.getBytes(charset);
     }
 
     private List<RecordHeader> headers(Map<String, JsonElement> fields) {

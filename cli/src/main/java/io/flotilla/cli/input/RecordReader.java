@@ -5,7 +5,6 @@ import io.flotilla.cli.output.Escaping;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +22,7 @@ public final class RecordReader {
     private static final int JSON_LINE_BYTES_MAX = 6 * LINE_BYTES_MAX;
 
     private static final Anomaly EXPORTED = new Anomaly(
-            "looks like output of `flotilla consume -o jsonl`, and becomes a value as it is: --input-format jsonl restores the records instead",
+            "looks like output of `flotilla consume -o jsonl` or `kcat -J`, and becomes a value as it is: --input-format jsonl restores the records instead",
             "that look like exported records");
     private static final Anomaly BLANK_AROUND_KEY = new Anomaly(
             "has a space before or after its key, which is kept and makes it a different key",
@@ -37,6 +36,7 @@ public final class RecordReader {
     private final InputLines lines;
     private final CellReader cells;
     private final Anomaly withoutKey;
+    private long lineNumber;
 
     /**
      * How lines become records.
@@ -75,7 +75,7 @@ public final class RecordReader {
      * @throws UnreadableInput if the input's encoding contradicts the options
      */
     public static RecordReader open(InputStream in, Options options, InputNotes notes) throws IOException {
-        int lineBytesMax = options.format() == InputFormat.JSONL ? JSON_LINE_BYTES_MAX : LINE_BYTES_MAX;
+        int lineBytesMax = options.format().isJson() ? JSON_LINE_BYTES_MAX : LINE_BYTES_MAX;
         RecordReader reader =
                 new RecordReader(options, notes, InputLines.open(in, options.encoding(), lineBytesMax, notes));
         reader.lines.skip(options.linesSkipped());
@@ -88,17 +88,22 @@ public final class RecordReader {
      * @throws UnreadableInput if the next line cannot be converted to a record
      */
     public @Nullable RecordLine next() throws IOException {
-        if (options.format() == InputFormat.JSONL) {
+        if (options.format().isJson()) {
             return json();
         }
-        long lineNumber = lines.lineNumber() + 1;
+        lineNumber = lines.lineNumber() + 1;
         RecordLine record = options.unquotes() ? unquoted() : plain();
         if (record != null && options.separator() != null) {
-            checkKey(record.key(), lineNumber);
+            checkKey(record.key());
         } else if (record != null && record.value() != null && record.value().length == 0) {
             notes.count("empty");
         }
         return record;
+    }
+
+    /** Returns the line on which the latest record begins, from 1. */
+    public long lineNumber() {
+        return lineNumber;
     }
 
     /** Whether bytes of another line are available without blocking. */
@@ -108,8 +113,9 @@ public final class RecordReader {
 
     private @Nullable RecordLine json() throws IOException {
         for (byte[] line = lines.next(); line != null; line = lines.next()) {
-            if (!new String(line, StandardCharsets.ISO_8859_1).isBlank()) {
-                return JsonRecord.parse(line, lines.lineNumber(), this::noteUnknownField);
+            if (JsonDump.hasRecord(line)) {
+                lineNumber = lines.lineNumber();
+                return JsonRecord.parse(line, lineNumber, this::noteUnknownField);
             }
         }
         return null;
@@ -129,7 +135,7 @@ public final class RecordReader {
         if (line == null) {
             return null;
         }
-        if (JsonRecord.looksExported(line)) {
+        if (JsonDump.looksExported(line)) {
             notes.count(EXPORTED, lines.lineNumber());
         }
         KeySeparator separator = options.separator();
@@ -168,7 +174,7 @@ public final class RecordReader {
         }
     }
 
-    private void checkKey(byte @Nullable [] key, long lineNumber) {
+    private void checkKey(byte @Nullable [] key) {
         if (key == null) {
             if (options.requiresKey()) {
                 throw new UnreadableInput(

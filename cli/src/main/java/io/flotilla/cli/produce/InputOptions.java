@@ -23,8 +23,8 @@ final class InputOptions {
             paramLabel = "FORMAT",
             defaultValue = "lines",
             description =
-                    "What a line is: lines, the default, for a value; jsonl for a record as `flotilla consume -o jsonl`"
-                            + " prints it, with its key, headers and timestamp.")
+                    "What a line is: lines, the default, for a value; jsonl or json for a record as `flotilla consume`"
+                            + " prints it in those formats or `kcat -J` does, with its key, headers and timestamp.")
     private InputFormat format;
 
     @Option(
@@ -70,7 +70,7 @@ final class InputOptions {
         if (key != null && keySeparator != null) {
             throw new IllegalArgumentException("--key and --key-separator are mutually exclusive");
         }
-        if (format == InputFormat.JSONL && (key != null || keySeparator != null || unquote)) {
+        if (format.isJson() && (key != null || keySeparator != null || unquote)) {
             throw new IllegalArgumentException(
                     "--input-format jsonl takes keys and values from their fields; leave out --key, --key-separator and --unquote");
         }

@@ -39,7 +39,7 @@ import picocli.CommandLine.Parameters;
                     + " and any input that looks like a mistake.",
             "",
             "The command returns when every record is fsynced on a majority of its partition's replicas."
-                    + " It stops at the first failure, and the summary on stderr reports how many records were"
+                    + " It stops at the first failure and names its line, and the summary on stderr reports how many records were"
                     + " acknowledged."
         },
         footerHeading = "%nExamples:%n",
@@ -144,7 +144,7 @@ public final class Produce extends ClusterCommand {
             Function<RecordLine, ProducerRecord> toRecord = recordOptions.recordsOf(topic);
             RecordReader records = RecordReader.open(in, input.readerOptions(), notes);
             for (RecordLine record = records.next(); record != null && !stopping; record = records.next()) {
-                run.send(toRecord.apply(record));
+                run.send(toRecord.apply(record), records.lineNumber());
                 if (acknowledgementPrinter.printsEach() && !records.hasNextWithoutWaiting()) {
                     // An interactive user is waiting for the acknowledgement.
                     run.finish();

@@ -36,7 +36,7 @@ final class RecordOptions {
 
     /** @throws IllegalArgumentException naming the invalid option */
     void check(InputFormat format) {
-        if (keepPartitions && (format != InputFormat.JSONL || partition != null)) {
+        if (keepPartitions && (!format.isJson() || partition != null)) {
             throw new IllegalArgumentException(
                     "--keep-partitions needs --input-format jsonl, and excludes --partition");
         }

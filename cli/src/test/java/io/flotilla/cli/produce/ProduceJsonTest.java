@@ -42,8 +42,8 @@ class ProduceJsonTest {
                         .toArray(String[]::new));
     }
 
-    private String export() {
-        return CommandRun.of(cluster, "consume", "orders", "-p", "1", "--until", "end", "-o", "jsonl")
+    private String export(String format) {
+        return CommandRun.of(cluster, "consume", "orders", "-p", "1", "--until", "end", "-o", format)
                 .out();
     }
 
@@ -58,8 +58,9 @@ class ProduceJsonTest {
         };
     }
 
-    @Test
-    void shouldRestoreEveryRecordThatWasExported() {
+    @ParameterizedTest
+    @ValueSource(strings = {"jsonl", "json"})
+    void shouldRestoreEveryRecordThatWasExported(String format) {
         Random random = new Random(42);
         for (int offset = 0; offset < 500; offset++) {
             List<RecordHeader> headers = Stream.generate(
@@ -76,7 +77,7 @@ class ProduceJsonTest {
                             headers));
         }
 
-        var run = produce(export(), "--keep-partitions");
+        var run = produce(export(format), "--keep-partitions");
 
         assertThat(run.exitCode()).as(run.err()).isZero();
         assertThat(cluster.log(new TopicPartition("copy", 1)))
@@ -88,7 +89,7 @@ class ProduceJsonTest {
     @Test
     void shouldStillStoreAnExportedLineAsItIsAndNameTheOption() {
         cluster.append("orders", 1, new byte[] {'x'});
-        String line = export();
+        String line = export("jsonl");
 
         var run = CommandRun.withInput(cluster, line, "produce", "copy", "-p", "0");
 
