@@ -179,6 +179,18 @@ class BrokerAlarm:
 
 
 @dataclass(frozen=True)
+class BrokerListener:
+    """A port of a broker. Addresses have the form ``host:port``."""
+
+    name: str
+    protocol: str
+    """``grpc``, ``raft``, ``kafka``, ``http`` or ``https``."""
+    bound: str
+    advertised: str
+    """The address that clients or brokers are told; empty if there is none."""
+
+
+@dataclass(frozen=True)
 class BrokerStatus:
     """A broker as it sees itself."""
 
@@ -187,6 +199,7 @@ class BrokerStatus:
     version: str
     replicas: tuple[ReplicaDescription, ...]
     alarms: tuple[BrokerAlarm, ...] = ()
+    listeners: tuple[BrokerListener, ...] = ()
 
 
 class OperationState(Enum):

@@ -13,6 +13,7 @@ from flotilla.descriptions import (
     BrokerAlarm,
     BrokerAvailability,
     BrokerDescription,
+    BrokerListener,
     BrokerStatus,
     ClusterDescription,
     ClusterRecoveryPlan,
@@ -115,6 +116,7 @@ def broker_status(wire: cluster.DescribeBrokerResponse) -> BrokerStatus:
         wire.version,
         tuple(_replica(each) for each in wire.replicas),
         tuple(BrokerAlarm(each.kind, each.message, each.critical) for each in wire.alarms),
+        tuple(BrokerListener(each.name, each.protocol, each.bound, each.advertised) for each in wire.listeners),
     )
 
 

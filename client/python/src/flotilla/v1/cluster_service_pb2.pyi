@@ -50,6 +50,22 @@ class BrokerDescription(_message.Message):
     replica_count: int
     def __init__(self, endpoint: _Optional[_Union[_common_pb2.BrokerEndpoint, _Mapping]] = ..., rack: _Optional[str] = ..., directory_id: _Optional[str] = ..., registered_at: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., leader_count: _Optional[int] = ..., replica_count: _Optional[int] = ..., draining: bool = ..., leaving: bool = ..., fenced_since: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., disk_full: bool = ...) -> None: ...
 
+class BrokerListener(_message.Message):
+    __slots__ = ["advertised", "bound", "contacted", "name", "protocol", "used_for_records"]
+    ADVERTISED_FIELD_NUMBER: _ClassVar[int]
+    BOUND_FIELD_NUMBER: _ClassVar[int]
+    CONTACTED_FIELD_NUMBER: _ClassVar[int]
+    NAME_FIELD_NUMBER: _ClassVar[int]
+    PROTOCOL_FIELD_NUMBER: _ClassVar[int]
+    USED_FOR_RECORDS_FIELD_NUMBER: _ClassVar[int]
+    advertised: str
+    bound: str
+    contacted: bool
+    name: str
+    protocol: str
+    used_for_records: bool
+    def __init__(self, name: _Optional[str] = ..., protocol: _Optional[str] = ..., bound: _Optional[str] = ..., advertised: _Optional[str] = ..., contacted: bool = ..., used_for_records: bool = ...) -> None: ...
+
 class BrokerStatistics(_message.Message):
     __slots__ = ["append_latency", "appended_bytes", "appended_records", "certificate_expires_at", "certificate_files_invalid", "disk_free_bytes", "disk_reserve_bytes", "disk_total_bytes", "fetched_bytes", "metadata_leader_broker_id", "problems"]
     APPENDED_BYTES_FIELD_NUMBER: _ClassVar[int]
@@ -105,28 +121,40 @@ class DecommissionBrokerResponse(_message.Message):
     def __init__(self, operation: _Optional[_Union[_operation_service_pb2.Operation, _Mapping]] = ...) -> None: ...
 
 class DescribeBrokerRequest(_message.Message):
-    __slots__ = ["partition", "with_statistics"]
+    __slots__ = ["partition", "with_settings", "with_statistics"]
     PARTITION_FIELD_NUMBER: _ClassVar[int]
+    WITH_SETTINGS_FIELD_NUMBER: _ClassVar[int]
     WITH_STATISTICS_FIELD_NUMBER: _ClassVar[int]
     partition: _common_pb2.TopicPartition
+    with_settings: bool
     with_statistics: bool
-    def __init__(self, with_statistics: bool = ..., partition: _Optional[_Union[_common_pb2.TopicPartition, _Mapping]] = ...) -> None: ...
+    def __init__(self, with_statistics: bool = ..., partition: _Optional[_Union[_common_pb2.TopicPartition, _Mapping]] = ..., with_settings: bool = ...) -> None: ...
 
 class DescribeBrokerResponse(_message.Message):
-    __slots__ = ["alarms", "broker_id", "cluster_id", "replicas", "statistics", "version"]
+    __slots__ = ["alarms", "broker_id", "cluster_id", "listeners", "lost_replicas", "rejected_appends", "replicas", "security", "settings", "statistics", "version"]
     ALARMS_FIELD_NUMBER: _ClassVar[int]
     BROKER_ID_FIELD_NUMBER: _ClassVar[int]
     CLUSTER_ID_FIELD_NUMBER: _ClassVar[int]
+    LISTENERS_FIELD_NUMBER: _ClassVar[int]
+    LOST_REPLICAS_FIELD_NUMBER: _ClassVar[int]
+    REJECTED_APPENDS_FIELD_NUMBER: _ClassVar[int]
     REPLICAS_FIELD_NUMBER: _ClassVar[int]
+    SECURITY_FIELD_NUMBER: _ClassVar[int]
+    SETTINGS_FIELD_NUMBER: _ClassVar[int]
     STATISTICS_FIELD_NUMBER: _ClassVar[int]
     VERSION_FIELD_NUMBER: _ClassVar[int]
     alarms: _containers.RepeatedCompositeFieldContainer[BrokerAlarm]
     broker_id: int
     cluster_id: str
+    listeners: _containers.RepeatedCompositeFieldContainer[BrokerListener]
+    lost_replicas: _containers.RepeatedCompositeFieldContainer[_common_pb2.TopicPartition]
+    rejected_appends: _containers.RepeatedCompositeFieldContainer[RejectedAppends]
     replicas: _containers.RepeatedCompositeFieldContainer[ReplicaDescription]
+    security: str
+    settings: _containers.RepeatedCompositeFieldContainer[StartupSetting]
     statistics: BrokerStatistics
     version: str
-    def __init__(self, broker_id: _Optional[int] = ..., cluster_id: _Optional[str] = ..., version: _Optional[str] = ..., replicas: _Optional[_Iterable[_Union[ReplicaDescription, _Mapping]]] = ..., statistics: _Optional[_Union[BrokerStatistics, _Mapping]] = ..., alarms: _Optional[_Iterable[_Union[BrokerAlarm, _Mapping]]] = ...) -> None: ...
+    def __init__(self, broker_id: _Optional[int] = ..., cluster_id: _Optional[str] = ..., version: _Optional[str] = ..., replicas: _Optional[_Iterable[_Union[ReplicaDescription, _Mapping]]] = ..., statistics: _Optional[_Union[BrokerStatistics, _Mapping]] = ..., alarms: _Optional[_Iterable[_Union[BrokerAlarm, _Mapping]]] = ..., listeners: _Optional[_Iterable[_Union[BrokerListener, _Mapping]]] = ..., security: _Optional[str] = ..., lost_replicas: _Optional[_Iterable[_Union[_common_pb2.TopicPartition, _Mapping]]] = ..., rejected_appends: _Optional[_Iterable[_Union[RejectedAppends, _Mapping]]] = ..., settings: _Optional[_Iterable[_Union[StartupSetting, _Mapping]]] = ...) -> None: ...
 
 class DescribeClusterRequest(_message.Message):
     __slots__ = []
@@ -196,6 +224,18 @@ class RebalanceClusterResponse(_message.Message):
     operation: _operation_service_pb2.Operation
     def __init__(self, operation: _Optional[_Union[_operation_service_pb2.Operation, _Mapping]] = ...) -> None: ...
 
+class RejectedAppends(_message.Message):
+    __slots__ = ["count", "duration", "reason", "topic"]
+    COUNT_FIELD_NUMBER: _ClassVar[int]
+    DURATION_FIELD_NUMBER: _ClassVar[int]
+    REASON_FIELD_NUMBER: _ClassVar[int]
+    TOPIC_FIELD_NUMBER: _ClassVar[int]
+    count: int
+    duration: _duration_pb2.Duration
+    reason: str
+    topic: str
+    def __init__(self, topic: _Optional[str] = ..., count: _Optional[int] = ..., duration: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., reason: _Optional[str] = ...) -> None: ...
+
 class ReplicaDescription(_message.Message):
     __slots__ = ["applied_index", "high_watermark", "leader_epoch", "log_start_offset", "partition", "role", "statistics"]
     APPLIED_INDEX_FIELD_NUMBER: _ClassVar[int]
@@ -229,6 +269,16 @@ class ReplicaStatistics(_message.Message):
     leader_broker_id: int
     log_bytes: int
     def __init__(self, log_bytes: _Optional[int] = ..., failure: _Optional[str] = ..., last_index: _Optional[int] = ..., committed_index: _Optional[int] = ..., followers: _Optional[_Iterable[_Union[FollowerProgress, _Mapping]]] = ..., leader_broker_id: _Optional[int] = ...) -> None: ...
+
+class StartupSetting(_message.Message):
+    __slots__ = ["is_default", "name", "value"]
+    IS_DEFAULT_FIELD_NUMBER: _ClassVar[int]
+    NAME_FIELD_NUMBER: _ClassVar[int]
+    VALUE_FIELD_NUMBER: _ClassVar[int]
+    is_default: bool
+    name: str
+    value: str
+    def __init__(self, name: _Optional[str] = ..., value: _Optional[str] = ..., is_default: bool = ...) -> None: ...
 
 class UpgradeClusterRequest(_message.Message):
     __slots__ = ["feature_level"]

@@ -345,6 +345,14 @@ class JoinGroupSubscribe(_message.Message):
     subscription: GroupSubscription
     def __init__(self, subscription: _Optional[_Union[GroupSubscription, _Mapping]] = ...) -> None: ...
 
+class LagGrowth(_message.Message):
+    __slots__ = ["duration", "records"]
+    DURATION_FIELD_NUMBER: _ClassVar[int]
+    RECORDS_FIELD_NUMBER: _ClassVar[int]
+    duration: _duration_pb2.Duration
+    records: int
+    def __init__(self, duration: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., records: _Optional[int] = ...) -> None: ...
+
 class ListGroupsRequest(_message.Message):
     __slots__ = ["with_lag", "with_recent_lag"]
     WITH_LAG_FIELD_NUMBER: _ClassVar[int]
@@ -428,13 +436,14 @@ class ResetOffsetsResponse(_message.Message):
     def __init__(self, results: _Optional[_Iterable[_Union[OffsetReset, _Mapping]]] = ...) -> None: ...
 
 class StalledPartition(_message.Message):
-    __slots__ = ["appended_records", "behind_transaction", "committed_offset", "lag_records", "log_start_offset", "partition", "stalled_for"]
+    __slots__ = ["appended_records", "behind_transaction", "committed_offset", "lag_records", "log_start_offset", "partition", "restarts", "stalled_for"]
     APPENDED_RECORDS_FIELD_NUMBER: _ClassVar[int]
     BEHIND_TRANSACTION_FIELD_NUMBER: _ClassVar[int]
     COMMITTED_OFFSET_FIELD_NUMBER: _ClassVar[int]
     LAG_RECORDS_FIELD_NUMBER: _ClassVar[int]
     LOG_START_OFFSET_FIELD_NUMBER: _ClassVar[int]
     PARTITION_FIELD_NUMBER: _ClassVar[int]
+    RESTARTS_FIELD_NUMBER: _ClassVar[int]
     STALLED_FOR_FIELD_NUMBER: _ClassVar[int]
     appended_records: int
     behind_transaction: bool
@@ -442,22 +451,25 @@ class StalledPartition(_message.Message):
     lag_records: int
     log_start_offset: int
     partition: int
+    restarts: int
     stalled_for: _duration_pb2.Duration
-    def __init__(self, partition: _Optional[int] = ..., committed_offset: _Optional[int] = ..., log_start_offset: _Optional[int] = ..., lag_records: _Optional[int] = ..., stalled_for: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., appended_records: _Optional[int] = ..., behind_transaction: bool = ...) -> None: ...
+    def __init__(self, partition: _Optional[int] = ..., committed_offset: _Optional[int] = ..., log_start_offset: _Optional[int] = ..., lag_records: _Optional[int] = ..., stalled_for: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., appended_records: _Optional[int] = ..., behind_transaction: bool = ..., restarts: _Optional[int] = ...) -> None: ...
 
 class TopicLag(_message.Message):
-    __slots__ = ["age", "records", "stalled", "topic", "unknown_partition_count"]
+    __slots__ = ["age", "growth", "records", "stalled", "topic", "unknown_partition_count"]
     AGE_FIELD_NUMBER: _ClassVar[int]
+    GROWTH_FIELD_NUMBER: _ClassVar[int]
     RECORDS_FIELD_NUMBER: _ClassVar[int]
     STALLED_FIELD_NUMBER: _ClassVar[int]
     TOPIC_FIELD_NUMBER: _ClassVar[int]
     UNKNOWN_PARTITION_COUNT_FIELD_NUMBER: _ClassVar[int]
     age: _duration_pb2.Duration
+    growth: LagGrowth
     records: int
     stalled: StalledPartition
     topic: str
     unknown_partition_count: int
-    def __init__(self, topic: _Optional[str] = ..., records: _Optional[int] = ..., age: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., unknown_partition_count: _Optional[int] = ..., stalled: _Optional[_Union[StalledPartition, _Mapping]] = ...) -> None: ...
+    def __init__(self, topic: _Optional[str] = ..., records: _Optional[int] = ..., age: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., unknown_partition_count: _Optional[int] = ..., stalled: _Optional[_Union[StalledPartition, _Mapping]] = ..., growth: _Optional[_Union[LagGrowth, _Mapping]] = ...) -> None: ...
 
 class GroupAssignor(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
     __slots__ = []

@@ -12,6 +12,7 @@ import io.flotilla.client.ClusterDescription;
 import io.flotilla.client.GroupAdmin;
 import io.flotilla.client.GroupAssignor;
 import io.flotilla.client.GroupDescription;
+import io.flotilla.client.GroupLagReport;
 import io.flotilla.client.GroupState;
 import io.flotilla.client.GroupSummary;
 import io.flotilla.client.PartitionDescription;
@@ -169,6 +170,10 @@ public final class LargeCluster {
                                 "topic-0", OptionalLong.of(number), Optional.empty(), 0, Optional.of(stall))),
                         Optional.empty()))
                 .toList();
+    }
+
+    public List<GroupLagReport> listLagReports() {
+        return listWithRecentLag().stream().map(GroupLagReport::new).toList();
     }
 
     public GroupDescription describe(String group) {

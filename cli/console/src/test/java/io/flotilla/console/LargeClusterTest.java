@@ -35,7 +35,7 @@ class LargeClusterTest {
                         2,
                         "brokerReport",
                         6,
-                        "listWithRecentLag",
+                        "listLagReports",
                         2,
                         "list",
                         2,

@@ -49,6 +49,12 @@ public final class BrokerViews {
     private static final List<Column<BrokerAlarm>> ALARM_COLUMNS =
             List.of(Column.text("ALARM", BrokerAlarm::kind), Column.text("MESSAGE", BrokerAlarm::message));
 
+    private static final List<Column<BrokerReport.Listener>> LISTENER_COLUMNS = List.of(
+            Column.text("LISTENER", BrokerReport.Listener::name),
+            Column.text("PROTOCOL", BrokerReport.Listener::protocol),
+            Column.text("BOUND", BrokerReport.Listener::bound),
+            Column.text("ADVERTISED", listener -> listener.advertised().isEmpty() ? "-" : listener.advertised()));
+
     static final View<BrokerReport> STATUS = new View<>(
             "BrokerStatus",
             report -> Integer.toString(report.status().brokerId()),
@@ -59,11 +65,12 @@ public final class BrokerViews {
                     Column.number(
                             "REPLICAS", report -> report.status().replicas().size()),
                     Column.text("CLUSTER", report -> report.status().clusterId())),
-            report -> Stream.concat(
-                            Table.afterBlankLine(ALARM_COLUMNS, report.alarms()).stream(),
+            report -> Stream.of(
+                            Table.afterBlankLine(ALARM_COLUMNS, report.alarms()),
+                            Table.afterBlankLine(LISTENER_COLUMNS, report.listeners()),
                             Table.afterBlankLine(
-                                    REPLICA_COLUMNS, report.status().replicas())
-                                    .stream())
+                                    REPLICA_COLUMNS, report.status().replicas()))
+                    .flatMap(List::stream)
                     .toList());
 
     private BrokerViews() {}
@@ -140,6 +147,18 @@ public final class BrokerViews {
         fields.put(
                 "replicas", status.replicas().stream().map(BrokerViews::fields).toList());
         fields.put("alarms", report.alarms().stream().map(BrokerViews::fields).toList());
+        fields.put(
+                "listeners",
+                report.listeners().stream().map(BrokerViews::fields).toList());
+        return fields;
+    }
+
+    private static Map<String, Object> fields(BrokerReport.Listener listener) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("name", listener.name());
+        fields.put("protocol", listener.protocol());
+        fields.put("bound", listener.bound());
+        fields.put("advertised", listener.advertised());
         return fields;
     }
 

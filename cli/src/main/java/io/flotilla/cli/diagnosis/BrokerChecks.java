@@ -1,6 +1,7 @@
 package io.flotilla.cli.diagnosis;
 
 import io.flotilla.client.BrokerDescription;
+import io.flotilla.client.BrokerReport;
 import io.flotilla.client.BrokerStatistics;
 import io.flotilla.client.ClusterDescription;
 import java.time.Duration;
@@ -10,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Finds problems of brokers and of the metadata quorum. */
 final class BrokerChecks {
@@ -27,7 +30,9 @@ final class BrokerChecks {
         }
         for (BrokerDescription broker : sample.registeredBrokers()) {
             int id = broker.brokerId();
-            if (sample.broker(id).isSilent()) {
+            if (sample.hasSecurityMismatch(id)) {
+                findings.add(securityMismatch(id, sample));
+            } else if (sample.broker(id).isSilent()) {
                 findings.add(down(broker, sample));
             }
             findings.addAll(AlarmChecks.of(id, sample.alarms(id)));
@@ -93,6 +98,27 @@ final class BrokerChecks {
                 "Start the broker at " + broker.address()
                         + ", or check its log and its network. If it is gone for good, decommission it.",
                 "flotilla broker decommission " + broker.brokerId() + " --dry-run");
+    }
+
+    private static Finding securityMismatch(int id, ClusterSample sample) {
+        List<String> evidence = new ArrayList<>(
+                List.of("Broker " + id + ": " + sample.broker(id).failureText()));
+        sample.reports()
+                .filter(report -> !report.security().isEmpty())
+                .collect(Collectors.groupingBy(
+                        BrokerReport::security,
+                        TreeMap::new,
+                        Collectors.mapping(report -> report.status().brokerId(), Collectors.toList())))
+                .forEach((mode, ids) ->
+                        evidence.add("The setting on " + Phrases.brokers(ids) + " is security=" + mode + "."));
+        return new Finding(
+                Cause.SECURITY_MISMATCH,
+                Subject.broker(id),
+                "The security settings of broker " + id
+                        + " do not match those of the other brokers, so it cannot join them.",
+                evidence,
+                "Give all brokers the same value of security, and certificates from the same CA. Change between off and required only through optional.",
+                "flotilla broker start --print-config --config FILE");
     }
 
     private static Finding isolated(int id, ClusterSample sample) {

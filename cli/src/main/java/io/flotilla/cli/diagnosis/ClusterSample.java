@@ -7,9 +7,12 @@ import io.flotilla.client.BrokerStatistics;
 import io.flotilla.client.BrokerStatus;
 import io.flotilla.client.ClusterDescription;
 import io.flotilla.client.GroupDescription;
+import io.flotilla.client.GroupLagReport;
 import io.flotilla.client.RecentGroupLag;
 import io.flotilla.client.TopicDescription;
 import io.flotilla.client.TransactionAdmin;
+import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.protocol.error.LogException;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -24,15 +27,17 @@ import java.util.stream.Stream;
  *
  * @param brokers each registered broker's own report, by id
  * @param stuckGroups the descriptions of a few of the groups that do not advance, by name
+ * @param unreachable why a connection to an advertised Kafka address has failed, by address
  */
 public record ClusterSample(
         Instant at,
         Observation<ClusterDescription> cluster,
         Observation<List<TopicDescription>> topics,
         SortedMap<Integer, Observation<BrokerReport>> brokers,
-        Observation<List<RecentGroupLag>> groups,
+        Observation<List<GroupLagReport>> progress,
         Map<String, GroupDescription> stuckGroups,
-        Observation<TransactionAdmin.Listing> transactions) {
+        Observation<TransactionAdmin.Listing> transactions,
+        Map<String, String> unreachable) {
     /** The state before the first round. */
     public static final ClusterSample NONE = new ClusterSample(
             Instant.EPOCH,
@@ -41,10 +46,15 @@ public record ClusterSample(
             Collections.emptySortedMap(),
             Observation.none(),
             Map.of(),
-            Observation.none());
+            Observation.none(),
+            Map.of());
 
     public List<BrokerDescription> registeredBrokers() {
         return cluster.last().map(ClusterDescription::brokers).orElse(List.of());
+    }
+
+    public Observation<List<RecentGroupLag>> groups() {
+        return progress.map(all -> all.stream().map(GroupLagReport::lag).toList());
     }
 
     public Observation<BrokerStatus> broker(int id) {
@@ -100,6 +110,25 @@ public record ClusterSample(
                                 || allAlarms(id).anyMatch(ClusterSample::isIsolation))
                         .isPresent()
                 && metadataLeader().isPresent();
+    }
+
+    /** Returns the reports of this round. */
+    Stream<BrokerReport> reports() {
+        return brokers.values().stream().flatMap(report -> report.current().stream());
+    }
+
+    /**
+     * Returns whether a broker's TLS or certificates keep it from the other brokers. This client then cannot use it either, although it
+     * can use another one. A refusal alone proves nothing: while security is being turned on, some brokers accept plain text.
+     */
+    public boolean hasSecurityMismatch(int id) {
+        Optional<LogException> failure = report(id).failure();
+        boolean demandsMore = failure.filter(cause -> cause.code() == ErrorCode.NOT_AUTHENTICATED)
+                .isPresent();
+        boolean lacksTls = failure.filter(cause -> cause.details().containsKey("plaintext"))
+                .isPresent();
+        return (demandsMore || lacksTls)
+                && reports().anyMatch(other -> isFenced(id) || other.security().equals(lacksTls ? "required" : "off"));
     }
 
     private boolean isFenced(int id) {

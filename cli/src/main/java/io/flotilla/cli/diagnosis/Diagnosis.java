@@ -1,6 +1,6 @@
 package io.flotilla.cli.diagnosis;
 
-import io.flotilla.client.RecentGroupLag;
+import io.flotilla.client.GroupLagReport;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,20 +28,22 @@ public final class Diagnosis {
                         .allMatch(broker -> broker.current().isEmpty())) {
             return List.of(
                     sample.cluster().isSilent()
-                            ? unreachable(sample)
+                            ? unreachable(sample.cluster().failureText())
                             : notChecked(
                                     List.of("The cluster: " + sample.cluster().failureText())));
         }
         List<Finding> findings = new ArrayList<>(BrokerChecks.of(sample));
+        findings.addAll(ListenerChecks.of(sample));
+        findings.addAll(AppendChecks.of(sample, stuckAfter));
         findings.addAll(PartitionChecks.of(
                 sample, partitions.values().stream().flatMap(List::stream).toList()));
-        sample.groups()
+        sample.progress()
                 .current()
                 .orElse(List.of())
                 .forEach(group -> findings.addAll(GroupChecks.of(
                         group,
                         Optional.ofNullable(
-                                sample.stuckGroups().get(group.summary().group())),
+                                sample.stuckGroups().get(group.lag().summary().group())),
                         stuckAfter)));
         sample.transactions()
                 .current()
@@ -81,17 +83,18 @@ public final class Diagnosis {
     }
 
     /** Returns whether a finding about this group would be clearer with the group's description. */
-    public static boolean needsDescription(RecentGroupLag group, Duration stuckAfter) {
-        return group.summary().memberCount() > 0
+    public static boolean needsDescription(GroupLagReport group, Duration stuckAfter) {
+        return group.lag().summary().memberCount() > 0
                 && !GroupChecks.of(group, Optional.empty(), stuckAfter).isEmpty();
     }
 
-    private static Finding unreachable(ClusterSample sample) {
+    /** Returns the finding that no broker responds. */
+    public static Finding unreachable(String why) {
         return new Finding(
                 Cause.CLUSTER_UNREACHABLE,
                 Subject.CLUSTER,
                 "No broker responds.",
-                List.of(sample.cluster().failureText()),
+                List.of(why),
                 "Start the brokers, or check the network between this machine and their gRPC ports."
                         + " If they cannot start because most disks are lost, run `flotilla cluster recover --dry-run`.",
                 "flotilla cluster show --wait healthy");
@@ -101,7 +104,7 @@ public final class Diagnosis {
     private static List<String> gaps(ClusterSample sample) {
         List<String> gaps = new ArrayList<>();
         sample.brokers().forEach((id, broker) -> {
-            if (broker.failure().isPresent() && !broker.isSilent()) {
+            if (broker.failure().isPresent() && !broker.isSilent() && !sample.hasSecurityMismatch(id)) {
                 gaps.add("Broker " + id + ": " + broker.failureText());
             } else if (broker.current().isPresent()
                     && sample.statistics(id).isEmpty()

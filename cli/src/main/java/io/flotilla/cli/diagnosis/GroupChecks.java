@@ -3,11 +3,13 @@ package io.flotilla.cli.diagnosis;
 import io.flotilla.cli.output.DurationFormat;
 import io.flotilla.cli.output.Escaping;
 import io.flotilla.client.GroupDescription;
+import io.flotilla.client.GroupLagReport;
 import io.flotilla.client.GroupMemberDescription;
 import io.flotilla.client.GroupState;
 import io.flotilla.client.OpenTransaction;
 import io.flotilla.client.RecentGroupLag;
 import io.flotilla.client.RecentGroupLag.Stall;
+import io.flotilla.client.RecentGroupLag.TopicLag;
 import io.flotilla.client.TopicPartition;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +19,9 @@ import java.util.stream.Stream;
 
 /** Finds why a consumer group does not advance. */
 final class GroupChecks {
+    /** A group may fall behind for this many times as long as it may be stuck, since bursts of traffic are usual. */
+    private static final int FALLING_BEHIND_FACTOR = 3;
+
     private final String name;
     private final Optional<GroupDescription> description;
 
@@ -26,22 +31,36 @@ final class GroupChecks {
     }
 
     /** @param description adds the names of members and transactions to the evidence */
-    static List<Finding> of(RecentGroupLag group, Optional<GroupDescription> description, Duration stuckAfter) {
+    static List<Finding> of(GroupLagReport progress, Optional<GroupDescription> description, Duration stuckAfter) {
+        RecentGroupLag group = progress.lag();
         GroupChecks checks = new GroupChecks(group.summary().group(), description);
         Optional<Duration> rebalancing = group.rebalancingFor()
                 .filter(time ->
                         time.compareTo(stuckAfter) >= 0 && group.summary().state() == GroupState.RECONCILING);
         List<Finding> findings = new ArrayList<>();
         rebalancing.map(checks::rebalanceStuck).ifPresent(findings::add);
-        for (Stall stall :
-                group.topics().stream().flatMap(topic -> topic.stall().stream()).toList()) {
-            if (stall.isBelowLogStart()) {
-                findings.add(checks.behindRetention(stall));
-            } else if (stall.duration().compareTo(stuckAfter) >= 0 && rebalancing.isEmpty()) {
-                checks.stalled(stall, group.summary().memberCount() > 0).ifPresent(findings::add);
-            }
+        for (TopicLag topic : group.topics()) {
+            topic.stall()
+                    .flatMap(stall -> checks.ofStall(
+                            stall, progress, stall.duration().compareTo(stuckAfter) >= 0 && rebalancing.isEmpty()))
+                    .or(() -> Optional.ofNullable(progress.growth().get(topic.topic()))
+                            .filter(growth ->
+                                    growth.duration().compareTo(stuckAfter.multipliedBy(FALLING_BEHIND_FACTOR)) >= 0)
+                            .map(growth -> checks.fallingBehind(topic, growth)))
+                    .ifPresent(findings::add);
         }
         return findings;
+    }
+
+    private Optional<Finding> ofStall(Stall stall, GroupLagReport group, boolean lasting) {
+        if (stall.isBelowLogStart()) {
+            return Optional.of(behindRetention(stall));
+        }
+        Integer restarts = group.restarts().get(stall.partition().topic());
+        if (restarts != null) {
+            return Optional.of(restarting(stall, restarts));
+        }
+        return lasting ? stalled(stall, group.lag().summary().memberCount() > 0) : Optional.empty();
     }
 
     private Optional<Finding> stalled(Stall stall, boolean hasMembers) {
@@ -90,8 +109,41 @@ final class GroupChecks {
                 "Group " + name + " is stuck at offset " + offset + " of " + partition + ".",
                 evidence,
                 "Its member hangs or fails on this record or one soon after it, or does not commit. Fix the application, or stop the group and seek past the record.",
-                "flotilla consume " + partition.topic() + " --partition " + partition.partition() + " --from " + offset
-                        + " --count 1 -o json");
+                printRecord(partition, offset));
+    }
+
+    private Finding restarting(Stall stall, int restarts) {
+        TopicPartition partition = stall.partition();
+        long offset = stall.committedOffset().orElse(stall.logStartOffset());
+        return new Finding(
+                Cause.CONSUMER_RESTARTING,
+                Subject.group(name).in(partition).at(offset),
+                "The members of group " + name + " keep restarting at offset " + offset + " of " + partition + ".",
+                List.of(
+                        "They have left and rejoined at least " + Phrases.count(restarts, "time") + ".",
+                        stall.committedOffset().isPresent()
+                                ? "The committed offset has not changed meanwhile, and the lag is "
+                                        + Phrases.count(stall.lagRecords(), "record") + "."
+                                : "They have never committed there, and that is the first offset."),
+                "The application probably crashes on this record or one soon after it. Read its log, and fix it or seek past the record.",
+                printRecord(partition, offset));
+    }
+
+    private static String printRecord(TopicPartition partition, long offset) {
+        return "flotilla consume " + partition.topic() + " --partition " + partition.partition() + " --from " + offset
+                + " --count 1 -o json";
+    }
+
+    private Finding fallingBehind(TopicLag topic, GroupLagReport.Growth growth) {
+        return new Finding(
+                Cause.CONSUMER_FALLING_BEHIND,
+                Subject.group(name).in(new TopicPartition(topic.topic(), 0)),
+                "Group " + name + " processes " + topic.topic() + " more slowly than it is written.",
+                List.of("Its lag has grown by " + Phrases.count(growth.records(), "record") + " in "
+                        + DurationFormat.text(growth.duration()) + ", to "
+                        + Phrases.count(topic.records().orElse(0), "record") + "."),
+                "Add members, up to one for each partition, or make them faster.",
+                "flotilla group show " + Escaping.shellQuoted(name));
     }
 
     private Finding waitsForTransaction(Stall stall) {

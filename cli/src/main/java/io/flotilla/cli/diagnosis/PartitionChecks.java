@@ -6,9 +6,12 @@ import io.flotilla.client.ReplicaDescription;
 import io.flotilla.client.ReplicaStatistics;
 import io.flotilla.client.TopicPartition;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -19,9 +22,14 @@ final class PartitionChecks {
     private final List<PartitionState> partitions;
     private final Set<Integer> isolated;
 
-    private PartitionChecks(ClusterSample sample, List<PartitionState> partitions) {
+    /** The brokers that have lost a replica with their previous disk. */
+    private final Map<TopicPartition, Set<Integer>> lost = new HashMap<>();
 
+    private PartitionChecks(ClusterSample sample, List<PartitionState> partitions) {
         this.partitions = partitions;
+        sample.reports().forEach(report -> report.lostReplicas()
+                .forEach(partition -> lost.computeIfAbsent(partition, first -> new TreeSet<>())
+                        .add(report.status().brokerId())));
         this.isolated = sample.brokers().keySet().stream()
                 .filter(id -> sample.isIsolated(id) || sample.hasCriticalAlarm(id))
                 .collect(Collectors.toSet());
@@ -35,8 +43,11 @@ final class PartitionChecks {
                                 || partition.health() == PartitionState.Health.UNDER_REPLICATED)
                         .toList());
         List<Finding> findings = new ArrayList<>();
+        checks.report(checks::hasLostMajority, checks::replicasLost, findings);
         checks.report(
-                partition -> partition.leader().isEmpty() && !checks.hasMajority(partition),
+                partition -> partition.leader().isEmpty()
+                        && !checks.hasMajority(partition)
+                        && !checks.hasLostMajority(partition),
                 checks::majorityDown,
                 findings);
         checks.report(
@@ -55,7 +66,8 @@ final class PartitionChecks {
     }
 
     private void addReplicasOf(int id, List<Finding> findings) {
-        Predicate<PartitionState> settled = partition -> partition.assigned().contains(id) && !partition.moving();
+        Predicate<PartitionState> settled =
+                partition -> partition.assigned().contains(id) && !partition.moving() && !hasLostMajority(partition);
         report(
                 partition -> partition.replicas().containsKey(id) && !partition.isOpenOn(id),
                 found -> failed(id, found),
@@ -86,12 +98,51 @@ final class PartitionChecks {
     }
 
     private Stream<Integer> unavailable(PartitionState partition) {
-        return partition.assigned().stream().filter(id -> !partition.isOpenOn(id) || isolated.contains(id));
+        return partition.assigned().stream()
+                .filter(id -> !partition.isOpenOn(id)
+                        || isolated.contains(id)
+                        || lostIn(partition).contains(id));
+    }
+
+    private Set<Integer> lostIn(PartitionState partition) {
+        return lost.getOrDefault(partition.partition(), Set.of());
+    }
+
+    /** Without a majority of the voters, nobody can admit the replicas on new disks. */
+    private boolean hasLostMajority(PartitionState partition) {
+        return 2 * lostIn(partition).size() >= partition.assigned().size();
+    }
+
+    private Finding replicasLost(List<PartitionState> found) {
+        List<Integer> brokers = found.stream()
+                .flatMap(each -> lostIn(each).stream())
+                .distinct()
+                .sorted()
+                .toList();
+        PartitionState first = found.get(0);
+        Optional<Integer> survivor = first.assigned().stream()
+                .filter(id -> !lostIn(first).contains(id))
+                .findFirst();
+        return new Finding(
+                Cause.REPLICAS_LOST,
+                Subject.CLUSTER.in(first.partition()),
+                "The replicas on " + Phrases.brokers(brokers) + " are gone, so " + count(found)
+                        + " cannot be written or read.",
+                List.of(affected(found), "They were on a previous disk, and the remaining replicas are no majority."),
+                "If the previous disk still exists, restart the broker with it. Otherwise recover each partition from a remaining replica,"
+                        + " or with --empty-on if it has none, which loses its records.",
+                "flotilla partition recover " + first.partition().topic() + " "
+                        + first.partition().partition()
+                        + survivor.map(id -> " --from " + id)
+                                .orElse(" --empty-on " + first.assigned().get(0)) + " --dry-run");
     }
 
     private Finding majorityDown(List<PartitionState> found) {
-        List<Integer> brokers =
-                found.stream().flatMap(this::unavailable).distinct().sorted().toList();
+        List<Integer> brokers = found.stream()
+                .flatMap(each -> unavailable(each).filter(id -> !lostIn(each).contains(id)))
+                .distinct()
+                .sorted()
+                .toList();
         PartitionState first = found.get(0);
         String name = first.partition().topic() + " " + first.partition().partition();
         return new Finding(

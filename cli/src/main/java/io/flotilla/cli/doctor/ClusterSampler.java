@@ -10,7 +10,7 @@ import io.flotilla.client.BrokerDescription;
 import io.flotilla.client.BrokerReport;
 import io.flotilla.client.ClusterDescription;
 import io.flotilla.client.GroupDescription;
-import io.flotilla.client.RecentGroupLag;
+import io.flotilla.client.GroupLagReport;
 import io.flotilla.protocol.error.LogException;
 import java.time.Clock;
 import java.time.Duration;
@@ -45,6 +45,7 @@ public final class ClusterSampler implements AutoCloseable {
     private final Clock clock;
     private final Duration stuckAfter;
     private final ThreadPoolExecutor requests;
+    private final AddressProbe addresses;
     private ClusterSample previous = ClusterSample.NONE;
 
     /** @param client its timeouts bound a round; the caller closes it */
@@ -60,12 +61,13 @@ public final class ClusterSampler implements AutoCloseable {
                     return thread;
                 });
         requests.allowCoreThreadTimeOut(true);
+        this.addresses = new AddressProbe(requests);
     }
 
     /** Takes a sample. A request that fails leaves its previous result in the sample, with the failure. */
     public ClusterSample next() {
         Admin admin = client.admin();
-        var groups = observe(previous.groups(), () -> admin.groups().listWithRecentLag());
+        var groups = observe(previous.progress(), () -> admin.groups().listLagReports());
         var stuckGroups = groups.thenCompose(this::describeStuck);
         var transactions =
                 observe(previous.transactions(), () -> client.transactions().list(false));
@@ -94,7 +96,8 @@ public final class ClusterSampler implements AutoCloseable {
                 brokers,
                 groups.join(),
                 stuckGroups.join(),
-                transactions.join());
+                transactions.join(),
+                addresses.unreachable(brokers.values()));
         return previous;
     }
 
@@ -110,13 +113,13 @@ public final class ClusterSampler implements AutoCloseable {
                                 < 0);
     }
 
-    private CompletableFuture<Map<String, GroupDescription>> describeStuck(Observation<List<RecentGroupLag>> groups) {
+    private CompletableFuture<Map<String, GroupDescription>> describeStuck(Observation<List<GroupLagReport>> groups) {
         List<CompletableFuture<Observation<GroupDescription>>> described = groups.current().orElse(List.of()).stream()
                 .filter(group -> Diagnosis.needsDescription(group, stuckAfter))
                 .limit(DESCRIBED_GROUPS_MAX)
-                .map(group -> observe(
-                        Observation.<GroupDescription>none(),
-                        () -> client.admin().groups().describe(group.summary().group())))
+                .map(group -> observe(Observation.<GroupDescription>none(), () -> client.admin()
+                        .groups()
+                        .describe(group.lag().summary().group())))
                 .toList();
         return CompletableFuture.allOf(described.toArray(CompletableFuture[]::new))
                 .thenApply(all -> described.stream()

@@ -9,7 +9,9 @@ import io.flotilla.cli.diagnosis.ClusterSample;
 import io.flotilla.cli.diagnosis.Diagnosis;
 import io.flotilla.cli.diagnosis.Finding;
 import io.flotilla.cli.diagnosis.PartitionState;
+import io.flotilla.cli.failure.CommandFailed;
 import io.flotilla.cli.failure.ExitCode;
+import io.flotilla.cli.failure.Failure;
 import io.flotilla.cli.output.OutputFormat;
 import io.flotilla.client.ClientSettings;
 import java.time.Clock;
@@ -51,7 +53,16 @@ public final class Doctor extends ClusterCommand {
     @Override
     protected ClusterClient connect(ClusterClient.Connector to, ClientSettings settings) {
         Duration timeout = hasOption("--timeout") ? settings.requestTimeout() : REQUEST_TIMEOUT;
-        return to.connect(settings.withRequestTimeout(timeout).withAttemptTimeout(timeout.dividedBy(2)));
+        try {
+            return to.connect(settings.withRequestTimeout(timeout).withAttemptTimeout(timeout.dividedBy(2)));
+        } catch (CommandFailed failed) {
+            Failure failure = failed.failure();
+            if (failure.exitCode() != ExitCode.CANNOT_CONNECT) {
+                throw failed;
+            }
+            print(List.of(Diagnosis.unreachable(failure.why())), ClusterSample.NONE);
+            throw new CommandFailed(new Failure(failure.what(), failure.why(), failure.remedy(), ExitCode.CRITICAL));
+        }
     }
 
     @Override

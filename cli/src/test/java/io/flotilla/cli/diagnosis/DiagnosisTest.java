@@ -10,6 +10,7 @@ import io.flotilla.client.BrokerReport;
 import io.flotilla.client.BrokerStatistics;
 import io.flotilla.client.BrokerStatus;
 import io.flotilla.client.ClusterDescription;
+import io.flotilla.client.GroupLagReport;
 import io.flotilla.client.GroupState;
 import io.flotilla.client.GroupSummary;
 import io.flotilla.client.PartitionDescription;
@@ -42,6 +43,8 @@ class DiagnosisTest {
 
     private final SortedMap<Integer, Observation<BrokerReport>> brokers = new TreeMap<>();
     private List<RecentGroupLag> groups = List.of();
+    private Map<String, GroupLagReport.Growth> growth = Map.of();
+    private Map<String, String> unreachable = Map.of();
 
     @BeforeEach
     void beHealthy() {
@@ -114,9 +117,14 @@ class DiagnosisTest {
                 Observation.of(cluster, NOW),
                 Observation.of(List.of(topic), NOW),
                 brokers,
-                Observation.of(groups, NOW),
+                Observation.of(
+                        groups.stream()
+                                .map(group -> new GroupLagReport(group, Map.of(), growth))
+                                .toList(),
+                        NOW),
                 Map.of(),
-                Observation.none());
+                Observation.none(),
+                unreachable);
         return Diagnosis.of(sample, PartitionState.of(sample), Duration.ofMinutes(1));
     }
 
@@ -153,15 +161,13 @@ class DiagnosisTest {
 
     @Test
     void shouldNotFindAllWellIfOnlyOneOfTwoBadSamplesReachedABroker() {
-        List<Finding> unreachable = List.of(
+        List<Finding> none = List.of(
                 new Finding(Cause.CLUSTER_UNREACHABLE, Subject.CLUSTER, "No broker responds.", List.of(), "", ""));
         fail(3, ErrorCode.TIMEOUT);
 
-        assertThat(Diagnosis.confirmed(unreachable, findings()))
-                .map(Finding::cause)
-                .contains(Cause.BROKER_DOWN);
-        assertThat(Diagnosis.confirmed(findings(), unreachable)).isEqualTo(unreachable);
-        assertThat(Diagnosis.confirmed(List.of(), unreachable)).isEmpty();
+        assertThat(Diagnosis.confirmed(none, findings())).map(Finding::cause).contains(Cause.BROKER_DOWN);
+        assertThat(Diagnosis.confirmed(findings(), none)).isEqualTo(none);
+        assertThat(Diagnosis.confirmed(List.of(), none)).isEmpty();
     }
 
     @Test
@@ -251,5 +257,66 @@ class DiagnosisTest {
         assertThat(findings())
                 .map(Finding::command)
                 .containsExactly("flotilla group delete 'it'\\''s $(here)' --dry-run");
+    }
+
+    private void reportSecurity(int id, String security) {
+        brokers.put(
+                id,
+                Observation.of(
+                        new BrokerReport(status(id), List.of(), List.of(), security, List.of(), List.of()), NOW));
+    }
+
+    @Test
+    void shouldTellASecurityMismatchFromAClusterThatIsBeingSecured() {
+        fail(3, ErrorCode.NOT_AUTHENTICATED);
+
+        List.of(1, 2).forEach(id -> reportSecurity(id, "optional"));
+        assertThat(findings()).map(Finding::cause).containsExactly(Cause.NOT_CHECKED);
+
+        List.of(1, 2).forEach(id -> reportSecurity(id, "off"));
+        assertThat(findings()).map(Finding::cause).containsExactly(Cause.SECURITY_MISMATCH);
+    }
+
+    private void advertise(int id, String address, boolean contacted, boolean usedForRecords) {
+        List<BrokerReport.Listener> listeners = List.of(
+                new BrokerReport.Listener("GRPC", "grpc", "0.0.0.0:9094", "broker-" + id + ":9094", false, false),
+                new BrokerReport.Listener("KAFKA", "kafka", "0.0.0.0:9092", address, contacted, usedForRecords));
+        brokers.put(
+                id,
+                Observation.of(new BrokerReport(status(id), List.of(), listeners, "off", List.of(), List.of()), NOW));
+    }
+
+    @Test
+    void shouldDoubtTheHostsPortsOfContainersOnlyIfClientsGetNoFurther() {
+        unreachable = Map.of("127.0.0.1:19092", "refused", "127.0.0.1:29092", "refused");
+        advertise(1, "127.0.0.1:19092", false, false);
+        advertise(2, "127.0.0.1:29092", false, false);
+        assertThat(findings()).isEmpty();
+
+        advertise(1, "127.0.0.1:19092", true, false);
+        assertThat(findings()).map(Finding::cause).hasSize(2).containsOnly(Cause.ADVERTISED_ADDRESS_WRONG);
+
+        advertise(1, "127.0.0.1:19092", true, true);
+        assertThat(findings()).isEmpty();
+    }
+
+    @Test
+    void shouldFindBrokersThatAdvertiseTheSameAddress() {
+        advertise(1, "kafka:9092", true, true);
+        advertise(2, "kafka:9092", false, false);
+
+        assertThat(findings()).flatMap(Finding::evidence).contains("Broker 1 advertises the same address.");
+    }
+
+    @Test
+    void shouldReportAGrowingLagFromThreeMinutesOn() {
+        stall(1, Duration.ofSeconds(10), 100);
+        for (int minutes : List.of(2, 3)) {
+            growth = Map.of("orders", new GroupLagReport.Growth(Duration.ofMinutes(minutes), 800));
+
+            assertThat(findings())
+                    .map(Finding::cause)
+                    .isEqualTo(minutes == 3 ? List.of(Cause.CONSUMER_FALLING_BEHIND) : List.of());
+        }
     }
 }

@@ -160,7 +160,7 @@ class EveryCommandTest {
         // Port 1 is reserved and, on a machine that runs tests, closed.
         var run = CommandRun.overNetwork(with(command, "-b", "127.0.0.1:1"));
 
-        assertThat(run.exitCode()).isEqualTo(4);
+        assertThat(run.exitCode()).isEqualTo(command.equals("doctor") ? 9 : 4);
         assertThat(run.err()).startsWith("error: cannot connect to 127.0.0.1:1\n  why: 127.0.0.1:1: ");
     }
 

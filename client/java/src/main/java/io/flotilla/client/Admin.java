@@ -161,6 +161,14 @@ public interface Admin {
     }
 
     /**
+     * Returns the settings with which a broker was started, including the defaults. Brokers of 0.3.0 and older report none. Needs
+     * Describe and DescribeConfigs on the cluster.
+     */
+    default List<BrokerReport.Setting> brokerSettings(BrokerAddress address) {
+        throw new UnsupportedOperationException("this Admin has no settings of brokers");
+    }
+
+    /**
      * Resolves positions to offsets at each partition's leader. The call is linearizable: {@link Position#end()} covers
      * every record that was acknowledged before it. An explicit offset ({@link Position#offset}) is returned unchanged.
      *

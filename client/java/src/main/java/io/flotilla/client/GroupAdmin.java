@@ -25,6 +25,11 @@ public interface GroupAdmin {
         throw new UnsupportedOperationException("this GroupAdmin has no recent lag");
     }
 
+    /** Like {@link #listWithRecentLag}, with the groups' restarts and the growth of their lag. The default implementation reports none. */
+    default List<GroupLagReport> listLagReports() {
+        return listWithRecentLag().stream().map(GroupLagReport::new).toList();
+    }
+
     /**
      * Describes a group's members and their assignments, and its lag in the partitions whose leaders respond within 2
      * seconds.

@@ -1,12 +1,16 @@
 package io.flotilla.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.gson.JsonParser;
 import io.flotilla.broker.embedded.EmbeddedCluster;
 import io.flotilla.broker.embedded.EmbeddedSettings;
 import io.flotilla.cli.connection.ClusterClient;
+import io.flotilla.client.BrokerAddress;
+import io.flotilla.client.BrokerReport;
 import io.flotilla.client.ClientSettings;
 import io.flotilla.client.FlotillaClient;
 import io.flotilla.client.GroupPhase;
@@ -14,6 +18,7 @@ import io.flotilla.client.GroupSettings;
 import io.flotilla.client.Producer;
 import io.flotilla.client.ProducerRecord;
 import io.flotilla.client.TopicPartition;
+import io.flotilla.cluster.DirectoryTree;
 import io.flotilla.cluster.SystemCommand;
 import io.flotilla.console.Console;
 import io.flotilla.console.ConsoleSettings;
@@ -29,19 +34,24 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -109,8 +119,13 @@ final class BrokenClustersTest {
 
     /** @param evidence what both must say */
     private static void assertDiagnosis(Running running, int exitCode, String evidence, String... causes) {
+        assertDiagnosis(running, running.cluster().bootstrap(), exitCode, evidence, causes);
+    }
+
+    private static void assertDiagnosis(
+            Running running, String bootstrap, int exitCode, String evidence, String... causes) {
         Browser.patiently().pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
-            Shell doctor = running.operator().run("doctor -o jsonl --stuck-after " + STUCK_AFTER.toSeconds());
+            Shell doctor = Shell.run("doctor -o jsonl --stuck-after %s -b %s", STUCK_AFTER.toSeconds(), bootstrap);
             assertThat(doctor.out().lines().map(line -> JsonParser.parseString(line)
                             .getAsJsonObject()
                             .get("cause")
@@ -247,7 +262,11 @@ final class BrokenClustersTest {
     }
 
     private KafkaConsumer<String, String> kafkaMember(Running running, String clientId) {
-        KafkaConsumer<String, String> member = own(new KafkaConsumer<>(
+        return own(newKafkaMember(running, clientId));
+    }
+
+    private static KafkaConsumer<String, String> newKafkaMember(Running running, String clientId) {
+        KafkaConsumer<String, String> member = new KafkaConsumer<>(
                 Map.of(
                         "bootstrap.servers",
                         running.cluster().bootstrapServers(),
@@ -256,9 +275,11 @@ final class BrokenClustersTest {
                         "client.id",
                         clientId,
                         "request.timeout.ms",
-                        "2000"),
+                        "2000",
+                        "enable.auto.commit",
+                        "false"),
                 new StringDeserializer(),
-                new StringDeserializer()));
+                new StringDeserializer());
         member.subscribe(List.of("orders"));
         return member;
     }
@@ -274,6 +295,142 @@ final class BrokenClustersTest {
         own(never::countDown);
 
         assertDiagnosis(running, 8, "stuck at offset 4 of orders-0", "consumer_stuck");
+    }
+
+    @Test
+    void shouldFindTheRecordOnWhichAConsumerKeepsCrashing() throws IOException {
+        Running running = start(1, "1");
+        produce(running, 9);
+        running.client().admin().groups().reset("billing", Map.of(ORDERS, 4L));
+        awaitMeasurement(running);
+        for (int crash = 0; crash < 9; crash++) {
+            try (KafkaConsumer<String, String> member = newKafkaMember(running, "crashing")) {
+                Browser.patiently().until(() -> !member.poll(POLL).isEmpty());
+            }
+        }
+
+        assertDiagnosis(running, 8, "keep restarting at offset 4 of orders-0", "consumer_restarting");
+    }
+
+    private static void awaitMeasurement(Running running) {
+        Browser.patiently().until(() -> running.client().admin().groups().listWithRecentLag().stream()
+                .anyMatch(group -> !group.topics().isEmpty()));
+    }
+
+    @Test
+    void shouldFindNothingWhileAConsumerWaitsAtTheEndOfAQuietTopic() throws IOException {
+        Running running = start(1, "1");
+        produce(running, 9);
+        // The group has also stopped reading a topic that it has not finished.
+        running.operator().createOn("former", "1");
+        IntStream.range(0, 3).forEach(record -> running.operator().run("produce former"));
+        running.client().admin().groups().reset("billing", Map.of(new TopicPartition("former", 0), 0L));
+        KafkaConsumer<String, String> member = kafkaMember(running, "waiting");
+        Browser.patiently()
+                .until(() -> member.poll(POLL).isEmpty() && !member.assignment().isEmpty());
+        awaitMeasurement(running);
+
+        Browser.patiently()
+                .pollInterval(Duration.ofSeconds(2))
+                .during(STUCK_AFTER.multipliedBy(3))
+                .untilAsserted(() -> assertThat(running.operator()
+                                .run("doctor --stuck-after " + STUCK_AFTER.toSeconds())
+                                .out())
+                        .startsWith("findings: 0;"));
+    }
+
+    @Test
+    void shouldFindAGroupThatFallsBehind() throws IOException {
+        Running running = start(1, "1");
+        AtomicLong committed = new AtomicLong();
+        ScheduledExecutorService application = Executors.newSingleThreadScheduledExecutor();
+        own(application::shutdownNow);
+        var unused = application.scheduleWithFixedDelay(
+                () -> {
+                    produce(running, 3);
+                    running.client().admin().groups().reset("billing", Map.of(ORDERS, committed.incrementAndGet()));
+                },
+                0,
+                1,
+                TimeUnit.SECONDS);
+        Browser.patiently()
+                .atMost(Duration.ofMinutes(4))
+                .pollInterval(Duration.ofSeconds(2))
+                .until(() -> running.client().admin().groups().listLagReports().stream()
+                        .anyMatch(group -> !group.growth().isEmpty()));
+
+        assertDiagnosis(running, 8, "processes orders more slowly than it is written", "consumer_falling_behind");
+    }
+
+    @Test
+    void shouldFindATopicThatRejectsEveryAppend() throws IOException {
+        Running running = start(1, "1");
+        running.operator().run("topic create keyed --set cleanup.policy=compact");
+        try (var producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", running.cluster().bootstrapServers()),
+                new StringSerializer(),
+                new StringSerializer())) {
+            for (int record = 0; record < 10; record++) {
+                assertThatThrownBy(producer.send(
+                                new org.apache.kafka.clients.producer.ProducerRecord<>("keyed", "no key"))::get)
+                        .hasMessageContaining("key");
+            }
+        }
+
+        assertDiagnosis(running, 8, "Topic keyed rejects the records", "appends_rejected");
+    }
+
+    @Test
+    void shouldFindTheReplicasThatWereOnAPreviousDisk() throws IOException {
+        Running running = start(3, "3,1");
+        running.cluster().stop(3);
+        DirectoryTree.delete(directory.resolve("data/broker-3"));
+        running.cluster().restart(3);
+
+        assertDiagnosis(running, 9, "flotilla partition recover orders 0 --from 1", "replicas_lost");
+    }
+
+    @Test
+    void shouldFindABrokerThatAloneRequiresSecurity() throws IOException {
+        Running running = start(3, "1,2,3");
+        running.cluster().stop(3);
+        Map<String, String> secured = new HashMap<>(Objects.requireNonNull(
+                BrokerCertificates.issue(directory.resolve("tls"), 3).get(3)));
+        secured.put("security", "required");
+        settings.put(3, secured);
+        var unused = CompletableFuture.supplyAsync(
+                () -> catchThrowable(() -> running.cluster().restart(3))); // it never gets ready
+
+        assertDiagnosis(running, 9, "The setting on brokers 1, 2 is security=off", "security_mismatch");
+    }
+
+    @Test
+    void shouldFindAWrongAdvertisedAddress() throws IOException {
+        Running running = start(1, "1");
+        List<BrokerReport.Listener> listeners = running.client()
+                .admin()
+                .brokerReport(BrokerAddress.parse(running.cluster().bootstrap()), false)
+                .listeners();
+        running.cluster().stop(1);
+        settings.put(
+                1,
+                Map.of(
+                        "advertised.listeners",
+                        "GRPC://" + listeners.get(0).advertised() + ",INTERNAL://"
+                                + listeners.get(1).advertised() + ",KAFKA://127.0.0.1:1"));
+        running.cluster().restart(1);
+
+        assertDiagnosis(running, 8, "Broker 1 advertises 127.0.0.1:1 to Kafka clients", "advertised_address_wrong");
+        assertThat(running.operator().run("broker show 1").out()).containsPattern("KAFKA +kafka +\\S+ +127.0.0.1:1\n");
+    }
+
+    @Test
+    void shouldFindThatNoBrokerResponds() throws IOException {
+        Running running = start(1, "1");
+        String bootstrap = running.cluster().bootstrap();
+        running.cluster().stop(1);
+
+        assertDiagnosis(running, bootstrap, 9, "No broker responds", "cluster_unreachable");
     }
 
     @Test

@@ -318,6 +318,14 @@ public final class FlotillaAdmin implements Admin {
                         .build());
     }
 
+    @Override
+    public List<BrokerReport.Setting> brokerSettings(BrokerAddress address) {
+        DescribeBrokerRequest request =
+                DescribeBrokerRequest.newBuilder().setWithSettings(true).build();
+        return WireBrokers.settings(BlockingCalls.await(
+                calls.call(address, ClusterServiceGrpc.getDescribeBrokerMethod(), request, settings.attemptTimeout())));
+    }
+
     private BrokerReport describeBroker(BrokerAddress address, DescribeBrokerRequest request) {
         return WireBrokers.report(
                 BlockingCalls.await(calls.call(

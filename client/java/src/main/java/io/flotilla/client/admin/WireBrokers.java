@@ -12,6 +12,7 @@ import io.flotilla.protocol.v1.DescribeBrokerRequest;
 import io.flotilla.protocol.v1.DescribeBrokerResponse;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -26,7 +27,35 @@ final class WireBrokers {
                 status(wire, request),
                 wire.getAlarmsList().stream()
                         .map(alarm -> new BrokerAlarm(alarm.getKind(), alarm.getMessage(), alarm.getCritical()))
+                        .toList(),
+                wire.getListenersList().stream()
+                        .map(each -> new BrokerReport.Listener(
+                                each.getName(),
+                                each.getProtocol(),
+                                each.getBound(),
+                                each.getAdvertised(),
+                                each.getContacted(),
+                                each.getUsedForRecords()))
+                        .toList(),
+                wire.getSecurity(),
+                wire.getLostReplicasList().stream()
+                        .map(WirePartition::fromProto)
+                        .toList(),
+                wire.getRejectedAppendsList().stream()
+                        .map(each -> new BrokerReport.RejectedAppends(
+                                each.getTopic(),
+                                each.getCount(),
+                                Duration.ofSeconds(
+                                        each.getDuration().getSeconds(),
+                                        each.getDuration().getNanos()),
+                                each.getReason()))
                         .toList());
+    }
+
+    static List<BrokerReport.Setting> settings(DescribeBrokerResponse wire) {
+        return wire.getSettingsList().stream()
+                .map(each -> new BrokerReport.Setting(each.getName(), each.getValue(), each.getIsDefault()))
+                .toList();
     }
 
     private static BrokerStatus status(DescribeBrokerResponse wire, DescribeBrokerRequest request) {

@@ -4,6 +4,7 @@ import io.flotilla.client.ClientSettings;
 import io.flotilla.client.CommittedOffset;
 import io.flotilla.client.GroupAdmin;
 import io.flotilla.client.GroupDescription;
+import io.flotilla.client.GroupLagReport;
 import io.flotilla.client.GroupSummary;
 import io.flotilla.client.RecentGroupLag;
 import io.flotilla.client.TopicPartition;
@@ -46,10 +47,15 @@ public final class FlotillaGroupAdmin implements GroupAdmin {
 
     @Override
     public List<RecentGroupLag> listWithRecentLag() {
+        return listLagReports().stream().map(GroupLagReport::lag).toList();
+    }
+
+    @Override
+    public List<GroupLagReport> listLagReports() {
         ListGroupsRequest request =
                 ListGroupsRequest.newBuilder().setWithRecentLag(true).build();
         return call(GroupServiceGrpc.getListGroupsMethod(), request).getGroupsList().stream()
-                .map(WireGroups::recentLag)
+                .map(WireGroups::progress)
                 .toList();
     }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.Duration;
 import com.google.protobuf.Timestamp;
 import io.flotilla.client.GroupAssignor;
 import io.flotilla.client.GroupDescription;
+import io.flotilla.client.GroupLagReport;
 import io.flotilla.client.GroupMemberDescription;
 import io.flotilla.client.GroupPartition;
 import io.flotilla.client.GroupPendingRebalance;
@@ -21,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 
 /** Converts group descriptions from the wire format to the API. */
 public final class WireGroups {
@@ -36,7 +38,23 @@ public final class WireGroups {
                 phase(wire.getState()));
     }
 
-    static RecentGroupLag recentLag(io.flotilla.protocol.v1.GroupSummary wire) {
+    static GroupLagReport progress(io.flotilla.protocol.v1.GroupSummary wire) {
+        return new GroupLagReport(
+                recentLag(wire),
+                wire.getRecentLagsList().stream()
+                        .filter(topic -> topic.getStalled().getRestarts() > 0)
+                        .collect(Collectors.toMap(
+                                TopicLag::getTopic, topic -> topic.getStalled().getRestarts())),
+                wire.getRecentLagsList().stream()
+                        .filter(TopicLag::hasGrowth)
+                        .collect(Collectors.toMap(
+                                TopicLag::getTopic,
+                                topic -> new GroupLagReport.Growth(
+                                        duration(topic.getGrowth().getDuration()),
+                                        topic.getGrowth().getRecords()))));
+    }
+
+    private static RecentGroupLag recentLag(io.flotilla.protocol.v1.GroupSummary wire) {
         return new RecentGroupLag(
                 summary(wire),
                 wire.getRecentLagsList().stream().map(WireGroups::topicLag).toList(),

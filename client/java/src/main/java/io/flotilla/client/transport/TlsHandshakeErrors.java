@@ -37,7 +37,7 @@ final class TlsHandshakeErrors {
                         ErrorCode.BROKER_NOT_AVAILABLE,
                         "broker " + broker + " speaks plain text, and this client TLS; name the GRPC port of a broker"
                                 + " with security=required or optional, or connect without TLS",
-                        Map.of("broker", broker.toString()),
+                        Map.of("broker", broker.toString(), "plaintext", "true"),
                         thrown));
             }
             Matcher alert = ALERT.matcher(String.valueOf(cause.getMessage()));

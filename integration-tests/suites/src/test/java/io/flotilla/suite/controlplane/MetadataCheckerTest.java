@@ -127,7 +127,7 @@ final class MetadataCheckerTest {
 
         assertThat(name.problems(image)).isEmpty();
         DeletedTopic deleted = image.deletedTopics().values().iterator().next();
-        assertThat(name.problems(image.withPurged(deleted)))
+        assertThat(name.problems(image.withPurged(List.of(deleted))))
                 .singleElement()
                 .asString()
                 .contains("deleted ones are []");

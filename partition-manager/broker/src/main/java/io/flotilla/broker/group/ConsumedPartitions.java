@@ -5,8 +5,12 @@ import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.group.GroupEntry;
 import io.flotilla.metadata.group.GroupMember;
 import io.flotilla.raftlog.partition.PartitionId;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Determines which partitions a group consumes, whether or not it has committed offsets for them. */
@@ -29,6 +33,15 @@ final class ConsumedPartitions {
         shared(group, image).forEach(topic -> topic.partitions()
                 .forEach(assignment -> partitions.add(new PartitionId(topic.id(), assignment.partition()))));
         return partitions;
+    }
+
+    /** Returns the test that excludes the topics for which a group has offsets, but to which its members no longer subscribe. */
+    static Predicate<PartitionId> stillRead(GroupEntry group, MetadataImage image) {
+        if (!group.hasMembers() || group.hasUnknownSubscriptions()) {
+            return partition -> true;
+        }
+        Set<UUID> subscribed = shared(group, image).map(Topic::id).collect(Collectors.toSet());
+        return partition -> subscribed.contains(partition.topicId());
     }
 
     private static Stream<Topic> shared(GroupEntry group, MetadataImage image) {

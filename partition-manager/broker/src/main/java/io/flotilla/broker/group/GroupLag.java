@@ -1,9 +1,12 @@
 package io.flotilla.broker.group;
 
 import io.flotilla.broker.group.lag.GroupStalls;
+import io.flotilla.broker.group.lag.LagTrends;
+import io.flotilla.broker.group.lag.Membership;
 import io.flotilla.broker.group.lag.PartitionLag;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.group.GroupEntry;
+import io.flotilla.metadata.group.MemberInfo;
 import io.flotilla.raftlog.background.BackgroundTask;
 import io.flotilla.raftlog.partition.PartitionId;
 import java.time.Clock;
@@ -19,6 +22,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +69,7 @@ public final class GroupLag implements AutoCloseable {
     private final RecordTimestampCache times = new RecordTimestampCache();
     private volatile List<Lag> lags = List.of();
     private volatile GroupStalls stalls = GroupStalls.NONE;
+    private volatile LagTrends trends = LagTrends.NONE;
     private volatile int omittedGroups;
     private @Nullable ScheduledFuture<?> refreshing;
 
@@ -96,6 +102,11 @@ public final class GroupLag implements AutoCloseable {
         return stalls;
     }
 
+    /** Returns the groups that were falling behind as of the last refresh. */
+    public LagTrends trends() {
+        return trends;
+    }
+
     /** Returns the number of groups that the last refresh left out, because there were too many. */
     public int omittedGroups() {
         return coordinator.isCoordinator() ? omittedGroups : 0;
@@ -106,7 +117,7 @@ public final class GroupLag implements AutoCloseable {
         MetadataImage image = coordinator.image();
         return query(image, List.of(group), positionsMax)
                 .thenApply(offsets ->
-                        LagRules.lags(image, group, coordinator.starts().of(group.name()), offsets, clock.millis()));
+                        LagRules.lags(image, group, coordinator.starts().of(group), offsets, clock.millis()));
     }
 
     /** Returns each group's current lag in records, by name. Groups whose lag is partly unknown are omitted. */
@@ -121,6 +132,7 @@ public final class GroupLag implements AutoCloseable {
         if (!coordinator.isCoordinator()) {
             lags = List.of();
             stalls = GroupStalls.NONE;
+            trends = LagTrends.NONE;
             return;
         }
         MetadataImage image = coordinator.image();
@@ -136,22 +148,28 @@ public final class GroupLag implements AutoCloseable {
         var unused = query(image, shuffled, positionsMax).thenAccept(offsets -> {
             times.update(offsets.timestamps(), LagRules.positions(image, groups, starts), nowMillis());
             lags = LagRules.byTopic(image, groups, starts, offsets, clock.millis());
-            stalls = stalls.after(
-                    groups.stream()
-                            .map(group -> measure(
-                                    group,
-                                    LagRules.lags(image, group, starts.of(group.name()), offsets, clock.millis()))),
-                    nowMillis());
+            List<GroupStalls.Measurement> measured = groups.stream()
+                    .map(group -> measure(
+                            group, image, LagRules.lags(image, group, starts.of(group), offsets, clock.millis())))
+                    .toList();
+            stalls = stalls.after(measured.stream(), nowMillis());
+            trends = trends.after(measured, nowMillis());
         });
     }
 
-    private GroupStalls.Measurement measure(GroupEntry group, List<PartitionLag> partitions) {
+    private GroupStalls.Measurement measure(GroupEntry group, MetadataImage image, List<PartitionLag> partitions) {
         Optional<GroupView> view = coordinator.views().find(coordinator.groups(), group.name());
+        Predicate<PartitionId> isRead = ConsumedPartitions.stillRead(group, image);
         return new GroupStalls.Measurement(
                 group.name(),
-                view.filter(GroupView::hasMembers).isPresent(),
+                new Membership(
+                        group.group().epoch(),
+                        view.stream()
+                                .flatMap(known -> known.members().stream())
+                                .map(MemberInfo::id)
+                                .collect(Collectors.toSet())),
                 view.filter(known -> known.status().isRebalancing()).isPresent(),
-                partitions);
+                partitions.stream().filter(lag -> isRead.test(lag.partition())).toList());
     }
 
     private CompletableFuture<PartitionOffsets> query(MetadataImage image, List<GroupEntry> groups, int timesAskedMax) {

@@ -42,7 +42,7 @@ final class LagRules {
             int positionsMax) {
         Map<Integer, Query> queries = new HashMap<>();
         for (GroupEntry group : groups) {
-            StartPolicy start = starts.of(group.name());
+            StartPolicy start = starts.of(group);
             for (PartitionId partition : ConsumedPartitions.partitions(group, image)) {
                 Optional<Integer> leader = image.partition(partition).flatMap(PartitionAssignment::leader);
                 if (leader.isEmpty()) {
@@ -78,8 +78,7 @@ final class LagRules {
     static Set<RecordPosition> positions(MetadataImage image, Collection<GroupEntry> groups, StartPolicies starts) {
         Set<RecordPosition> positions = new LinkedHashSet<>();
         groups.forEach(group -> ConsumedPartitions.partitions(group, image)
-                .forEach(partition ->
-                        next(group, partition, starts.of(group.name())).ifPresent(positions::add)));
+                .forEach(partition -> next(group, partition, starts.of(group)).ifPresent(positions::add)));
         return positions;
     }
 
@@ -120,7 +119,8 @@ final class LagRules {
             return OptionalLong.of(0);
         }
         OptionalLong end = known(reported.highWatermarks(), partition);
-        boolean beginsSomewhere = committed != null || (start == StartPolicy.BEGINNING && first.isPresent());
+        boolean beginsSomewhere =
+                committed != null || (first.isPresent() && (start == StartPolicy.BEGINNING || first.equals(end)));
         if (end.isEmpty() || !beginsSomewhere) {
             return OptionalLong.empty();
         }
@@ -150,7 +150,7 @@ final class LagRules {
             long nowMillis) {
         Map<String, Long> totals = new HashMap<>();
         for (GroupEntry group : groups) {
-            List<OptionalLong> records = lags(image, group, starts.of(group.name()), reported, nowMillis).stream()
+            List<OptionalLong> records = lags(image, group, starts.of(group), reported, nowMillis).stream()
                     .filter(lag -> image.topic(lag.partition().topicId()).isPresent())
                     .map(PartitionLag::records)
                     .toList();
@@ -173,7 +173,7 @@ final class LagRules {
         List<Lag> byTopic = new ArrayList<>();
         for (GroupEntry group : groups) {
             SortedMap<String, List<PartitionLag>> lags = new TreeMap<>();
-            for (PartitionLag lag : lags(image, group, starts.of(group.name()), reported, nowMillis)) {
+            for (PartitionLag lag : lags(image, group, starts.of(group), reported, nowMillis)) {
                 image.topic(lag.partition().topicId()).map(Topic::name).ifPresent(topic -> lags.computeIfAbsent(
                                 topic, name -> new ArrayList<>())
                         .add(lag));

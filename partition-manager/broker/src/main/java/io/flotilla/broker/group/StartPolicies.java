@@ -37,8 +37,12 @@ public final class StartPolicies {
         }
     }
 
-    StartPolicy of(String group) {
-        return starts.getOrDefault(group, StartPolicy.BEGINNING);
+    /** Kafka's consumers do not report their policy, and by default start at the end. */
+    StartPolicy of(GroupEntry group) {
+        boolean ofKafka = group.classic().isPresent()
+                || group.group().members().values().stream()
+                        .anyMatch(member -> member.info().kafka().isPresent());
+        return ofKafka ? StartPolicy.OTHER : starts.getOrDefault(group.name(), StartPolicy.BEGINNING);
     }
 
     /** Forgets all but these groups. */

@@ -6,6 +6,6 @@ public enum StartPolicy {
     BEGINNING,
     /** After the last record. */
     END,
-    /** At a time or an offset, which the coordinator does not know. */
+    /** At a position that the coordinator does not know. */
     OTHER
 }

@@ -1,6 +1,5 @@
 package io.flotilla.broker.kafka;
 
-import java.util.concurrent.CopyOnWriteArrayList;
 import io.flotilla.broker.kafka.codec.Api;
 import io.flotilla.broker.kafka.codec.KafkaRequest;
 import io.flotilla.broker.metrics.ClientMetrics;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
 /**
@@ -65,6 +65,8 @@ public final class Handlers {
         if (handler == null) { // ApiVersions did not advertise it
             return CompletableFuture.completedFuture(Response.CLOSE);
         }
+        metrics.listeners()
+                .onRequest(context.listener().value(), request.api() == Api.PRODUCE || request.api() == Api.FETCH);
         long beganNanos = System.nanoTime();
         try {
             CompletableFuture<Response> response = RequiredPermissions.authorize(request, context)

@@ -34,7 +34,18 @@ public final class ClientMetrics {
     /** By the name of the method: as many as the services have. */
     private final Map<String, LatencyHistogram> calls = new ConcurrentHashMap<>();
 
+    private final ListenerUsage listeners = new ListenerUsage();
+    private final AppendRejections rejections = new AppendRejections(System::nanoTime);
+
     ClientMetrics() {}
+
+    public ListenerUsage listeners() {
+        return listeners;
+    }
+
+    public AppendRejections rejections() {
+        return rejections;
+    }
 
     /** Creates all counters up front, so that the first error shows as an increase. */
     private static Map<ErrorCode, LongAdder> byCode() {

@@ -54,7 +54,8 @@ final class AdminWiring {
         ControlRequests requests =
                 new ControlRequests(metadata, config.control().controller(), Clock.systemUTC(), executor);
         BrokerDescriber describer = new BrokerDescriber(
-                self,
+                config,
+                broker.observability.metrics().clients(),
                 joined.partitions,
                 () -> broker.observability.statistics(metadata, broker.security),
                 broker.health(),

@@ -23,7 +23,7 @@ class StartPoliciesTest {
         }
 
         assertThat(IntStream.range(0, created)
-                        .filter(number -> starts.of("group-" + number) == StartPolicy.END)
+                        .filter(number -> starts.of(GroupEntry.empty("group-" + number, 0)) == StartPolicy.END)
                         .boxed()
                         .toList())
                 .isEqualTo(IntStream.range(created - GROUPS, created).boxed().toList());

@@ -1,10 +1,12 @@
 package io.flotilla.broker.grpc.admin;
 
+import io.flotilla.broker.config.BrokerConfig;
 import io.flotilla.broker.grpc.wire.WireTimes;
 import io.flotilla.broker.health.Alarm;
 import io.flotilla.broker.health.BrokerHealth;
 import io.flotilla.broker.health.ReplicaHealth;
 import io.flotilla.broker.health.ReportExecutor;
+import io.flotilla.broker.metrics.ClientMetrics;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Topic;
 import io.flotilla.protocol.v1.BrokerAlarm;
@@ -23,23 +25,27 @@ import io.flotilla.raftlog.raft.GroupProgress;
 import io.flotilla.raftlog.raft.Leadership;
 import io.flotilla.raftlog.raft.PeerId;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Supplier;
 
 /** Builds the response to DescribeBroker. */
 public final class BrokerDescriber {
-    private final int nodeId;
+    private final BrokerConfig config;
+    private final ClientMetrics clients;
     private final PartitionHost partitions;
     private final Supplier<BrokerStatistics> statistics;
     private final BrokerHealth health;
     private final ReportExecutor reports;
 
     public BrokerDescriber(
-            int nodeId,
+            BrokerConfig config,
+            ClientMetrics clients,
             PartitionHost partitions,
             Supplier<BrokerStatistics> statistics,
             BrokerHealth health,
             ReportExecutor reports) {
-        this.nodeId = nodeId;
+        this.config = config;
+        this.clients = clients;
         this.partitions = partitions;
         this.statistics = statistics;
         this.health = health;
@@ -50,7 +56,9 @@ public final class BrokerDescriber {
         String version = BrokerDescriber.class.getPackage().getImplementationVersion();
         DescribeBrokerResponse.Builder response = reports.get(
                         () -> details(request, image), DescribeBrokerResponse::newBuilder)
-                .setBrokerId(nodeId)
+                .setBrokerId(config.nodeId())
+                .addAllListeners(ListenerDescriptions.of(config, clients.listeners()))
+                .setSecurity(config.security().mode().name().toLowerCase(Locale.ROOT))
                 .setClusterId(image.clusterId())
                 .setVersion(version == null ? "development" : version);
         for (Alarm alarm : health.alarms()) {
@@ -59,7 +67,41 @@ public final class BrokerDescriber {
                     .setMessage(alarm.message())
                     .setCritical(alarm.kind().isCritical()));
         }
+        if (request.getWithSettings()) {
+            config.describe().forEach(setting -> response.addSettingsBuilder()
+                    .setName(setting.name())
+                    .setValue(setting.value())
+                    .setIsDefault(!setting.explicit()));
+        }
+        if (request.getWithStatistics() && !request.hasPartition()) {
+            addLostReplicas(response, image);
+            addRejections(response, image);
+        }
         return response.build();
+    }
+
+    private void addLostReplicas(DescribeBrokerResponse.Builder response, MetadataImage image) {
+        for (Topic topic : image.topics().values()) {
+            topic.partitions().stream()
+                    .filter(partition -> partition.voters().stream()
+                            .anyMatch(voter -> voter.nodeId() == config.nodeId()
+                                    && image.brokerOf(voter).isEmpty()))
+                    .forEach(partition -> response.addLostReplicasBuilder()
+                            .setTopic(topic.name())
+                            .setPartition(partition.partition()));
+        }
+    }
+
+    private void addRejections(DescribeBrokerResponse.Builder response, MetadataImage image) {
+        clients.rejections().byTopic().forEach((topic, series) -> {
+            if (image.topic(topic).isPresent()) {
+                response.addRejectedAppendsBuilder()
+                        .setTopic(topic)
+                        .setCount(series.count())
+                        .setDuration(WireTimes.duration(series.duration()))
+                        .setReason(series.reason());
+            }
+        });
     }
 
     private DescribeBrokerResponse.Builder details(DescribeBrokerRequest request, MetadataImage image) {

@@ -221,7 +221,12 @@ public final class RequiredPermissions {
         // Every client needs it to find the brokers, like Kafka's Metadata request.
         permissionTable
                 .of(ClusterServiceGrpc.getDescribeClusterMethod(), (authorizer, request) -> {})
-                .of(ClusterServiceGrpc.getDescribeBrokerMethod(), onCluster(DESCRIBE))
+                .of(ClusterServiceGrpc.getDescribeBrokerMethod(), (authorizer, request) -> {
+                    authorizer.require(DESCRIBE, Resource.CLUSTER);
+                    if (request.getWithSettings()) {
+                        authorizer.require(DESCRIBE_CONFIGS, Resource.CLUSTER);
+                    }
+                })
                 .of(ClusterServiceGrpc.getDrainBrokerMethod(), onCluster(ALTER))
                 .of(ClusterServiceGrpc.getDecommissionBrokerMethod(), onCluster(ALTER))
                 .of(ClusterServiceGrpc.getRebalanceClusterMethod(), onCluster(ALTER))

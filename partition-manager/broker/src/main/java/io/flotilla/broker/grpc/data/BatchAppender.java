@@ -66,6 +66,7 @@ public final class BatchAppender {
         }
         // A copy, so that a disconnecting client cancels only its response, not the append or the accounting.
         return counted(
+                        name,
                         service.append(
                                 name,
                                 leading,
@@ -105,7 +106,7 @@ public final class BatchAppender {
         } catch (RuntimeException failure) { // the caller relies on the future, also for bugs
             result = CompletableFuture.failedFuture(failure);
         }
-        return counted(reportedTo(chain, result), beganNanos, bytes);
+        return counted(name, reportedTo(chain, result), beganNanos, bytes);
     }
 
     private static Optional<TransactionVerifier.Sender> senderOf(String transactionalId) {
@@ -124,10 +125,11 @@ public final class BatchAppender {
     }
 
     private CompletableFuture<AppendResult> counted(
-            CompletableFuture<AppendResult> result, long beganNanos, int bytes) {
+            PartitionName name, CompletableFuture<AppendResult> result, long beganNanos, int bytes) {
         return result.whenComplete((appended, failure) -> {
             budget.release(bytes);
             metrics.appended(beganNanos, bytes, appended, failure);
+            metrics.rejections().onResult(name.topic(), failure);
         });
     }
 }

@@ -2,6 +2,7 @@ package io.flotilla.broker.grpc.group;
 
 import io.flotilla.broker.group.GroupLag;
 import io.flotilla.broker.group.lag.GroupStalls;
+import io.flotilla.broker.group.lag.LagTrends;
 import io.flotilla.broker.group.lag.PartitionLag;
 import io.flotilla.broker.grpc.auth.CallAuthorizer;
 import io.flotilla.broker.grpc.wire.WireTimes;
@@ -19,6 +20,7 @@ import java.util.stream.Collectors;
 final class RecentLags {
     private final Map<String, List<GroupLag.Lag>> byGroup;
     private final GroupStalls stalls;
+    private final LagTrends trends;
     private final MetadataImage image;
 
     RecentLags(GroupLag measured, MetadataImage image, CallAuthorizer authorizer) {
@@ -26,6 +28,7 @@ final class RecentLags {
                 .filter(lag -> authorizer.mayDescribeTopic(lag.topic()))
                 .collect(Collectors.groupingBy(GroupLag.Lag::group));
         this.stalls = measured.stalls();
+        this.trends = measured.trends();
         this.image = image;
     }
 
@@ -43,6 +46,11 @@ final class RecentLags {
                     .map(known -> worst.get(known.id()))
                     .map(RecentLags::describe)
                     .ifPresent(topic::setStalled);
+            image.topic(lag.topic())
+                    .flatMap(known -> trends.growthOf(group.getGroup(), known.id()))
+                    .ifPresent(growth -> topic.getGrowthBuilder()
+                            .setDuration(WireTimes.duration(growth.duration()))
+                            .setRecords(growth.records()));
         }
         return summary.build();
     }
@@ -55,6 +63,7 @@ final class RecentLags {
                 .setLagRecords(lag.records().orElse(0))
                 .setStalledFor(WireTimes.duration(stall.duration()))
                 .setAppendedRecords(stall.appendedRecords())
+                .setRestarts(stall.restarts())
                 .setBehindTransaction(stall.behindTransaction());
         lag.committed().ifPresent(stalled::setCommittedOffset);
         return stalled.build();

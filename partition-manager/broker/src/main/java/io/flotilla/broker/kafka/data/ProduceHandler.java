@@ -142,14 +142,18 @@ public final class ProduceHandler implements Handler<ProduceRequestData> {
         Optional<SequenceOrder.Ticket> sequence =
                 call.context().order().sequences().admit(topic.name(), topic.topicId(), result.index(), records);
         CompletableFuture<AppendResult> appended;
+        String topicName = topic.name(); // empty if the request has the id instead
         try {
             PartitionName name = RequestedPartition.of(call.image(), topic.name(), topic.topicId(), result.index());
+            topicName = name.topic();
             appended = append(call, name, check(call, name, topic, records), sequence, result);
         } catch (LogException refused) {
             appended = CompletableFuture.failedFuture(refused);
         }
+        String knownName = topicName;
         return appended.handle((stored, failure) -> {
             metrics.appended(beganNanos, records.remaining(), stored, failure);
+            metrics.rejections().onResult(knownName, failure);
             if (failure == null) {
                 sequence.ifPresent(SequenceOrder.Ticket::stored);
                 // Like Kafka, this reports the timestamp of a duplicate for topics with CreateTime too.

@@ -7,7 +7,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -29,9 +32,13 @@ class GroupStallsTest {
     }
 
     private Optional<GroupStalls.Stall> measure(boolean hasMembers, PartitionLag... partitions) {
+        return measure(new Membership(1, hasMembers ? Set.of("a") : Set.of()), partitions);
+    }
+
+    private Optional<GroupStalls.Stall> measure(Membership membership, PartitionLag... partitions) {
         nowMillis += 10_000;
         stalls = stalls.after(
-                Stream.of(new GroupStalls.Measurement("g", hasMembers, false, List.of(partitions))), nowMillis);
+                Stream.of(new GroupStalls.Measurement("g", membership, false, List.of(partitions))), nowMillis);
         return Optional.ofNullable(stalls.worstByTopic("g").get(TOPIC));
     }
 
@@ -41,7 +48,7 @@ class GroupStallsTest {
         measure(true, lag(0, 20, 0, 9_000), lag(1, 5, 0, 20));
 
         assertThat(measure(true, lag(0, 30, 0, 9_000), lag(1, 5, 0, 40)))
-                .contains(new GroupStalls.Stall(lag(1, 5, 0, 40), Duration.ofSeconds(20), 30, false));
+                .contains(new GroupStalls.Stall(lag(1, 5, 0, 40), Duration.ofSeconds(20), 30, false, 0));
     }
 
     @Test
@@ -73,8 +80,8 @@ class GroupStallsTest {
         for (int round = 0; round < 100; round++) {
             stalls = stalls.after(
                     Stream.of(round, round + 1)
-                            .map(group ->
-                                    new GroupStalls.Measurement("g" + group, true, true, List.of(lag(0, 5, 0, 10)))),
+                            .map(group -> new GroupStalls.Measurement(
+                                    "g" + group, new Membership(1, Set.of("a")), true, List.of(lag(0, 5, 0, 10)))),
                     round);
         }
 
@@ -82,5 +89,50 @@ class GroupStallsTest {
         assertThat(stalls.worstByTopic("g99")).hasSize(1);
         assertThat(stalls.rebalancingFor("g98")).isEmpty();
         assertThat(stalls.worstByTopic("g98")).isEmpty();
+    }
+
+    @Test
+    void shouldCountTheRestartsOfAMemberThatNoMeasurementSees() {
+        measure(new Membership(2, Set.of()), lag(0, 5, 0, 10));
+        measure(new Membership(10, Set.of()), lag(0, 5, 0, 10));
+        measure(new Membership(19, Set.of("ninth")), lag(0, 5, 0, 10));
+        measure(new Membership(20, Set.of()), lag(0, 5, 0, 10));
+        nowMillis += Duration.ofDays(1).toMillis();
+
+        assertThat(measure(new Membership(20, Set.of()), lag(0, 5, 0, 10)))
+                .map(GroupStalls.Stall::restarts)
+                .contains(9);
+        assertThat(measure(new Membership(21, Set.of("fixed")), lag(0, 6, 0, 10)))
+                .isEmpty();
+    }
+
+    @Test
+    void shouldNotTakeADeploymentOfManyMembersForRestarts() {
+        Optional<GroupStalls.Stall> stall = Optional.empty();
+        for (int replaced = 0; replaced <= 20; replaced++) {
+            Set<String> members = IntStream.range(replaced, replaced + 20)
+                    .mapToObj(Integer::toString)
+                    .collect(Collectors.toSet());
+            stall = measure(new Membership(20 + 2 * replaced, members), lag(0, 5, 0, 10));
+        }
+
+        assertThat(stall).map(GroupStalls.Stall::restarts).contains(0);
+    }
+
+    @Test
+    void shouldNotReportAConsumerWithoutACommitThatIsDeployedDaily() {
+        PartitionLag unknown = new PartitionLag(
+                new PartitionId(TOPIC, 0),
+                OptionalLong.empty(),
+                OptionalLong.of(0),
+                OptionalLong.of(10_000),
+                OptionalLong.empty(),
+                OptionalLong.empty(),
+                Optional.empty());
+        for (int day = 0; day < 100; day++) {
+            assertThat(measure(new Membership(2 * day + 1, Set.of("member-" + day)), unknown))
+                    .isEmpty();
+            nowMillis += Duration.ofDays(1).toMillis();
+        }
     }
 }
