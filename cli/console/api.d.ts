@@ -41,6 +41,8 @@ interface Field {
   required?: boolean;
   choices?: Record<string, string>;
   autocomplete?: string;
+  /** Converts the typed text to the option's value. */
+  convert?: (text: string) => string;
 }
 
 interface Change {
@@ -82,7 +84,7 @@ interface Finding { cause: string; subject: Subject; summary: string; evidence: 
 interface Findings { shown: { severity: 'critical' | 'warning'; finding: Finding }[]; omitted: number }
 
 interface OverviewData {
-  sampleAge: Millis | null; complete: boolean; findings: Findings; clusterId: string | null; brokers: number; brokersUp: number;
+  sampleAge: Millis | null; complete: boolean; groupsChecked: boolean; findings: Findings; clusterId: string | null; brokers: number; brokersUp: number;
   topics: number; partitions: number; offline: number; underReplicated: number; groups: number; traffic: Traffic | null;
   busiestTopics: TopicRow[]; largestLags: GroupRow[];
 }
@@ -96,6 +98,7 @@ interface BrokerRow {
   } | null;
 }
 
+interface Listener { name: string; protocol: string; bound: string; advertised: string }
 interface ReplicaRow { partition: TopicPartition; role: string; term: number; highWatermark: Long; bytes: Long | null }
 
 interface TopicRow {
@@ -184,7 +187,8 @@ interface Queries {
   overview: OverviewData;
   history: History_;
   brokers: { brokers: BrokerRow[]; stale: Staleness | null };
-  broker: { broker: BrokerRow; findings: Findings; problems: string[]; certificateExpiresAt: Millis | null; replicas: Listing<ReplicaRow> };
+  broker: { broker: BrokerRow; findings: Findings; problems: string[]; certificateExpiresAt: Millis | null; listeners: Listener[]; replicas: Listing<ReplicaRow> };
+  'broker-settings': Listing<Setting>;
   clients: { clients: Listing<{ brokerId: number; client: Client }>; gaps: string[] };
   topics: { topics: Listing<TopicRow>; stale: Staleness | null };
   topic: TopicData;

@@ -3,11 +3,13 @@ package io.flotilla.console;
 import io.flotilla.client.ClientSecurity;
 import io.flotilla.console.http.Listener;
 import io.flotilla.console.http.ServerTls;
+import io.flotilla.console.http.TrustedProxies;
 import io.flotilla.console.login.LoginMethod;
 import io.flotilla.protocol.address.HostPort;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +44,15 @@ final class ListenerOptions {
     private @Nullable Path key;
 
     @Option(
+            names = "--trusted-proxy",
+            paramLabel = "ADDRESS",
+            split = ",",
+            description =
+                    "Take the browser's address from X-Forwarded-For if a request comes from this IP address or network, such as"
+                            + " 10.0.0.0/8; may be repeated.")
+    private List<String> proxies = new ArrayList<>();
+
+    @Option(
             names = "--security",
             paramLabel = "MODE",
             description =
@@ -72,7 +83,8 @@ final class ListenerOptions {
         return new Listener(
                 address,
                 Optional.ofNullable(url),
-                certificate == null || key == null ? Optional.empty() : Optional.of(ServerTls.load(certificate, key)));
+                certificate == null || key == null ? Optional.empty() : Optional.of(ServerTls.load(certificate, key)),
+                TrustedProxies.parse(proxies));
     }
 
     private InetSocketAddress address() {

@@ -56,6 +56,7 @@ final class Routes {
         BrokerApi brokers = new BrokerApi(monitor, settings.faults());
         get("brokers", brokers::list);
         get("broker", brokers::show);
+        get("broker-settings", brokers::settings);
         get("clients", new ClientApi(monitor)::list);
         TopicApi topics = new TopicApi(monitor);
         get("topics", topics::list);
@@ -80,6 +81,7 @@ final class Routes {
         post("search", records::search);
         get("record", records::show);
         get("download", records::download);
+        post("export", records::export);
     }
 
     private void addChanges(Monitor monitor) {

@@ -12,6 +12,7 @@ import io.flotilla.console.login.LoginMethod;
 import io.flotilla.console.login.Logins;
 import io.flotilla.console.monitor.Monitor;
 import java.io.IOException;
+import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -161,7 +162,7 @@ class ConsoleGuardsTest {
         try (Console console = start(settings(LoginMethod.NONE, true, Optional.of(FAULTS)))) {
             Map<String, Route> routes = routes();
             routes.values().removeIf(route -> route.method().equals("GET"));
-            routes.keySet().removeAll(Set.of("/api/login", "/api/logout", "/api/search"));
+            routes.keySet().removeAll(Set.of("/api/login", "/api/logout", "/api/search", "/api/export"));
 
             assertThat(routes.keySet()).contains("/api/change", "/api/fault").allSatisfy(path -> assertThat(
                             RawHttp.post(console, path, "{\"command\":\"cluster rebalance\",\"id\":1}")
@@ -197,6 +198,17 @@ class ConsoleGuardsTest {
             assertThat(RawHttp.post(console, "/api/change", " ".repeat(40 << 20))
                             .status())
                     .isEqualTo(413);
+        }
+    }
+
+    @Test
+    void shouldTellAProbeThatItIsAliveWithoutALogin() throws IOException {
+        try (Console console = start(settings(LoginMethod.KEY, false, Optional.empty()))) {
+            RawHttp response = RawHttp.send(
+                    URI.create(console.url()).getPort(), "GET", "/healthz", Map.of("Host", "10.0.0.7:9098"), "");
+
+            assertThat(response.status()).isEqualTo(200);
+            assertThat(response.body()).isEqualTo("{\"status\":\"ok\"}");
         }
     }
 }

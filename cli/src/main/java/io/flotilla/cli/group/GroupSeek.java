@@ -108,7 +108,7 @@ final class GroupSeek extends ClusterCommand {
     @Override
     protected ExitCode run(ClusterClient cluster) throws IOException {
         Admin admin = cluster.admin();
-        requireGroup(admin);
+        int members = requireGroup(admin);
         List<OffsetChange> moves = moves(admin);
         if (moves.isEmpty()) {
             throw new CommandFailed(new Failure(
@@ -127,6 +127,8 @@ final class GroupSeek extends ClusterCommand {
             moves.forEach(move -> offsets.put(move.partition(), move.to()));
             admin.groups().reset(group, offsets);
             printer().list(GroupViews.MOVE, moves);
+        } else {
+            requireEmpty(members); // after the plan, which is useful before the members are stopped
         }
         return ExitCode.OK;
     }
@@ -134,8 +136,10 @@ final class GroupSeek extends ClusterCommand {
     /**
      * With {@code --topic}, offsets may be set for a group that does not exist yet. A message says so, which exposes a
      * typo in the name.
+     *
+     * @return the number of members
      */
-    private void requireGroup(Admin admin) {
+    private int requireGroup(Admin admin) {
         Optional<GroupDescription> found = describe(admin);
         int hidden = found.map(GroupDescription::hiddenPartitionCount).orElse(0);
         if (hidden > 0 && topics.isEmpty()) {
@@ -147,13 +151,18 @@ final class GroupSeek extends ClusterCommand {
                     ExitCode.NOT_AUTHORIZED));
         }
         int members = found.map(known -> known.members().size()).orElse(0);
-        if (members > 0 && !confirmation.isDryRun()) {
-            throw new Refused(ErrorCode.GROUP_NOT_EMPTY, "group '" + group + "' has " + members + " members");
+        if (!confirmation.isDryRun()) {
+            requireEmpty(members);
         }
         if (found.isEmpty()) {
             report("group " + group + " is new: its first member will begin there");
-        } else if (members > 0) {
-            report("group " + group + " has members, which have to stop first");
+        }
+        return members;
+    }
+
+    private void requireEmpty(int members) {
+        if (members > 0) {
+            throw new Refused(ErrorCode.GROUP_NOT_EMPTY, "group '" + group + "' has " + members + " members");
         }
     }
 

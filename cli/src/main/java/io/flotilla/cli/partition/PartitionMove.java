@@ -39,7 +39,8 @@ final class PartitionMove extends OperationCommand {
     @Option(
             names = "--to",
             paramLabel = "ID",
-            split = ",",
+            split = "\\s*,\\s*",
+            splitSynopsisLabel = ",",
             required = true,
             description = "The complete list of brokers that will hold a replica, with the preferred leader first.")
     private List<Integer> to;

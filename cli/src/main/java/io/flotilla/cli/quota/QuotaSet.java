@@ -8,6 +8,7 @@ import io.flotilla.client.Quota;
 import io.flotilla.client.QuotaSubject;
 import io.flotilla.protocol.text.SizeText;
 import io.flotilla.protocol.text.UnclearText;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,13 @@ import picocli.CommandLine.TypeConversionException;
             "  flotilla quota set --for-default-user --consume-rate 50MB"
         })
 final class QuotaSet extends ClusterCommand {
+    private static final Map<String, String> LIMITS = Map.of(
+            "produce-rate",
+            Quota.PRODUCER_BYTE_RATE,
+            "consume-rate",
+            Quota.CONSUMER_BYTE_RATE,
+            "connections",
+            Quota.CONNECTIONS_MAX);
 
     @Mixin
     private QuotaSubjectOptions subjectOptions;
@@ -52,6 +60,13 @@ final class QuotaSet extends ClusterCommand {
             description = "Maximum number of open connections; for users only.")
     private @Nullable Long connections;
 
+    @Option(
+            names = "--unset",
+            paramLabel = "LIMIT",
+            split = ",",
+            description = "Remove these limits in the same change: produce-rate, consume-rate or connections.")
+    private List<String> unset = new ArrayList<>();
+
     QuotaSet(Terminal terminal, ClusterClient.Connector connector) {
         super(terminal, connector);
     }
@@ -64,7 +79,7 @@ final class QuotaSet extends ClusterCommand {
     @Override
     protected void checkArguments() {
         QuotaSubject subject = subjectOptions.subject();
-        if (limits().isEmpty()) {
+        if (removed().isEmpty() && limits().isEmpty()) {
             throw usageError("no limit is named; add --produce-rate, --consume-rate or --connections");
         }
         if (connections != null && subject.clientId().isPresent()) {
@@ -80,6 +95,19 @@ final class QuotaSet extends ClusterCommand {
         return limits;
     }
 
+    private List<String> removed() {
+        List<String> removed = new ArrayList<>();
+        for (String option : unset) {
+            String limit = LIMITS.get(option);
+            if (limit == null || limits().containsKey(limit)) {
+                throw usageError("--unset " + option
+                        + ": name produce-rate, consume-rate or connections, and do not also set it");
+            }
+            removed.add(limit);
+        }
+        return removed;
+    }
+
     private void add(Map<String, Long> limits, String name, String option, @Nullable Long value) {
         if (value == null) {
             return;
@@ -93,7 +121,7 @@ final class QuotaSet extends ClusterCommand {
 
     @Override
     protected ExitCode run(ClusterClient cluster) {
-        printer().show(QuotaViews.QUOTA, cluster.access().alterQuota(subjectOptions.subject(), limits(), List.of()));
+        printer().show(QuotaViews.QUOTA, cluster.access().alterQuota(subjectOptions.subject(), limits(), removed()));
         return ExitCode.OK;
     }
 

@@ -186,13 +186,14 @@ class GroupCommandsTest {
     }
 
     @Test
-    void shouldPlanForAGroupThatHasMembersStill() {
+    void shouldShowThePlanForAGroupWithMembersAndFailAsTheSeekWould() {
         cluster.groups().join("billing", FIRST);
 
         var run = CommandRun.of(cluster, "group", "seek", "billing", "--to", "end", "--dry-run");
 
-        assertThat(run.exitCode()).isZero();
-        assertThat(run.err()).contains("has members, which have to stop first");
+        assertThat(run.exitCode()).isEqualTo(6);
+        assertThat(run.out()).contains("orders");
+        assertThat(run.err()).contains("has 1 members");
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -116,6 +117,12 @@ final class Browser implements AutoCloseable {
                 .click());
     }
 
+    void clickInRow(String cell, String button) {
+        patiently().untilAsserted(() -> last("//tr[*[normalize-space()='" + cell + "']]//button[normalize-space()='"
+                        + button + "']")
+                .click());
+    }
+
     void clickFirst(String selector) {
         patiently().untilAsserted(() -> driver.findElement(By.cssSelector(selector))
                 .click());
@@ -137,6 +144,31 @@ final class Browser implements AutoCloseable {
 
     String focused() {
         return String.valueOf(driver.switchTo().activeElement().getAccessibleName());
+    }
+
+    void setTimeZone(String zone) {
+        driver.executeCdpCommand("Emulation.setTimezoneOverride", Map.of("timezoneId", zone));
+        driver.navigate().refresh();
+    }
+
+    void downloadTo(Path directory) {
+        driver.executeCdpCommand(
+                "Page.setDownloadBehavior", Map.of("behavior", "allow", "downloadPath", directory.toString()));
+    }
+
+    void clear(String fieldName) {
+        type(fieldName, Keys.DELETE.toString());
+    }
+
+    /** Completes the open dialog, whose review must have these texts. */
+    void confirm(String action, String... review) {
+        awaitText("Command");
+        assertThat(texts("dialog").get(0)).contains(action).satisfies(text -> List.of(review)
+                .forEach(part -> assertThat(text).contains(part)));
+        click(action);
+        awaitText("Done.");
+        click("Close");
+        patiently().until(() -> texts("dialog").isEmpty());
     }
 
     void resize(int width) {

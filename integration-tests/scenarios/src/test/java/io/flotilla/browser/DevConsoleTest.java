@@ -96,15 +96,6 @@ final class DevConsoleTest {
         return Shell.output(line + " -b %s", bootstrap);
     }
 
-    /** Completes the open dialog. */
-    private void confirm(String action) {
-        browser.awaitText("Command");
-        browser.click(action);
-        browser.awaitText("Done.");
-        browser.click("Close");
-        Browser.patiently().until(() -> browser.texts("dialog").isEmpty());
-    }
-
     @Test
     @Order(1)
     void shouldFindNothingInAHealthyClusterUnderLoad() {
@@ -190,7 +181,7 @@ final class DevConsoleTest {
         browser.click("Review");
         browser.awaitText("flotilla topic create notes --set cleanup.policy=compact", "Plan");
         assertThat(flotilla("topic list")).doesNotContain("notes");
-        confirm("Create topic");
+        browser.confirm("Create topic");
 
         browser.click("notes");
         browser.click("Follow");
@@ -199,24 +190,72 @@ final class DevConsoleTest {
         browser.type("value", "water the plants");
         browser.type("headers", "by=ann");
         browser.click("Review");
-        confirm("Produce a record");
+        browser.confirm("Produce a record");
         browser.awaitText("water the plants");
         flotilla("produce notes -k later");
         browser.awaitText("later");
         browser.show("record", "topic", "notes", "key", "todo");
         browser.click("Send again");
         browser.click("Review");
-        confirm("Send again");
+        browser.confirm("Send again");
 
         browser.show("topic", "name", "notes");
         browser.click("Delete");
         browser.type("confirmation", "notes");
-        confirm("Delete topic");
+        browser.confirm("Delete topic");
         browser.click("Undelete");
-        confirm("Undelete topic");
+        browser.confirm("Undelete topic");
 
         assertThat(flotilla("consume notes --until end -f %k=%v(%h);"))
                 .isEqualTo("todo=water the plants(by=ann);later=line();todo=water the plants(by=ann);");
+    }
+
+    @Test
+    void shouldFilterUntilALocalTimeAndDownloadTheResults() throws IOException {
+        client.admin().createTopic(NewTopic.of("flights", 1, 1));
+        List<Integer> delays = List.of(7, 70, 900, 80, 90);
+        try (Producer producer = client.producer()) {
+            for (int hour = 0; hour < delays.size(); hour++) {
+                producer.send(ProducerRecord.of(
+                                        "flights",
+                                        null,
+                                        ("{\"origin\":\"SFO\",\"delay\":" + delays.get(hour) + "}").getBytes(UTF_8))
+                                .withTimestamp(Instant.parse("2026-12-22T00:00:00Z")
+                                        .plus(Duration.ofHours(hour))
+                                        .toEpochMilli()))
+                        .join();
+            }
+        }
+        browser.setTimeZone("Asia/Tokyo");
+        browser.downloadTo(directory);
+
+        browser.show(
+                "topic",
+                "name",
+                "flights",
+                "kind",
+                "json",
+                "match",
+                "/delay > 60 and /delay < 100 and /origin = 'SFO'",
+                "until",
+                "2026-12-22 12:30");
+        browser.awaitText("2 records shown", "Asia/Tokyo", "2026-12-22 10:00:00", "2026-12-22 12:00:00");
+        browser.click("Download results");
+
+        Path file = directory.resolve("flights.jsonl");
+        Browser.patiently().until(() -> file.toFile().length() > 0);
+        List<String> all =
+                flotilla("consume flights --until end -o jsonl").lines().toList();
+        assertThat(Files.readAllLines(file)).containsExactly(all.get(3), all.get(1));
+    }
+
+    @Test
+    void shouldShowABrokersListenersAndSettings() throws IOException {
+        browser.show("broker", "id", "1", "tab", "listeners");
+        browser.awaitText("KAFKA", dev.printed("kafka").split(",", -1)[0]);
+
+        browser.show("broker", "id", "1", "tab", "settings");
+        browser.awaitText("auto.create.topics.enable");
     }
 
     @Test

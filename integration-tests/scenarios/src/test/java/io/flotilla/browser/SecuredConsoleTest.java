@@ -26,6 +26,7 @@ import io.flotilla.console.ConsoleSettings;
 import io.flotilla.console.decode.Decoders;
 import io.flotilla.console.http.Listener;
 import io.flotilla.console.http.ServerTls;
+import io.flotilla.console.http.TrustedProxies;
 import io.flotilla.console.login.LoginMethod;
 import io.flotilla.operator.AuditLines;
 import io.flotilla.protocol.record.RecordHeader;
@@ -358,7 +359,8 @@ final class SecuredConsoleTest {
         Listener listener = new Listener(
                 Listener.loopback(0).address(),
                 Optional.empty(),
-                Optional.of(ServerTls.load(file("tls.certificate.file"), file("tls.key.file"))));
+                Optional.of(ServerTls.load(file("tls.certificate.file"), file("tls.key.file"))),
+                TrustedProxies.NONE);
         try (Console console = start(LoginMethod.PASSWORD, false, listener)) {
             Process curl = new ProcessBuilder(
                             "curl",

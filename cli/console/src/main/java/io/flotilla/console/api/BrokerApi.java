@@ -4,6 +4,7 @@ import io.flotilla.cli.diagnosis.ClusterSample;
 import io.flotilla.cli.diagnosis.Observation;
 import io.flotilla.cli.diagnosis.PartitionState;
 import io.flotilla.client.BrokerDescription;
+import io.flotilla.client.BrokerReport;
 import io.flotilla.client.BrokerStatistics;
 import io.flotilla.client.BrokerStatus;
 import io.flotilla.client.ClusterDescription;
@@ -75,6 +76,7 @@ public final class BrokerApi {
             VisibleFindings findings,
             List<String> problems,
             Optional<Instant> certificateExpiresAt,
+            List<BrokerReport.Listener> listeners,
             Listing<ReplicaRow> replicas) {}
 
     public BrokerApi(Monitor monitor, Optional<BrokerFaults> faults) {
@@ -115,6 +117,9 @@ public final class BrokerApi {
                         .equals(OptionalInt.of(id))),
                 statistics.map(BrokerStatistics::problems).orElse(List.of()),
                 statistics.flatMap(BrokerStatistics::certificateExpiresAt),
+                status.flatMap(known -> snapshot.sample().report(id).last())
+                        .map(BrokerReport::listeners)
+                        .orElse(List.of()),
                 Listing.of(
                         replicas,
                         request,
@@ -126,6 +131,21 @@ public final class BrokerApi {
                                 Comparator.comparing(ReplicaRow::role),
                                 "bytes",
                                 Listing.byNumber(ReplicaRow::bytes))));
+    }
+
+    /** Lists the settings with which a broker was started, those that were set first. The viewer's own permissions apply. */
+    public Object settings(Viewer viewer, Request request) {
+        int id = request.integer("id");
+        BrokerDescription broker = monitor.snapshot().sample().registeredBrokers().stream()
+                .filter(registered -> registered.brokerId() == id)
+                .findFirst()
+                .orElseThrow(() -> HttpError.notFound("the cluster has no broker " + id));
+        return Listing.of(
+                viewer.client().admin().brokerSettings(broker.address()).stream(),
+                request,
+                BrokerReport.Setting::name,
+                Comparator.comparing(BrokerReport.Setting::isDefault).thenComparing(BrokerReport.Setting::name),
+                Map.of());
     }
 
     public static Object inject(BrokerFaults faults, Viewer viewer, Request request) {
@@ -179,7 +199,7 @@ public final class BrokerApi {
         if (!sample.alarms(id).isEmpty()) {
             return Status.ALARM;
         }
-        return sample.isIsolated(id) ? Status.ISOLATED : Status.UP;
+        return sample.isIsolated(id) || sample.hasSecurityMismatch(id) ? Status.ISOLATED : Status.UP;
     }
 
     private static Numbers numbers(BrokerDescription broker, Snapshot snapshot, List<TopicPartition> leads) {

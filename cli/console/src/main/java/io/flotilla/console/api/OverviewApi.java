@@ -23,10 +23,12 @@ public final class OverviewApi {
     /**
      * @param sampleAge empty before the first sample
      * @param complete whether the viewer may see the problems of the cluster
+     * @param groupsChecked whether the last sample has the groups
      */
     private record Overview(
             Optional<Duration> sampleAge,
             boolean complete,
+            boolean groupsChecked,
             VisibleFindings findings,
             Optional<String> clusterId,
             int brokers,
@@ -56,11 +58,12 @@ public final class OverviewApi {
                         .filter(at -> at.isAfter(Instant.EPOCH))
                         .map(at -> Duration.between(at, Instant.now())),
                 visibility.cluster(),
+                sample.groups().current().isPresent(),
                 VisibleFindings.of(snapshot, visibility, subject -> true),
                 sample.cluster().last().map(ClusterDescription::clusterId),
                 sample.brokers().size(),
-                (int) sample.brokers().values().stream()
-                        .filter(broker -> !broker.isSilent())
+                (int) sample.brokers().keySet().stream()
+                        .filter(id -> !sample.broker(id).isSilent() && !sample.hasSecurityMismatch(id))
                         .count(),
                 topics.size(),
                 topics.stream().mapToInt(TopicApi.TopicRow::partitions).sum(),

@@ -45,7 +45,13 @@ record AllowedCommand(Set<String> flags, Set<String> options, Predicate<List<Str
             Map.entry("acl revoke", new AllowedCommand(ACL_FLAGS, ACL_OPTIONS, values -> false)),
             Map.entry(
                     "quota set",
-                    with("--for-user", "--for-client-id", "--produce-rate", "--consume-rate", "--connections")
+                    with(
+                                    "--for-user",
+                                    "--for-client-id",
+                                    "--produce-rate",
+                                    "--consume-rate",
+                                    "--connections",
+                                    "--unset")
                             .flags(QUOTA_FLAGS)),
             Map.entry("quota delete", with("--for-user", "--for-client-id").flags(QUOTA_FLAGS)));
 

@@ -5,6 +5,8 @@ import io.flotilla.console.http.HttpError;
 import io.flotilla.console.http.Request;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,6 +19,13 @@ import java.util.stream.Stream;
  * @param confirmation what the user must type, if the change destroys something
  */
 record Change(String command, List<String> names, List<String> options, Optional<String> confirmation) {
+    private static final Map<String, String> DESCRIPTIONS = Map.of(
+            "topic delete --now", "Delete the topic's records permanently. This cannot be undone.",
+            "user create --replace",
+                    "Replace the user's password with a random one, which is shown once. The user's ACLs are kept.",
+            "user create --admin", "Create a user with all permissions, and show a random password once.",
+            "acl grant --deny", "Deny the operation, whatever other ACLs allow.");
+
     /** @throws HttpError if the command or one of its options is not allowed */
     static Change of(Request request) {
         String command = request.text("command");
@@ -47,6 +56,14 @@ record Change(String command, List<String> names, List<String> options, Optional
                 names,
                 words,
                 allowed.destroys().test(values) ? Optional.of(Escaping.printable(subject)) : Optional.empty());
+    }
+
+    /** Returns what the change does, if a flag makes the command's own description wrong. */
+    Optional<String> description() {
+        return options.stream()
+                .map(option -> DESCRIPTIONS.get(command + " " + option))
+                .filter(Objects::nonNull)
+                .findFirst();
     }
 
     /** Returns the arguments of {@code flotilla}. A name is never taken for an option. */

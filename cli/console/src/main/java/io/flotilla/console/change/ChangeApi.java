@@ -62,7 +62,7 @@ public final class ChangeApi {
         CommandSpec spec = spec();
         return new Plan(
                 change.text(),
-                spec.usageMessage().description()[0],
+                change.description().orElse(spec.usageMessage().description()[0]),
                 spec.findOption("--dry-run") == null ? Optional.empty() : Optional.of(run(List.of("--dry-run"))),
                 change.confirmation());
     }

@@ -1,6 +1,5 @@
 package io.flotilla.console.http;
 
-import com.google.common.net.InetAddresses;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.gson.JsonObject;
 import com.sun.net.httpserver.Headers;
@@ -150,6 +149,9 @@ public final class ConsoleServer implements AutoCloseable {
     private Response respond(HttpExchange exchange) throws IOException {
         String path = String.valueOf(exchange.getRequestURI().getPath());
         String method = exchange.getRequestMethod();
+        if (path.equals("/healthz")) { // probes use any host name, and learn nothing about the cluster
+            return Response.of(Map.of("status", "ok"));
+        }
         try {
             filter.check(exchange.getRequestHeaders());
             Route route = routes.get(path);
@@ -204,13 +206,12 @@ public final class ConsoleServer implements AutoCloseable {
         return JsonCodec.decode(body);
     }
 
-    /** A proxy appends the address that it sees. Earlier ones are the browser's own claims. */
     private String addressOf(HttpExchange exchange) {
-        String forwarded = String.join(",", exchange.getRequestHeaders().getOrDefault("X-Forwarded-For", List.of()));
-        String last = forwarded.substring(forwarded.lastIndexOf(',') + 1).strip();
-        return listener.isBehindProxy() && InetAddresses.isInetAddress(last)
-                ? last
-                : exchange.getRemoteAddress().getAddress().getHostAddress();
+        return listener.proxies()
+                .browserOf(
+                        exchange.getRemoteAddress().getAddress(),
+                        exchange.getRequestHeaders().getOrDefault("X-Forwarded-For", List.of()))
+                .getHostAddress();
     }
 
     @Override

@@ -14,14 +14,17 @@ import javax.net.ssl.SSLContext;
  * @param url empty if browsers use the listening address
  * @param tls empty for plain HTTP
  */
-public record Listener(InetSocketAddress address, Optional<URI> url, Optional<SSLContext> tls) {
+public record Listener(InetSocketAddress address, Optional<URI> url, Optional<SSLContext> tls, TrustedProxies proxies) {
     private static final Pattern LOOPBACK_NAME =
             Pattern.compile("(?i)localhost|127(\\.\\d{1,3}){3}|\\[(::1|0:0:0:0:0:0:0:1)]");
 
     /** @param port 0 for a free one */
     public static Listener loopback(int port) {
         return new Listener(
-                new InetSocketAddress(InetAddresses.forString("127.0.0.1"), port), Optional.empty(), Optional.empty());
+                new InetSocketAddress(InetAddresses.forString("127.0.0.1"), port),
+                Optional.empty(),
+                Optional.empty(),
+                TrustedProxies.NONE);
     }
 
     /** Returns whether the host of a URL means this machine, whatever DNS says. */
@@ -34,11 +37,5 @@ public record Listener(InetSocketAddress address, Optional<URI> url, Optional<SS
         return url.map(given -> given.getPath().endsWith("/") ? given : URI.create(given + "/"))
                 .orElseGet(() -> URI.create((tls.isPresent() ? "https://" : "http://")
                         + new HostPort(address.getHostString(), boundPort) + "/"));
-    }
-
-    /** Returns whether another server terminates the browsers' TLS. */
-    boolean isBehindProxy() {
-        return tls.isEmpty()
-                && url.filter(given -> given.getScheme().equals("https")).isPresent();
     }
 }

@@ -122,7 +122,7 @@ public final class Logins implements AutoCloseable {
     public Object asViewer(Request request, BiFunction<Viewer, Request, Object> handler) {
         Viewer viewer = method == LoginMethod.NONE
                 ? owner
-                : sessions.use(request.token()).orElseThrow(() -> HttpError.unauthorized("log in first"));
+                : sessionOf(request).orElseThrow(() -> HttpError.unauthorized("log in first"));
         try {
             var unused = viewer.visibility().topics(); // also a page that needs only samples verifies the user
             return handler.apply(viewer, request);
@@ -133,6 +133,11 @@ public final class Logins implements AutoCloseable {
             }
             throw refused;
         }
+    }
+
+    /** A page marks the requests that it repeats by itself. */
+    private Optional<Viewer> sessionOf(Request request) {
+        return request.optional("polling").isPresent() ? sessions.find(request.token()) : sessions.use(request.token());
     }
 
     @Override

@@ -55,8 +55,18 @@ final class Sessions implements AutoCloseable {
         return token;
     }
 
-    /** Returns the viewer of a session, and ends all that have expired. */
+    /** Like {@link #find}, for something that the user has done, which keeps the session from being idle. */
     synchronized Optional<Viewer> use(String token) {
+        Optional<Viewer> viewer = find(token);
+        byToken.computeIfPresent(
+                token,
+                (same, session) ->
+                        new Session(session.viewer(), session.release(), session.startNanos(), nanos.getAsLong()));
+        return viewer;
+    }
+
+    /** Returns the viewer of a session, and ends all that have expired. */
+    synchronized Optional<Viewer> find(String token) {
         long now = nanos.getAsLong();
         byToken.entrySet().stream()
                 .filter(session -> now - session.getValue().usedNanos() > IDLE_MAX.toNanos()
@@ -64,10 +74,7 @@ final class Sessions implements AutoCloseable {
                 .map(Map.Entry::getKey)
                 .toList()
                 .forEach(this::end);
-        return Optional.ofNullable(byToken.computeIfPresent(
-                        token,
-                        (same, session) -> new Session(session.viewer(), session.release(), session.startNanos(), now)))
-                .map(Session::viewer);
+        return Optional.ofNullable(byToken.get(token)).map(Session::viewer);
     }
 
     synchronized void end(String token) {

@@ -3,13 +3,11 @@ package io.flotilla.console.records;
 import com.google.gson.Strictness;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
-import io.flotilla.console.http.HttpError;
 import java.io.IOException;
 import java.io.StringReader;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -18,20 +16,13 @@ import java.util.stream.Stream;
  * numbers are compared exactly, and everything else as text. A document without that part does not match.
  */
 record JsonComparison(List<String> path, String operator, String constant) {
-    private static final Pattern SYNTAX = Pattern.compile("\\s*(/[^<>=!]*+)(<=|>=|!=|==?|<|>)(.*)", Pattern.DOTALL);
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,100}(\\.\\d{1,100})?([eE][+-]?\\d{1,4})?");
 
-    /** @throws HttpError if the text is malformed */
-    static JsonComparison parse(String text) {
-        Matcher parts = SYNTAX.matcher(text);
-        if (!parts.matches()) {
-            throw HttpError.badRequest(
-                    "write a JSON Pointer, one of = != < <= > >=, and a value, as in /order/total >= 100");
-        }
-        List<String> path = Stream.of(parts.group(1).strip().substring(1).split("/", -1))
+    static JsonComparison of(String pointer, String operator, String constant) {
+        List<String> path = Stream.of(pointer.substring(1).split("/", -1))
                 .map(name -> name.replace("~1", "/").replace("~0", "~"))
                 .toList();
-        return new JsonComparison(path, parts.group(2), parts.group(3).strip().replaceFirst("(?s)^\"(.*)\"$", "$1"));
+        return new JsonComparison(path, operator, constant);
     }
 
     boolean test(String document) {

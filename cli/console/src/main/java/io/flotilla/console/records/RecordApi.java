@@ -3,7 +3,6 @@ package io.flotilla.console.records;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.flotilla.cli.connection.ClusterClient;
-import io.flotilla.cli.output.Json;
 import io.flotilla.cli.output.RecordView;
 import io.flotilla.client.Consumer;
 import io.flotilla.client.ConsumerRecord;
@@ -161,8 +160,23 @@ public final class RecordApi {
             ConsumerRecord record = fetch(viewer, request);
             return new Route.Download(
                     part == Part.JSONL
-                            ? (Json.compact(RecordView.fieldsOf(record)) + "\n").getBytes(UTF_8)
+                            ? RecordExport.lineOf(record)
                             : Objects.requireNonNullElse(record.value(), new byte[0]));
+        });
+    }
+
+    /** Downloads the records that a search has found. */
+    public Object export(Viewer viewer, Request request) {
+        String topic = request.text("topic");
+        List<RecordExport.Place> places = request.objects("records").stream()
+                .map(record -> new RecordExport.Place(
+                        new TopicPartition(topic, record.integer("partition")),
+                        record.number("offset", Long.MAX_VALUE)))
+                .toList();
+        return read(viewer, request, "download " + places.size() + " records of topic " + topic, () -> {
+            try (Consumer consumer = viewer.client().consumer(READING.withOutOfRange(OutOfRangePolicy.EARLIEST))) {
+                return new Route.Download(RecordExport.of(consumer, places));
+            }
         });
     }
 

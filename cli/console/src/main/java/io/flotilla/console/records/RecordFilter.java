@@ -25,7 +25,7 @@ final class RecordFilter {
         KEY,
         /** {@code NAME=VALUE} or {@code NAME}. */
         HEADER,
-        /** A comparison; see {@link JsonComparison}. */
+        /** Comparisons; see {@link JsonFilterParser}. */
         JSON,
         /** A regular expression of RE2 is found in the key, the value or a header. */
         REGEX
@@ -51,9 +51,8 @@ final class RecordFilter {
             case KEY -> record -> Arrays.equals(record.key(), bytes);
             case HEADER -> header(text);
             case JSON -> {
-                JsonComparison comparison = JsonComparison.parse(text);
-                yield record ->
-                        valueOf(record, decoders).filter(comparison::test).isPresent();
+                Predicate<String> matches = JsonFilterParser.parse(text);
+                yield record -> valueOf(record, decoders).filter(matches).isPresent();
             }
             case REGEX -> anyPart(regex(text, budget), decoders);
         };

@@ -33,7 +33,10 @@ record SearchScope(List<UnreadRange> ranges, List<Integer> withoutLeader) {
         POSITION
     }
 
-    /** The parameter {@code after} limits the search to what was appended since an earlier one, to follow a topic. */
+    /**
+     * The parameter {@code after} limits the search to what was appended since an earlier one, to follow a topic. The
+     * search ends before the offset or the time in {@code until}.
+     */
     static SearchScope of(Admin admin, TopicDescription topic, Request request) {
         List<PartitionDescription> chosen = topic.partitions();
         if (request.optional("partition").isPresent()) {
@@ -48,7 +51,10 @@ record SearchScope(List<UnreadRange> ranges, List<Integer> withoutLeader) {
         Map<TopicPartition, Long> starts = request.choice("start", Start.NEWEST) == Start.POSITION
                 ? offsets(admin, readable, position(request.text("at")))
                 : firsts;
-        Map<TopicPartition, Long> ends = offsets(admin, readable, Position.end());
+        Map<TopicPartition, Long> ends = new HashMap<>(offsets(admin, readable, Position.end()));
+        request.optional("until")
+                .map(text -> offsets(admin, readable, position(text)))
+                .ifPresent(limits -> limits.forEach((partition, limit) -> ends.merge(partition, limit, Math::min)));
         Map<Integer, Long> seen = new HashMap<>();
         request.objects("after").stream()
                 .map(UnreadRange::of)

@@ -65,4 +65,15 @@ class SessionsTest {
                 .startsWith(0)
                 .hasSize(LoginThrottle.ADDRESSES_MAX);
     }
+
+    @Test
+    void shouldEndASessionThatOnlyPolls() {
+        String polling = start();
+
+        nanos.set(Sessions.IDLE_MAX.toNanos());
+        assertThat(sessions.find(polling)).isPresent();
+        nanos.incrementAndGet();
+
+        assertThat(sessions.find(polling)).isEmpty();
+    }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.gson.Gson;
 import io.flotilla.client.ConsumerRecord;
 import io.flotilla.client.TopicPartition;
 import io.flotilla.console.decode.Decoders;
@@ -11,8 +12,11 @@ import io.flotilla.console.http.HttpError;
 import io.flotilla.protocol.record.RecordHeader;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,6 +61,13 @@ class RecordFilterTest {
             JSON   | /paid != false             | true
             JSON   | /city = "Zürich"           | true
             JSON   | /city > 5                  | false
+            JSON   | /city = 'Zürich'           | true
+            JSON   | /city <> 'a and b'         | true
+            JSON   | /id > 60 and /id < 100     | false
+            JSON   | /id > 60 AND /paid = true  | true
+            JSON   | /id < 60 or /city = Zürich | true
+            JSON   | /id>1 or /id<1 and /id=0   | true
+            JSON   | (/id>1 or /id<1) and /id=0 | false
             JSON   | /missing != 1              | false
             REGEX  | ^customer-\\d$             | true
             REGEX  | ^Zürich                    | false
@@ -68,6 +79,14 @@ class RecordFilterTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             JSON  | total > 1           | JSON Pointer
+            JSON  | /a > 1 and          | at the end of the filter, write a JSON Pointer
+            JSON  | /a and /b = 1       | one of = !=
+            JSON  | /a = 1 xor /b = 1   | at character 8
+            JSON  | /city = New York    | in quotes
+            JSON  | /city = 'New York   | straight quotes
+            JSON  | /city = “SFO”       | straight quotes
+            JSON  | /a => 1             | a number
+            JSON  | (/a = 1             | closing parenthesis
             REGEX | (                   | not a regular expression
             REGEX | (a{1000}){20}       | expands to more than
             """)
@@ -83,5 +102,30 @@ class RecordFilterTest {
         nanos.set(Duration.ofSeconds(5).toNanos());
 
         assertThatThrownBy(() -> filter.test(record("a".repeat(100_000)))).isInstanceOf(RecordFilter.TooSlow.class);
+    }
+
+    @Test
+    void shouldRefuseAJsonFilterThatIsTenTimesTooLongOrTooDeep() {
+        assertThatThrownBy(() -> filter(RecordFilter.Kind.JSON, "/".repeat(10 * JsonFilterParser.LENGTH_MAX)))
+                .hasMessageContaining("shorten it");
+        assertThatThrownBy(() -> filter(RecordFilter.Kind.JSON, "(".repeat(10 * JsonFilterParser.DEPTH_MAX)))
+                .hasMessageContaining("nested parentheses");
+    }
+
+    @Test
+    void shouldMatchAnyQuotedText() {
+        Random random = new Random(7);
+        String alphabet = "a '\"()<>=!&|/\\ or and ";
+        for (int round = 0; round < 2_000; round++) {
+            String value = random.ints(random.nextInt(12), 0, alphabet.length())
+                    .mapToObj(at -> alphabet.substring(at, at + 1))
+                    .collect(Collectors.joining());
+            ConsumerRecord record = record(new Gson().toJson(Map.of("a b", value)));
+
+            assertThat(filter(RecordFilter.Kind.JSON, "/a b = '" + value.replace("'", "''") + "'")
+                            .test(record))
+                    .as("round %d: %s", round, value)
+                    .isTrue();
+        }
     }
 }

@@ -67,6 +67,23 @@ export async function download(params) {
   return (await call(`download${queryOf(params)}`)).blob();
 }
 
+/** The most records that the server exports at a time. */
+const EXPORT_RECORDS = 100;
+
+/**
+ * @param {string} topic
+ * @param {RecordRow[]} rows
+ * @returns {Promise<Blob>} the records as JSON lines
+ */
+export async function exportRecords(topic, rows) {
+  const parts = [];
+  for (let from = 0; from < rows.length; from += EXPORT_RECORDS) {
+    const records = rows.slice(from, from + EXPORT_RECORDS).map(({ partition, startOffset }) => ({ partition, offset: startOffset }));
+    parts.push(await (await call('export', { topic, records })).blob());
+  }
+  return new Blob(parts);
+}
+
 /**
  * @param {Record<string, string>} credentials
  * @returns {Promise<void>}

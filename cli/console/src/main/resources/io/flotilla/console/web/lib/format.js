@@ -2,6 +2,9 @@
 
 export const UNKNOWN = '–';
 
+/** The name of the viewer's time zone, in which all times are shown. */
+export const ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone;
+
 /** @typedef {string | number | null | undefined} Value */
 
 /**
@@ -62,13 +65,13 @@ export function duration(millis) {
 }
 
 /**
- * Formats milliseconds since 1970 in UTC. A number that is no date is shown as it is.
+ * Formats milliseconds since 1970 in the viewer's time zone. A number that is no date is shown as it is.
  * @param {Value} millis
  * @returns {string}
  */
 export function instant(millis) {
   if (millis === null || millis === undefined || millis === '-1') return UNKNOWN;
-  const date = new Date(Number(millis));
+  const date = new Date(Number(millis) - 60_000 * new Date(Number(millis)).getTimezoneOffset());
   return Number.isNaN(date.getTime()) ? String(millis) : date.toISOString().replace('T', ' ').slice(0, -1);
 }
 

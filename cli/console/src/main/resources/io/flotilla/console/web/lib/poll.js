@@ -29,9 +29,10 @@ export function usePoll(name, params = {}, intervalMillis = 2000) {
   useEffect(() => {
     let active = true;
     let timer = 0;
-    const load = async () => {
+    /** @type {(polling?: 1) => Promise<void>} a repetition does not keep the session alive */
+    const load = async (polling) => {
       try {
-        const data = await get(name, params);
+        const data = await get(name, { ...params, polling });
         if (active) setState({ data });
       } catch (failure) {
         if (active) setState((last) => ({ data: last.data, error: messageOf(failure) }));
@@ -39,7 +40,7 @@ export function usePoll(name, params = {}, intervalMillis = 2000) {
       wait();
     };
     const wait = () => {
-      if (active && intervalMillis) timer = setTimeout(() => (isPolling() ? load() : wait()), intervalMillis);
+      if (active && intervalMillis) timer = setTimeout(() => (isPolling() ? load(1) : wait()), intervalMillis);
     };
     load();
     return () => {

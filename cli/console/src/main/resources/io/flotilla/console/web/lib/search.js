@@ -70,7 +70,7 @@ async function follow(query, publish, isCancelled) {
   const seen = new Map();
   while (!isCancelled()) {
     if (isPolling() || search === INITIAL) {
-      const page = await post('search', { ...query, start: 'newest', after: [...seen.values()] });
+      const page = await post('search', { ...query, start: 'newest', after: [...seen.values()], polling: search === INITIAL ? undefined : 1 });
       page.scope?.ranges.forEach((range) => seen.set(range.partition, range));
       search = {
         ...withPage(search, page),

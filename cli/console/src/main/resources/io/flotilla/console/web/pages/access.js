@@ -1,5 +1,6 @@
 import { h, use } from '../lib/dom.js';
 import { byteRate, count, UNKNOWN } from '../lib/format.js';
+import { asNumber } from '../lib/input.js';
 import { usePoll } from '../lib/poll.js';
 import { changeButton } from '../parts/change.js';
 import { badge, heading, notice, tabs, when } from '../parts/page.js';
@@ -34,9 +35,9 @@ const USERS = {
 
 /** @type {(limits: Quota['limits']) => Field[]} */
 const limitFields = (limits) => [
-  { name: '--produce-rate', label: 'Bytes produced per second', value: limits.producer_byte_rate, placeholder: '10MiB' },
-  { name: '--consume-rate', label: 'Bytes consumed per second', value: limits.consumer_byte_rate, placeholder: '50MiB' },
-  { name: '--connections', label: 'Connections', value: limits.connections_max },
+  { name: '--produce-rate', label: 'Bytes produced per second', convert: asNumber, value: limits.producer_byte_rate, placeholder: '10MiB' },
+  { name: '--consume-rate', label: 'Bytes consumed per second', convert: asNumber, value: limits.consumer_byte_rate, placeholder: '50MiB' },
+  { name: '--connections', label: 'Connections', convert: asNumber, value: limits.connections_max },
 ];
 
 /** @type {Change} */
@@ -60,8 +61,14 @@ function quotaActions({ subject, limits }) {
   /** @type {(kind: string, name: string | null) => Record<string, string>} */
   const option = (kind, name) => (name === null ? {} : { [name ? `--for-${kind}` : `--for-default-${kind}`]: name });
   const options = { ...option('user', subject.user), ...option('client-id', subject.clientId) };
+  const fields = limitFields(limits);
+  /** @type {Change['complete']} */
+  const complete = (values) => {
+    const cleared = fields.filter(({ name, value }) => value && !values[name]).map(({ name }) => name.slice(2));
+    return cleared.length ? { options: { '--unset': cleared.join(',') } } : {};
+  };
   return [
-    changeButton('Edit', { title: 'Set quota', command: 'quota set', options, fields: limitFields(limits) }, '.small'),
+    changeButton('Edit', { title: 'Set quota', command: 'quota set', options, fields, complete }, '.small'),
     changeButton('Delete', { title: 'Delete quota', command: 'quota delete', options }, '.small.danger'),
   ];
 }

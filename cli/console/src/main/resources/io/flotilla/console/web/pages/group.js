@@ -1,5 +1,6 @@
 import { h, use } from '../lib/dom.js';
-import { count, duration, plural, rounded, time, UNKNOWN } from '../lib/format.js';
+import { count, duration, plural, rounded, time, UNKNOWN, ZONE } from '../lib/format.js';
+import { asPosition } from '../lib/input.js';
 import { usePoll } from '../lib/poll.js';
 import { href } from '../lib/route.js';
 import { changeButton } from '../parts/change.js';
@@ -62,7 +63,7 @@ const REBALANCES = {
   empty: 'The group has not rebalanced.',
   keyOf: (rebalance) => `${rebalance.epoch} ${rebalance.at}`,
   columns: [
-    { title: 'Time (UTC)', kind: 'word', cell: (rebalance) => time(rebalance.at) },
+    { title: `Time (${ZONE})`, kind: 'word', cell: (rebalance) => time(rebalance.at) },
     { title: 'Epoch', kind: 'number', cell: (rebalance) => count(rebalance.epoch) },
     { title: 'Reason', cell: (rebalance) => rebalance.reason },
   ],
@@ -70,7 +71,7 @@ const REBALANCES = {
 
 /** @type {Field[]} */
 const SEEK_FIELDS = [
-  { name: '--to', label: 'New position', required: true, hint: 'earliest, latest, an offset, or a time such as 1h ago. The group must have no members.' },
+  { name: '--to', label: 'New position', convert: asPosition, required: true, hint: 'earliest, latest, an offset, or a time such as 1h ago. The group must have no members.' },
   { name: '--topic', label: 'Topic', placeholder: 'All that it has committed' },
   { name: '--partition', label: 'Partition', placeholder: 'All' },
 ];

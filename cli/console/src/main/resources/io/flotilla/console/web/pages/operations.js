@@ -1,5 +1,5 @@
 import { h } from '../lib/dom.js';
-import { count, time } from '../lib/format.js';
+import { count, time, ZONE } from '../lib/format.js';
 import { usePoll } from '../lib/poll.js';
 import { changeButton } from '../parts/change.js';
 import { badge, heading, meter, when } from '../parts/page.js';
@@ -23,8 +23,8 @@ const OPERATIONS = {
     { title: 'Job', cell: ({ job, message, id }) => [job.charAt(0).toUpperCase() + job.slice(1), h('div.note', message || h('code', id))] },
     { title: 'State', cell: (operation) => badge(operation.state) },
     { title: 'Partitions', cell: progress },
-    { title: 'Started (UTC)', kind: 'word', cell: (operation) => time(operation.startedAt) },
-    { title: 'Ended (UTC)', kind: 'word', cell: (operation) => time(operation.endedAt) },
+    { title: `Started (${ZONE})`, kind: 'word', cell: (operation) => time(operation.startedAt) },
+    { title: `Ended (${ZONE})`, kind: 'word', cell: (operation) => time(operation.endedAt) },
     {
       title: 'Actions',
       kind: 'actions',

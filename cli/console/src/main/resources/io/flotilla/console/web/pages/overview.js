@@ -41,7 +41,7 @@ const GROUPS = {
  * @param {OverviewData} cluster
  * @returns {Child}
  */
-function health({ sampleAge, complete, findings: found }) {
+function health({ sampleAge, complete, groupsChecked, brokers, brokersUp, offline, findings: found }) {
   if (sampleAge === null) {
     return h('p.empty', { 'aria-busy': 'true' }, 'Waiting for the cluster…');
   }
@@ -50,6 +50,14 @@ function health({ sampleAge, complete, findings: found }) {
   }
   if (found.shown.length || found.omitted) {
     return findings(found);
+  }
+  if (!complete && (!groupsChecked || offline || brokersUp < brokers)) {
+    const problems = [
+      brokersUp < brokers && `${brokers - brokersUp} of ${brokers} brokers do not respond.`,
+      offline && `Offline: ${plural(offline, 'partition')} of your topics.`,
+      !groupsChecked && 'Consumer groups cannot be checked.',
+    ];
+    return notice(`${problems.filter(Boolean).join(' ')} The causes need the Describe permission on the cluster.`, offline || !groupsChecked ? 'critical' : 'warning');
   }
   return complete
     ? h('p.all-well', icon('good'), h('strong', 'All is well.'), 'Every broker responds, every replica is in sync, and no group is stuck.')

@@ -1,5 +1,6 @@
 import { h } from '../lib/dom.js';
 import { bytes, count, duration, UNKNOWN } from '../lib/format.js';
+import { asPosition } from '../lib/input.js';
 import { usePoll } from '../lib/poll.js';
 import { href } from '../lib/route.js';
 import { changeButton } from '../parts/change.js';
@@ -46,7 +47,7 @@ export function Partition({ params: { topic, partition } }) {
         }),
         changeButton('Trim', {
           title: 'Trim partition', command: 'topic trim', names: [topic], options: { '--partition': partition },
-          fields: [{ name: '--to', label: 'First record to keep', required: true, hint: 'An offset, a time such as 1h ago, or end.' }],
+          fields: [{ name: '--to', label: 'First record to keep', convert: asPosition, required: true, hint: 'An offset, a time such as 1h ago, or end.' }],
         }, '.danger'),
       ],
     }),

@@ -1,6 +1,6 @@
 import { download, messageOf, setup } from '../lib/api.js';
 import { h, use } from '../lib/dom.js';
-import { bytes, instant } from '../lib/format.js';
+import { bytes, instant, ZONE } from '../lib/format.js';
 import { usePoll } from '../lib/poll.js';
 import { openChange } from '../parts/change.js';
 import { pageLink, recordLink, topicLink } from '../parts/links.js';
@@ -62,7 +62,7 @@ function block(title, part) {
  * @param {string} name
  * @returns {void}
  */
-function save(content, name) {
+export function save(content, name) {
   const link = Object.assign(document.createElement('a'), { href: URL.createObjectURL(content), download: name });
   link.click();
   URL.revokeObjectURL(link.href);
@@ -86,7 +86,7 @@ export function RecordDetails({ topic, params }) {
     const name = `${topic}-${partition}-${record.offset}`;
     return h('div.record',
       h('header',
-        h('span', recordLink({ topic, partition }, offset, `Partition ${partition}, offset ${record.offset}`), h('span.muted', ` · ${instant(record.timestamp)} UTC`)),
+        h('span', recordLink({ topic, partition }, offset, `Partition ${partition}, offset ${record.offset}`), h('span.muted', ` · ${instant(record.timestamp)} ${ZONE}`)),
         h('div.actions',
           h('select', { 'aria-label': 'Format of the value', value: format, onChange: (/** @type {{target: HTMLSelectElement}} */ { target }) => setFormat(target.value) },
             Object.entries(FORMATS).map(([value, text]) => h('option', { value }, text))),

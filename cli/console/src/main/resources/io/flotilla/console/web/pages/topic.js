@@ -1,5 +1,6 @@
 import { h, use } from '../lib/dom.js';
 import { bytes, count, duration, plural, rounded, UNKNOWN } from '../lib/format.js';
+import { asNumber } from '../lib/input.js';
 import { usePoll } from '../lib/poll.js';
 import { href } from '../lib/route.js';
 import { changeButton } from '../parts/change.js';
@@ -79,7 +80,7 @@ function settings({ topic, settings: rows }) {
   }, rows), [
     changeButton('Add partitions', {
       title: 'Add partitions', command: 'topic add-partitions', names,
-      fields: [{ name: '--partitions', label: 'Partitions afterward', value: String(topic.partitions), required: true }],
+      fields: [{ name: '--partitions', label: 'Partitions afterward', convert: asNumber, value: String(topic.partitions), required: true }],
     }, '.small'),
     changeButton('Change replication factor', {
       title: 'Change replication factor', command: 'topic replication', names,

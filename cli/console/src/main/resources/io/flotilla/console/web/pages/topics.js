@@ -1,5 +1,6 @@
 import { h, use } from '../lib/dom.js';
-import { bytes, count, duration, rounded, time } from '../lib/format.js';
+import { bytes, count, duration, rounded, time, ZONE } from '../lib/format.js';
+import { asNumber } from '../lib/input.js';
 import { usePoll } from '../lib/poll.js';
 import { changeButton } from '../parts/change.js';
 import { topicLink } from '../parts/links.js';
@@ -12,7 +13,7 @@ const CREATE = {
   command: 'topic create',
   fields: [
     { name: 'name', label: 'Name', required: true },
-    { name: '--partitions', label: 'Partitions', placeholder: "The cluster's default" },
+    { name: '--partitions', label: 'Partitions', convert: asNumber, placeholder: "The cluster's default" },
     { name: '--replication-factor', label: 'Replication factor', placeholder: "The cluster's default" },
     { name: '--set', label: 'Settings', type: 'lines', placeholder: 'retention.ms=7d', hint: 'One NAME=VALUE on each line.' },
   ],
@@ -42,7 +43,7 @@ const DELETED = {
   columns: [
     { title: 'Name', cell: ({ topic }) => topic.name },
     { title: 'Partitions', kind: 'number', cell: ({ topic }) => count(topic.partitionCount) },
-    { title: 'Deleted (UTC)', kind: 'word', cell: (deleted) => time(deleted.deletedAt) },
+    { title: `Deleted (${ZONE})`, kind: 'word', cell: (deleted) => time(deleted.deletedAt) },
     { title: 'Purged in', kind: 'word', cell: (deleted) => duration(deleted.timeLeft) },
     {
       title: 'Actions',

@@ -33,8 +33,8 @@ export function changeButton(text, change, style = '') {
  * @returns {ChangeRequest}
  */
 function requestOf({ command, names = [], options = {}, fields = [], complete }, values) {
-  const typed = fields.filter(({ name }) => name.startsWith('--') && values[name]).flatMap(({ name, type }) =>
-    (type === 'lines' ? values[name].split(/\r?\n/).filter((line) => line.trim()) : [values[name]]).map((value) => ({ name, value })));
+  const typed = fields.filter(({ name }) => name.startsWith('--') && values[name]).flatMap(({ name, type, convert = String }) =>
+    (type === 'lines' ? values[name].split(/\r?\n/).filter((line) => line.trim()) : [values[name]]).map((value) => ({ name, value: convert(value) })));
   const more = complete?.(values) ?? {};
   const fixed = Object.entries({ ...options, ...more.options }).map(([name, value]) => ({ name, value }));
   return { command, names: values.name ? [...names, values.name] : names, options: [...fixed, ...typed], input: more.input };

@@ -1,7 +1,7 @@
 // Charts of the console's history. Each has a table of its latest values too.
 
 import { h, use } from '../lib/dom.js';
-import { byteRate, duration, time } from '../lib/format.js';
+import { byteRate, duration, time, ZONE } from '../lib/format.js';
 import { usePoll } from '../lib/poll.js';
 import { route, setParams } from '../lib/route.js';
 import { dark } from '../lib/theme.js';
@@ -39,7 +39,6 @@ function options({ series, format, binary }, width, onCursor) {
     legend: { show: false },
     cursor: { y: false, drag: { x: false } },
     hooks: { setCursor: [(plot) => onCursor(plot.cursor.idx ?? null)] },
-    tzDate: (seconds) => uPlot.tzDate(new Date(seconds * 1000), 'UTC'),
     scales: {
       x: { range: (_, min, max) => [Math.min(min, max - 60), max] },
       y: { range: (_, min, max) => [0, 1.1 * max || 1] },
@@ -112,7 +111,7 @@ function valueTable(chart, samples) {
     label: `Latest values of ${chart.title}`,
     empty: 'There are no values yet.',
     keyOf: (sample) => String(sample[0]),
-    columns: [{ title: 'Time (UTC)', cell: (sample) => time(1000 * Number(sample[0])) }, ...values],
+    columns: [{ title: `Time (${ZONE})`, cell: (sample) => time(1000 * Number(sample[0])) }, ...values],
   }, samples.slice(-TABLE_ROWS).reverse());
 }
 
