@@ -66,6 +66,7 @@ public final class SystemsSuite extends Suite {
                 .with("log.cleaner.backoff.ms", "1000")
                 .with("log.cleaner.min.cleanable.ratio", "0");
         try (ProcessCluster cluster = ProcessCluster.start(compactingOften);
+                FalseAlarmWatch doctor = new FalseAlarmWatch(cluster.bootstrap());
                 SystemHarness systemHarness =
                         new SystemHarness(cluster, Checkout.resolve("client/examples/systems"), systemDirectory)) {
             switch (system) {
@@ -78,6 +79,9 @@ public final class SystemsSuite extends Suite {
                 case SPARK -> SystemScenarios.spark(systemHarness);
                 case HADOOP -> SystemScenarios.hadoop(systemHarness);
                 case MIRROR -> SystemScenarios.mirror(systemHarness);
+            }
+            if (system != Kind.TRANSACTION_CLIENTS) { // those leave transactions open until they time out
+                doctor.requireSilence();
             }
         }
     }
