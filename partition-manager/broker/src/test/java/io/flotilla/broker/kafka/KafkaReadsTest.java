@@ -382,7 +382,7 @@ class KafkaReadsTest {
                         VERSION_WITH_RACKS)
                 .get(0);
         assertThat(past.errorCode()).isEqualTo(Errors.OFFSET_OUT_OF_RANGE.code());
-        assertThat(past.highWatermark()).isEqualTo(-1);
+        assertThat(past.highWatermark()).isEqualTo(3);
         try (Consumer<String, String> consumer =
                 consumer(partition, Map.of("client.rack", rackOf(follower), "auto.offset.reset", "none"))) {
             consumer.seek(partition, 1);

@@ -6,6 +6,7 @@ import io.flotilla.broker.produce.ByteBudget;
 import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.NotLeader;
+import io.flotilla.protocol.error.OffsetOutOfRange;
 import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.partition.LocatedBatches;
 import io.flotilla.raftlog.partition.Partition;
@@ -246,6 +247,15 @@ final class PartitionFetch implements AutoCloseable {
     }
 
     PartitionData toResponse() {
+        // With the range, @platformatic/kafka resets its offset at once. Otherwise it asks for the range after each
+        // failed fetch, and a
+        // late response sets it back over records that it has delivered.
+        if (error == Errors.OFFSET_OUT_OF_RANGE && refusal instanceof OffsetOutOfRange outside) {
+            return errorResponse(name.partition(), error)
+                    .setLogStartOffset(outside.logStartOffset())
+                    .setHighWatermark(outside.highWatermark())
+                    .setAbortedTransactions(null);
+        }
         if (hasFailed() || isBehind) {
             return errorResponse(name.partition(), hasFailed() ? error : Errors.OFFSET_NOT_AVAILABLE)
                     .setAbortedTransactions(null);
