@@ -118,7 +118,10 @@ final class TopicPurgerSteps {
         send(new DeleteTopic(inTheWay.get().idText(), clock.millis(), 0), onComplete);
     }
 
-    /** A fenced broker would not free anything, and its last report may be outdated. */
+    /**
+     * A fenced broker would not free anything, and its last report may be outdated. A topic whose id is the name of a live
+     * topic is skipped, because {@link DeleteTopic} would delete the live one.
+     */
     private static Optional<Topic> nextOnFullDisk(MetadataImage image) {
         Set<PeerId> full = image.brokers().values().stream()
                 .filter(broker -> broker.status().diskFull() && !broker.status().isFenced())
@@ -128,6 +131,7 @@ final class TopicPurgerSteps {
                 .filter(deleted -> !full.isEmpty()
                         && deleted.topic().partitions().stream()
                                 .anyMatch(partition -> !Collections.disjoint(full, partition.replicas())))
+                .filter(deleted -> image.topic(deleted.topic().idText()).isEmpty())
                 .min(Comparator.comparingLong(DeletedTopic::purgeAtMillis))
                 .map(DeletedTopic::topic);
     }

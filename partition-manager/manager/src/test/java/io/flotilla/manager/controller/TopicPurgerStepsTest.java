@@ -111,4 +111,17 @@ class TopicPurgerStepsTest {
                 .extracting(deleted -> deleted.topic().name())
                 .containsExactly("second");
     }
+
+    @Test
+    void shouldNotDeleteALiveTopicWhoseNameIsTheIdOfADeletedOne() {
+        metadata.create("first", 1, 3);
+        String id = metadata.image().topic("first").orElseThrow().idText();
+        metadata.create(id, 1, 3);
+        String directoryId = metadata.image().broker(1).orElseThrow().directoryId();
+        metadata.change(new DeleteTopic("first", 0, 60_000), new MetadataCommand.ReportDisk(1, directoryId, true));
+
+        stepAt(0);
+
+        assertThat(metadata.image().topic(id)).isPresent();
+    }
 }
