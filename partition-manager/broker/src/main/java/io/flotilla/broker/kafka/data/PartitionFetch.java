@@ -247,9 +247,8 @@ final class PartitionFetch implements AutoCloseable {
     }
 
     PartitionData toResponse() {
-        // With the range, @platformatic/kafka resets its offset at once. Otherwise it asks for the range after each
-        // failed fetch, and a
-        // late response sets it back over records that it has delivered.
+        // With the range, @platformatic/kafka resets its offset at once. Otherwise it asks for the range after
+        // each failed fetch, and a late response sets it back over records that it has delivered.
         if (error == Errors.OFFSET_OUT_OF_RANGE && refusal instanceof OffsetOutOfRange outside) {
             return errorResponse(name.partition(), error)
                     .setLogStartOffset(outside.logStartOffset())
