@@ -313,11 +313,16 @@ public sealed interface MetadataCommand {
      * {@link Result.TopicPurged}.
      *
      * @param proposedAtMillis the metadata leader's cluster time, in milliseconds since the epoch
+     * @param early whether to ignore the grace period; from feature level 6
      */
-    record PurgeTopic(UUID id, long proposedAtMillis) implements MetadataCommand {
+    record PurgeTopic(UUID id, long proposedAtMillis, boolean early) implements MetadataCommand {
+        public PurgeTopic(UUID id, long proposedAtMillis) {
+            this(id, proposedAtMillis, false);
+        }
+
         @Override
         public PurgeTopic stampedAt(long millis) {
-            return new PurgeTopic(id, millis);
+            return new PurgeTopic(id, millis, early);
         }
 
         @Override

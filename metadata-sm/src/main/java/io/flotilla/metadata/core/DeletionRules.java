@@ -10,6 +10,7 @@ import io.flotilla.metadata.Outcome.Rejected;
 import io.flotilla.metadata.Result;
 import io.flotilla.metadata.Topic;
 import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.raftlog.feature.Feature;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -129,7 +130,7 @@ final class DeletionRules {
     }
 
     /**
-     * Purges only if the grace period has ended by the proposer's clock: the command may arrive late, after the topic
+     * Unless it is an early purge, the grace period must have ended by the proposer's clock: the command may arrive late, after the topic
      * was undeleted and deleted again.
      */
     static Applied purge(MetadataImage before, PurgeTopic command) {
@@ -137,7 +138,8 @@ final class DeletionRules {
         if (deleted == null) {
             return Applied.accepted(before, new Result.TopicPurged(false));
         }
-        if (command.proposedAtMillis() < deleted.purgeAtMillis()) {
+        boolean early = command.early() && before.supports(Feature.EARLY_PURGE);
+        if (!early && command.proposedAtMillis() < deleted.purgeAtMillis()) {
             return Applied.rejected(
                     before,
                     new Rejected(

@@ -139,7 +139,8 @@ public final class CommandFormat {
             case PURGE_TOPIC ->
                 new MetadataCommand.PurgeTopic(
                         ImageFormat.uuidOf(message.getPurgeTopic().getId()),
-                        message.getPurgeTopic().getProposedAtMillis());
+                        message.getPurgeTopic().getProposedAtMillis(),
+                        message.getPurgeTopic().getEarly());
             case REPORT_LEADERS -> reportsOf(message.getReportLeaders());
             case CLAIM_REPLICAS -> claimOf(message.getClaimReplicas());
             case ALLOCATE_PRODUCER_IDS ->
@@ -312,6 +313,7 @@ public final class CommandFormat {
         @Override
         public Command.Builder purgeTopic(MetadataCommand.PurgeTopic command) {
             return message.setPurgeTopic(PurgeTopicCommand.newBuilder()
+                    .setEarly(command.early())
                     .setId(ImageFormat.bytesOf(command.id()))
                     .setProposedAtMillis(command.proposedAtMillis()));
         }

@@ -70,7 +70,7 @@ public enum Feature {
     GROUP_GROWTH_LIMIT(6),
     /** A change from outside a group discards the offsets that open transactions have staged for its partitions. */
     STAGED_OFFSET_ORDER(6),
-    /** Deleted topics are purged before the end of their grace period if new partitions need their capacity. */
+    /** Deleted topics are purged before the end of their grace period if new partitions need their capacity, or a disk is full. */
     EARLY_PURGE(6),
     /** Groups store the settings of Kafka's streams groups, which have no effect. */
     STREAMS_GROUP_SETTINGS(6);

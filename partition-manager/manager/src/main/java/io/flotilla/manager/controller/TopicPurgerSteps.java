@@ -3,8 +3,6 @@ package io.flotilla.manager.controller;
 import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.metadata.BrokerRegistration;
 import io.flotilla.metadata.DeletedTopic;
-import io.flotilla.metadata.MetadataCommand;
-import io.flotilla.metadata.MetadataCommand.DeleteTopic;
 import io.flotilla.metadata.MetadataCommand.PurgeTopic;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome;
@@ -12,6 +10,7 @@ import io.flotilla.metadata.Result;
 import io.flotilla.metadata.Topic;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.raftlog.clock.SteadyClock;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.raft.PeerId;
 import java.util.Collections;
 import java.util.Comparator;
@@ -105,7 +104,7 @@ final class TopicPurgerSteps {
 
     private void purgeFromFullDisk(long nowMillis, Runnable onComplete) {
         Optional<Topic> inTheWay = nextOnFullDisk(metadata.image());
-        if (inTheWay.isEmpty()) {
+        if (inTheWay.isEmpty() || !metadata.image().supports(Feature.EARLY_PURGE)) {
             earlyPauseMillis = EARLY_PURGE_PAUSE_MILLIS;
             return;
         }
@@ -115,13 +114,10 @@ final class TopicPurgerSteps {
                 inTheWay.get().idText());
         backoffUntilMillis = nowMillis + earlyPauseMillis;
         earlyPauseMillis /= 2;
-        send(new DeleteTopic(inTheWay.get().idText(), clock.millis(), 0), onComplete);
+        send(new PurgeTopic(inTheWay.get().id(), clock.millis(), /* early= */ true), onComplete);
     }
 
-    /**
-     * A fenced broker would not free anything, and its last report may be outdated. A topic whose id is the name of a live
-     * topic is skipped, because {@link DeleteTopic} would delete the live one.
-     */
+    /** A fenced broker would not free anything, and its last report may be outdated. */
     private static Optional<Topic> nextOnFullDisk(MetadataImage image) {
         Set<PeerId> full = image.brokers().values().stream()
                 .filter(broker -> broker.status().diskFull() && !broker.status().isFenced())
@@ -131,13 +127,12 @@ final class TopicPurgerSteps {
                 .filter(deleted -> !full.isEmpty()
                         && deleted.topic().partitions().stream()
                                 .anyMatch(partition -> !Collections.disjoint(full, partition.replicas())))
-                .filter(deleted -> image.topic(deleted.topic().idText()).isEmpty())
                 .min(Comparator.comparingLong(DeletedTopic::purgeAtMillis))
                 .map(DeletedTopic::topic);
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the next step checks inFlight
-    private void send(MetadataCommand command, Runnable onComplete) {
+    private void send(PurgeTopic command, Runnable onComplete) {
         CompletableFuture<Outcome> sent = metadata.submit(command);
         inFlight = sent;
         sent.whenComplete((outcome, failure) -> onComplete.run());

@@ -123,5 +123,6 @@ class TopicPurgerStepsTest {
         stepAt(0);
 
         assertThat(metadata.image().topic(id)).isPresent();
+        assertThat(metadata.image().deletedTopics()).isEmpty();
     }
 }
