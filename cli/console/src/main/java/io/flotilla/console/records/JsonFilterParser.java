@@ -4,6 +4,7 @@ import io.flotilla.console.http.HttpError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -11,7 +12,8 @@ import java.util.regex.Pattern;
 
 /**
  * Parses comparisons that are joined by {@code and} and {@code or}, as in {@code /delay > 60 and (/origin = 'SFO' or /origin = "OAK")}. As in
- * SQL, {@code and} binds more tightly, and a quotation mark is doubled within a value. A value of one word needs no quotes.
+ * SQL, {@code and} binds more tightly, and a quotation mark is doubled within a value. A value needs no quotes unless it has
+ * an operator or a parenthesis, or a later word begins with a slash.
  */
 final class JsonFilterParser {
     static final int LENGTH_MAX = 10_000;
@@ -23,8 +25,10 @@ final class JsonFilterParser {
     private static final Pattern CLOSE = Pattern.compile("\\)");
     private static final Pattern POINTER = Pattern.compile("/(?:[^<>=!\\s]++|\\s++(?![/(]))*+");
     private static final Pattern OPERATOR = Pattern.compile("<=|>=|!=|<>|==?|<|>");
+    private static final Set<String> EQUALITY = Set.of("=", "==", "!=");
     private static final Pattern QUOTED = Pattern.compile("'(?:[^']++|'')*+'|\"(?:[^\"]++|\"\")*+\"");
-    private static final Pattern WORD = Pattern.compile("[^\\s()<>=!'\"‘“&|~][^\\s()<>=&|]*+");
+    private static final Pattern WORDS =
+            Pattern.compile("[^\\s()<>=!'\"‘“&|~][^\\s()<>=&|]*+(?:\\s++(?!(?i:and|or)\\b|[/!])[^\\s()<>=&|]++)*+");
 
     private final String text;
     private int position;
@@ -41,7 +45,7 @@ final class JsonFilterParser {
         JsonFilterParser parser = new JsonFilterParser(text.strip());
         Predicate<String> filter = parser.alternatives(0);
         if (parser.position < parser.text.length()) {
-            throw parser.expected("and, or, or the end; put a value with spaces in quotes");
+            throw parser.expected("and, or, or the end; put a value with operators in quotes");
         }
         return filter;
     }
@@ -85,7 +89,8 @@ final class JsonFilterParser {
         String operator = take(OPERATOR).orElseThrow(() -> expected("one of = != < <= > >="));
         String constant = take(QUOTED)
                 .map(JsonFilterParser::unquote)
-                .or(() -> take(WORD))
+                .or(() -> take(WORDS))
+                .or(() -> position == text.length() && EQUALITY.contains(operator) ? Optional.of("") : Optional.empty())
                 .orElseThrow(() -> expected("a number, a word, or a text in straight quotes"));
         return JsonComparison.of(pointer, operator.equals("<>") ? "!=" : operator, constant);
     }

@@ -81,8 +81,9 @@ class RecordFilterTest {
             JSON  | total > 1           | JSON Pointer
             JSON  | /a > 1 and          | at the end of the filter, write a JSON Pointer
             JSON  | /a and /b = 1       | one of = !=
-            JSON  | /a = 1 xor /b = 1   | at character 8
-            JSON  | /city = New York    | in quotes
+            JSON  | /a = 1 xor /b = 1   | at character 12
+            JSON  | /city = a < b       | in quotes
+            JSON  | /a >                | a number
             JSON  | /city = 'New York   | straight quotes
             JSON  | /city = “SFO”       | straight quotes
             JSON  | /a => 1             | a number
@@ -110,6 +111,14 @@ class RecordFilterTest {
                 .hasMessageContaining("shorten it");
         assertThatThrownBy(() -> filter(RecordFilter.Kind.JSON, "(".repeat(10 * JsonFilterParser.DEPTH_MAX)))
                 .hasMessageContaining("nested parentheses");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/city = New York, New York", "/city = New Orleans or /city = Oslo, New Orleans", "/city =, ''"})
+    void shouldMatchAValueWithoutQuotes(String text, String city) {
+        assertThat(filter(RecordFilter.Kind.JSON, text))
+                .accepts(record(new Gson().toJson(Map.of("city", city))))
+                .rejects(record("{\"city\":\"New\"}"));
     }
 
     @Test
