@@ -2,7 +2,6 @@ package io.flotilla.broker.kafka.admin;
 
 import io.flotilla.broker.kafka.Handlers;
 import io.flotilla.manager.ClusterMetadata;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -21,8 +20,12 @@ final class KafkaVersion {
     private KafkaVersion() {}
 
     static void advertise(Handlers handlers, ClusterMetadata metadata) {
-        Map.of("metadata.version", METADATA_LEVEL, "group.version", GROUP_LEVEL)
-                .forEach((name, level) -> handlers.advertise(() -> Optional.of(new Handlers.Feature(
-                        name, level, level, metadata.image().version()))));
+        advertise(handlers, metadata, "metadata.version", METADATA_LEVEL);
+        advertise(handlers, metadata, "group.version", GROUP_LEVEL);
+    }
+
+    private static void advertise(Handlers handlers, ClusterMetadata metadata, String feature, short level) {
+        handlers.advertise(() -> Optional.of(
+                new Handlers.Feature(feature, level, level, metadata.image().version())));
     }
 }
