@@ -9,6 +9,7 @@ from flotilla._arguments.places import AnyPosition
 from flotilla._transport.loop_thread import LoopThread
 from flotilla.descriptions import (
     BrokerDescription,
+    BrokerSetting,
     BrokerStatus,
     ClusterDescription,
     ClusterRecoveryPlan,
@@ -129,6 +130,10 @@ class Admin:
         Raises BROKER_NOT_AVAILABLE if the cluster has no such broker or it does not answer.
         """
         return self._thread.run(self._admin.describe_broker(broker))
+
+    def broker_settings(self, broker: int | BrokerAddress | str) -> list[BrokerSetting]:
+        """The settings with which a broker was started, including the defaults. Needs DescribeConfigs on the cluster."""
+        return self._thread.run(self._admin.broker_settings(broker))
 
     def drain_broker(self, broker_id: int) -> BrokerDescription:
         """Has leaderships taken away from a broker and no new replicas put there; those it has stay. Raises

@@ -187,7 +187,17 @@ class BrokerListener:
     """``grpc``, ``raft``, ``kafka``, ``http`` or ``https``."""
     bound: str
     advertised: str
-    """The address that clients or brokers are told; empty if there is none."""
+    """The address that clients or brokers are given; empty if there is none."""
+
+
+@dataclass(frozen=True)
+class BrokerSetting:
+    """A setting as a broker was started with it."""
+
+    name: str
+    value: str
+    """Empty if it has none."""
+    is_default: bool
 
 
 @dataclass(frozen=True)

@@ -83,6 +83,8 @@ def test_the_cluster_and_its_brokers(client: FlotillaClient, new_topic: Callable
     assert status.broker_id == 2 and status.cluster_id == cluster.cluster_id
     assert TopicPartition(topic, 0) in [replica.partition for replica in status.replicas]
     assert admin.describe_broker(cluster.brokers[0].address).broker_id == 1
+    settings = {each.name: (each.value, each.is_default) for each in admin.broker_settings(2)}
+    assert (settings["node.id"], settings["watchdog.timeout.ms"]) == (("2", False), ("15000", True))
 
 
 def test_operations_are_begun_and_looked_at(client: FlotillaClient, new_topic: Callable[..., str]) -> None:

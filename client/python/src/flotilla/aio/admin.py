@@ -23,6 +23,7 @@ from flotilla._transport.methods import Method
 from flotilla.aio.group_admin import GroupAdmin
 from flotilla.descriptions import (
     BrokerDescription,
+    BrokerSetting,
     BrokerStatus,
     ClusterDescription,
     ClusterRecoveryPlan,
@@ -220,15 +221,23 @@ class Admin:
 
         Raises BROKER_NOT_AVAILABLE if the cluster has no such broker or it does not answer.
         """
+        return wire.broker_status(await self._describe_broker(broker, cluster.DescribeBrokerRequest()))
+
+    async def broker_settings(self, broker: int | BrokerAddress | str) -> list[BrokerSetting]:
+        """The settings with which a broker was started, including the defaults. Needs DescribeConfigs on the cluster."""
+        response = await self._describe_broker(broker, cluster.DescribeBrokerRequest(with_settings=True))
+        return [BrokerSetting(each.name, each.value, each.is_default) for each in response.settings]
+
+    async def _describe_broker(
+        self, broker: int | BrokerAddress | str, request: cluster.DescribeBrokerRequest
+    ) -> cluster.DescribeBrokerResponse:
         if isinstance(broker, str):
             broker = BrokerAddress.parse(broker)
         address = broker if isinstance(broker, BrokerAddress) else await self._address_of(checks.int32("broker", broker))
-        request = cluster.DescribeBrokerRequest()
         try:
-            answer = await self._calls.at(address, methods.DESCRIBE_BROKER, request, self._settings.attempt_timeout)
+            return await self._calls.at(address, methods.DESCRIBE_BROKER, request, self._settings.attempt_timeout)
         except FailedCall as failed:
             raise failed.failure.cause from None
-        return wire.broker_status(answer)
 
     async def _address_of(self, broker_id: int) -> BrokerAddress:
         brokers = (await self.describe_cluster()).brokers

@@ -131,7 +131,7 @@ class DescribeBrokerRequest(_message.Message):
     def __init__(self, with_statistics: bool = ..., partition: _Optional[_Union[_common_pb2.TopicPartition, _Mapping]] = ..., with_settings: bool = ...) -> None: ...
 
 class DescribeBrokerResponse(_message.Message):
-    __slots__ = ["alarms", "broker_id", "cluster_id", "listeners", "lost_replicas", "rejected_appends", "replicas", "security", "settings", "statistics", "version"]
+    __slots__ = ["alarms", "broker_id", "cluster_id", "listeners", "lost_replicas", "rejected_appends", "replicas", "security", "settings", "statistics", "time", "version"]
     ALARMS_FIELD_NUMBER: _ClassVar[int]
     BROKER_ID_FIELD_NUMBER: _ClassVar[int]
     CLUSTER_ID_FIELD_NUMBER: _ClassVar[int]
@@ -142,6 +142,7 @@ class DescribeBrokerResponse(_message.Message):
     SECURITY_FIELD_NUMBER: _ClassVar[int]
     SETTINGS_FIELD_NUMBER: _ClassVar[int]
     STATISTICS_FIELD_NUMBER: _ClassVar[int]
+    TIME_FIELD_NUMBER: _ClassVar[int]
     VERSION_FIELD_NUMBER: _ClassVar[int]
     alarms: _containers.RepeatedCompositeFieldContainer[BrokerAlarm]
     broker_id: int
@@ -153,8 +154,9 @@ class DescribeBrokerResponse(_message.Message):
     security: str
     settings: _containers.RepeatedCompositeFieldContainer[StartupSetting]
     statistics: BrokerStatistics
+    time: _timestamp_pb2.Timestamp
     version: str
-    def __init__(self, broker_id: _Optional[int] = ..., cluster_id: _Optional[str] = ..., version: _Optional[str] = ..., replicas: _Optional[_Iterable[_Union[ReplicaDescription, _Mapping]]] = ..., statistics: _Optional[_Union[BrokerStatistics, _Mapping]] = ..., alarms: _Optional[_Iterable[_Union[BrokerAlarm, _Mapping]]] = ..., listeners: _Optional[_Iterable[_Union[BrokerListener, _Mapping]]] = ..., security: _Optional[str] = ..., lost_replicas: _Optional[_Iterable[_Union[_common_pb2.TopicPartition, _Mapping]]] = ..., rejected_appends: _Optional[_Iterable[_Union[RejectedAppends, _Mapping]]] = ..., settings: _Optional[_Iterable[_Union[StartupSetting, _Mapping]]] = ...) -> None: ...
+    def __init__(self, broker_id: _Optional[int] = ..., cluster_id: _Optional[str] = ..., version: _Optional[str] = ..., replicas: _Optional[_Iterable[_Union[ReplicaDescription, _Mapping]]] = ..., statistics: _Optional[_Union[BrokerStatistics, _Mapping]] = ..., alarms: _Optional[_Iterable[_Union[BrokerAlarm, _Mapping]]] = ..., listeners: _Optional[_Iterable[_Union[BrokerListener, _Mapping]]] = ..., security: _Optional[str] = ..., lost_replicas: _Optional[_Iterable[_Union[_common_pb2.TopicPartition, _Mapping]]] = ..., rejected_appends: _Optional[_Iterable[_Union[RejectedAppends, _Mapping]]] = ..., settings: _Optional[_Iterable[_Union[StartupSetting, _Mapping]]] = ..., time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ...) -> None: ...
 
 class DescribeClusterRequest(_message.Message):
     __slots__ = []

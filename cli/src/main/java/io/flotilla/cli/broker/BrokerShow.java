@@ -10,6 +10,7 @@ import io.flotilla.client.BrokerDescription;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -21,6 +22,9 @@ final class BrokerShow extends ClusterCommand {
 
     @Parameters(paramLabel = "ID", description = "The broker id; see `flotilla broker list`.")
     private int brokerId;
+
+    @Option(names = "--settings", description = "Show the settings with which it was started, including the defaults.")
+    private boolean settings;
 
     BrokerShow(Terminal terminal, ClusterClient.Connector connector) {
         super(terminal, connector);
@@ -39,7 +43,11 @@ final class BrokerShow extends ClusterCommand {
                 .findFirst()
                 .map(BrokerDescription::address)
                 .orElseThrow(() -> new Refused(ErrorCode.UNKNOWN_BROKER, "the cluster has no broker " + brokerId));
-        printer().show(BrokerViews.STATUS, admin.brokerReport(address, /* withStatistics= */ false));
+        if (settings) {
+            printer().list(BrokerViews.SETTING, admin.brokerSettings(address));
+        } else {
+            printer().show(BrokerViews.STATUS, admin.brokerReport(address, /* withStatistics= */ false));
+        }
         return ExitCode.OK;
     }
 }

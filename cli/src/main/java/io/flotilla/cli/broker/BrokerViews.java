@@ -73,6 +73,15 @@ public final class BrokerViews {
                     .flatMap(List::stream)
                     .toList());
 
+    static final View<BrokerReport.Setting> SETTING = View.plain(
+            "BrokerSetting",
+            BrokerReport.Setting::name,
+            BrokerViews::fields,
+            List.of(
+                    Column.text("NAME", BrokerReport.Setting::name),
+                    Column.text("SOURCE", setting -> setting.isDefault() ? "default" : "set"),
+                    Column.text("VALUE", BrokerReport.Setting::value)));
+
     private BrokerViews() {}
 
     /** A broker with the moves that its decommission would cause. */
@@ -150,6 +159,14 @@ public final class BrokerViews {
         fields.put(
                 "listeners",
                 report.listeners().stream().map(BrokerViews::fields).toList());
+        return fields;
+    }
+
+    private static Map<String, Object> fields(BrokerReport.Setting setting) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("name", setting.name());
+        fields.put("value", setting.value());
+        fields.put("default", setting.isDefault());
         return fields;
     }
 

@@ -34,6 +34,7 @@ public final class Diagnosis {
         }
         List<Finding> findings = new ArrayList<>(BrokerChecks.of(sample));
         findings.addAll(ListenerChecks.of(sample));
+        findings.addAll(ClockChecks.of(sample));
         findings.addAll(AppendChecks.of(sample, stuckAfter));
         findings.addAll(PartitionChecks.of(
                 sample, partitions.values().stream().flatMap(List::stream).toList()));

@@ -263,7 +263,9 @@ class DiagnosisTest {
         brokers.put(
                 id,
                 Observation.of(
-                        new BrokerReport(status(id), List.of(), List.of(), security, List.of(), List.of()), NOW));
+                        new BrokerReport(
+                                status(id), List.of(), List.of(), security, List.of(), List.of(), Optional.empty()),
+                        NOW));
     }
 
     @Test
@@ -283,7 +285,10 @@ class DiagnosisTest {
                 new BrokerReport.Listener("KAFKA", "kafka", "0.0.0.0:9092", address, contacted, usedForRecords));
         brokers.put(
                 id,
-                Observation.of(new BrokerReport(status(id), List.of(), listeners, "off", List.of(), List.of()), NOW));
+                Observation.of(
+                        new BrokerReport(
+                                status(id), List.of(), listeners, "off", List.of(), List.of(), Optional.empty()),
+                        NOW));
     }
 
     @Test
@@ -318,5 +323,30 @@ class DiagnosisTest {
                     .map(Finding::cause)
                     .isEqualTo(minutes == 3 ? List.of(Cause.CONSUMER_FALLING_BEHIND) : List.of());
         }
+    }
+
+    private void reportTime(int id, Duration ahead) {
+        Optional<Instant> time = Optional.of(NOW.plus(ahead));
+        brokers.put(
+                id,
+                Observation.of(
+                        new BrokerReport(status(id), List.of(), List.of(), "off", List.of(), List.of(), time), NOW));
+    }
+
+    @Test
+    void shouldCompareTheClocksOfBrokersWithEachOtherAndNotWithItsOwn() {
+        IDS.forEach(id -> reportTime(id, Duration.ofHours(5).plusSeconds(20L * id)));
+        assertThat(findings()).isEmpty();
+
+        reportTime(2, Duration.ZERO);
+        assertThat(findings()).map(Finding::summary).containsExactly("The clock of broker 2 is wrong.");
+    }
+
+    @Test
+    void shouldDecideBetweenTwoClocksByItsOwn() {
+        reportTime(1, Duration.ofMinutes(2));
+        reportTime(2, Duration.ZERO);
+
+        assertThat(findings()).map(Finding::summary).containsExactly("The clock of broker 1 is wrong.");
     }
 }

@@ -1,7 +1,9 @@
 package io.flotilla.client;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A broker's status, its alarms and its listeners, from one response. Brokers of 0.3.0 and older report only the status.
@@ -10,6 +12,7 @@ import java.util.List;
  * @param security the value of that setting: {@code off}, {@code optional} or {@code required}; empty if it is not reported
  * @param lostReplicas with the statistics, the partitions in which a previous data directory of the broker is still a voter
  * @param rejectedAppends with the statistics, the topics whose latest batches the broker has all rejected
+ * @param time the broker's wall clock when it responded
  */
 public record BrokerReport(
         BrokerStatus status,
@@ -17,12 +20,13 @@ public record BrokerReport(
         List<Listener> listeners,
         String security,
         List<TopicPartition> lostReplicas,
-        List<RejectedAppends> rejectedAppends) {
+        List<RejectedAppends> rejectedAppends,
+        Optional<Instant> time) {
     /**
      * A port of a broker. Addresses have the form {@code host:port}.
      *
      * @param protocol {@code grpc}, {@code raft}, {@code kafka}, {@code http} or {@code https}
-     * @param advertised the address that clients or brokers are told; empty if there is none
+     * @param advertised the address that clients or brokers are given; empty if there is none
      * @param contacted whether a Kafka client has sent a request to it since the broker started
      * @param usedForRecords whether a Kafka client has produced or fetched through it, for which clients use the advertised address
      */
@@ -53,6 +57,6 @@ public record BrokerReport(
 
     /** A report with only a status and alarms. */
     public BrokerReport(BrokerStatus status, List<BrokerAlarm> alarms) {
-        this(status, alarms, List.of(), "", List.of(), List.of());
+        this(status, alarms, List.of(), "", List.of(), List.of(), Optional.empty());
     }
 }

@@ -49,7 +49,8 @@ final class WireBrokers {
                                         each.getDuration().getSeconds(),
                                         each.getDuration().getNanos()),
                                 each.getReason()))
-                        .toList());
+                        .toList(),
+                wire.hasTime() ? Optional.of(WireDescriptions.instant(wire.getTime())) : Optional.empty());
     }
 
     static List<BrokerReport.Setting> settings(DescribeBrokerResponse wire) {

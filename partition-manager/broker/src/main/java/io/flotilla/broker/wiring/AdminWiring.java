@@ -59,7 +59,8 @@ final class AdminWiring {
                 joined.partitions,
                 () -> broker.observability.statistics(metadata, broker.security),
                 broker.health(),
-                broker.observability.reports());
+                broker.observability.reports(),
+                Clock.systemUTC());
         PartitionRecovery recovery = new PartitionRecovery(requests, joined.replicaClient, joined.survey);
         return List.of(
                 new TopicEndpoint(

@@ -24,6 +24,7 @@ import io.flotilla.raftlog.partition.replica.PartitionHost;
 import io.flotilla.raftlog.raft.GroupProgress;
 import io.flotilla.raftlog.raft.Leadership;
 import io.flotilla.raftlog.raft.PeerId;
+import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
@@ -36,6 +37,7 @@ public final class BrokerDescriber {
     private final Supplier<BrokerStatistics> statistics;
     private final BrokerHealth health;
     private final ReportExecutor reports;
+    private final Clock wallClock;
 
     public BrokerDescriber(
             BrokerConfig config,
@@ -43,13 +45,15 @@ public final class BrokerDescriber {
             PartitionHost partitions,
             Supplier<BrokerStatistics> statistics,
             BrokerHealth health,
-            ReportExecutor reports) {
+            ReportExecutor reports,
+            Clock wallClock) {
         this.config = config;
         this.clients = clients;
         this.partitions = partitions;
         this.statistics = statistics;
         this.health = health;
         this.reports = reports;
+        this.wallClock = wallClock;
     }
 
     DescribeBrokerResponse describe(DescribeBrokerRequest request, MetadataImage image) {
@@ -77,7 +81,7 @@ public final class BrokerDescriber {
             addLostReplicas(response, image);
             addRejections(response, image);
         }
-        return response.build();
+        return response.setTime(WireTimes.timestamp(wallClock.millis())).build();
     }
 
     private void addLostReplicas(DescribeBrokerResponse.Builder response, MetadataImage image) {
