@@ -1,6 +1,7 @@
 package io.flotilla.chaos.check;
 
 import io.flotilla.chaos.check.availability.AvailabilityCheck;
+import io.flotilla.chaos.check.availability.DiagnosisCheck;
 import io.flotilla.chaos.check.availability.HonestHealthCheck;
 import io.flotilla.chaos.check.availability.Outages;
 import io.flotilla.chaos.check.cluster.ElectionSafetyCheck;
@@ -91,6 +92,7 @@ public final class Checker {
                 outages,
                 new AvailabilityCheck(outages, faultTimeline, violations),
                 new HonestHealthCheck(outages, violations),
+                new DiagnosisCheck(outages, faultTimeline, violations),
                 new DigestCheck(partitionHistories, violations));
     }
 

@@ -75,7 +75,8 @@ final class RunCommand implements Callable<Integer>, Task {
             paramLabel = "TIME",
             converter = WaitTime.Converter.class,
             description = "Inject each kind of fault in turn and hold it this long. Checks that clients are served"
-                    + " meanwhile (C24), and that the health commands report it if they are not (C25).")
+                    + " meanwhile (C24), that the health commands report it if they are not (C25), and that the"
+                    + " doctor names the cause (C26).")
     private @Nullable WaitTime hold;
 
     @Option(

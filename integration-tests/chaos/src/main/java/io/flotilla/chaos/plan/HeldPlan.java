@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Generates plans that inject each kind of fault in turn and hold it, for the checks C24 and C25. A fault breaks one
+ * Generates plans that inject each kind of fault in turn and hold it, for the checks C24 to C26. A fault breaks one
  * broker, except for those that are meant to stop the clients. A seed chooses the same faults of a kind whichever other
  * kinds the plan has, so one kind can be repeated alone.
  */

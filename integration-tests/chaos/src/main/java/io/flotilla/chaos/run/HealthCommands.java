@@ -1,5 +1,6 @@
 package io.flotilla.chaos.run;
 
+import io.flotilla.chaos.check.availability.DoctorFinding;
 import io.flotilla.chaos.history.Event;
 import io.flotilla.chaos.workload.Recorder;
 import io.flotilla.cli.CommandStyle;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -22,14 +24,19 @@ record HealthCommands(Recorder recorder, String bootstrap) {
 
     /** Runs {@code cluster show --wait healthy}, and returns its output unless it succeeds. */
     Optional<String> awaitHealthy(Duration timeout) {
-        return run("cluster show", "--wait", "healthy=" + timeout.toSeconds() + "s");
+        return run(
+                "cluster show",
+                all -> all.substring(Math.max(0, all.length() - OUTPUT_CHARS_MAX)),
+                "--wait",
+                "healthy=" + timeout.toSeconds() + "s");
     }
 
-    void doctor() {
-        run("doctor");
+    /** Runs the doctor, and returns whether it has found something. */
+    boolean doctor() {
+        return run("doctor", DoctorFinding::summarize, "-o", "jsonl").isPresent();
     }
 
-    private Optional<String> run(String command, String... options) {
+    private Optional<String> run(String command, UnaryOperator<String> shorten, String... options) {
         var written = new ByteArrayOutputStream();
         var stream = new PrintStream(written, true, StandardCharsets.UTF_8);
         var terminal = new Terminal(InputStream.nullInputStream(), stream, stream);
@@ -42,8 +49,7 @@ record HealthCommands(Recorder recorder, String bootstrap) {
 
         long startNanos = recorder.nanos();
         int exitCode = root.execute(words.toArray(String[]::new));
-        String all = written.toString(StandardCharsets.UTF_8);
-        String output = exitCode == 0 ? "" : all.substring(Math.max(0, all.length() - OUTPUT_CHARS_MAX));
+        String output = exitCode == 0 ? "" : shorten.apply(written.toString(StandardCharsets.UTF_8));
         recorder.write(nanos -> new Event.HealthChecked(nanos, startNanos, command, exitCode, output));
         return exitCode == 0 ? Optional.empty() : Optional.of(output);
     }

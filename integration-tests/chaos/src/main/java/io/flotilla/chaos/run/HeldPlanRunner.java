@@ -19,13 +19,16 @@ import java.util.Optional;
 /**
  * Follows a {@link HeldPlan} while probes measure the availability. Each fault hits a healthy cluster. It is held for its
  * planned length, and then until every waiting probe has been served or one has exceeded {@link Outage#LIMIT}, so that
- * healing hides no outage. The health commands run whenever a probe has exceeded that limit.
+ * healing hides no outage. The health commands run whenever a probe has exceeded that limit, and the doctor before each fault ends.
  */
 final class HeldPlanRunner {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     /** How long {@code cluster show} waits during an outage. */
     private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(3);
+
+    private static final int DIAGNOSES_MAX = 3;
+    private static final Duration DIAGNOSIS_PAUSE = Duration.ofSeconds(1);
 
     private final ScenarioContext context;
     private final EpisodeRunner runner;
@@ -70,10 +73,18 @@ final class HeldPlanRunner {
                 // A fault without a length is already being undone: its brokers are starting.
                 if (!length.isZero()) {
                     watch(length, 0);
+                    diagnose();
                 }
             });
         } catch (FaultException notInjected) {
             context.remark("episode " + episode.number() + ": " + notInjected.getMessage());
+        }
+    }
+
+    /** Runs the doctor for C26. Some faults come and go, so it gets a few attempts. */
+    private void diagnose() {
+        for (int attempt = 1; !health.doctor() && attempt < DIAGNOSES_MAX; attempt++) {
+            context.runFor(DIAGNOSIS_PAUSE);
         }
     }
 

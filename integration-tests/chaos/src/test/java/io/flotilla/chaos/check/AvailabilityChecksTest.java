@@ -97,6 +97,35 @@ final class AvailabilityChecksTest {
         assertThat(statusAt(210, CheckId.C21)).isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "FROZEN_DISK, 131, 'disk_stalled@1,follower_behind@2', VALID",
+        "FROZEN_DISK, 131, follower_behind@1,                  INVALID",
+        "FROZEN_DISK, 131, disk_stalled@2,                     INVALID",
+        "FROZEN_DISK, 131, 'disk_stalled@1,disk_full@1',       INVALID",
+        "FROZEN_DISK, 129, '',                                 SKIPPED",
+        "LYING_DISK,  131, '',                                 VALID",
+        "LYING_DISK,  131, broker_down@1,                      INVALID"
+    })
+    void shouldRequireTheRightCauseAndBrokerFromTheDoctor(FaultId fault, int time, String findings, Status expected) {
+        holdFrom100To200(fault, 1);
+        history.fault(101, 1, fault.name(), "verified");
+        history.add(new Event.HealthChecked(at(time + 1), at(time), "doctor", findings.isEmpty() ? 0 : 8, findings));
+
+        assertThat(statusAt(210, CheckId.C26)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"125, VALID", "115, INVALID"})
+    void shouldRequireADiagnosisOfAMildFaultOnlyIfClientsWait(int waitingFrom, Status expected) {
+        holdFrom100To200(FaultId.LOSSY_LINK, 1);
+        history.fault(101, 1, "LOSSY_LINK", "verified");
+        probe(waitingFrom, 135, Outcome.OK);
+        doctor(131, 132, 0);
+
+        assertThat(statusAt(210, CheckId.C26)).isEqualTo(expected);
+    }
+
     private void holdFrom100To200(FaultId fault, int brokers) {
         List<Integer> nodes = List.of(1, 2, 3).subList(0, brokers);
         history.add(new Event.FaultStep(at(100), 1, fault.name(), "armed", nodes, new TreeMap<>(), ""));

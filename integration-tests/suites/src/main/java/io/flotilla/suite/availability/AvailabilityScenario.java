@@ -6,9 +6,12 @@ import io.flotilla.chaos.backend.local.LocalSettings;
 import io.flotilla.chaos.backend.netns.NetnsBackend;
 import io.flotilla.chaos.backend.netns.NetnsSettings;
 import io.flotilla.chaos.check.availability.AvailabilityCheck;
+import io.flotilla.chaos.check.availability.DiagnosisCheck;
+import io.flotilla.chaos.check.availability.DoctorFinding;
 import io.flotilla.chaos.check.availability.Outage;
 import io.flotilla.chaos.check.availability.Outages;
 import io.flotilla.chaos.check.core.FaultTimeline;
+import io.flotilla.chaos.check.core.Violations;
 import io.flotilla.chaos.fault.FaultId;
 import io.flotilla.chaos.history.Event;
 import io.flotilla.chaos.history.HistoryReader;
@@ -55,30 +58,34 @@ record AvailabilityScenario(ClusterPlan cluster) implements SuiteScenario {
         context.runPlan(cluster.plan());
     }
 
-    /** Prints the longest outage of each fault. The checker reports those that are too long. */
+    /** Prints the longest outage of each fault, and the doctor's findings. The checker reports those that are too long. */
     @Override
     public List<String> verify(LocalBackend backend) {
         var timeline = new FaultTimeline();
         var outages = new Outages();
+        var diagnoses = new DiagnosisCheck(outages, timeline, new Violations());
         HistoryReader.read(backend.site().directory().resolve(ChaosRun.HISTORY), event -> {
             outages.accept(event);
+            diagnoses.accept(event);
             if (event instanceof Event.FaultStep step) {
                 timeline.accept(step);
             }
         });
         outages.end();
-        timeline.intervals().forEach(fault -> System.out.println(resultLine(fault, outages.longestDuring(fault))));
+        timeline.intervals()
+                .forEach(fault -> System.out.println(
+                        resultLine(fault, outages.longestDuring(fault), diagnoses.findingsDuring(fault))));
         return List.of();
     }
 
-    private String resultLine(FaultTimeline.Interval fault, Optional<Outage> longest) {
+    private String resultLine(FaultTimeline.Interval fault, Optional<Outage> longest, List<DoctorFinding> findings) {
         FaultId kind = FaultId.valueOf(fault.armed().fault());
         String status = longest.filter(Outage::exceedsLimit).isEmpty()
                 ? "SERVED"
                 : AvailabilityCheck.appliesTo(fault) ? "UNAVAILABLE" : "EXEMPT";
         return String.format(
                 Locale.ROOT,
-                "RESULT seed=%d %s %s %s %s outage=%s probe='%s' brokers=%s %s",
+                "RESULT seed=%d %s %s %s %s outage=%s probe='%s' brokers=%s doctor=%s %s",
                 cluster.seed(),
                 cluster.backend(),
                 kind.code(),
@@ -87,6 +94,7 @@ record AvailabilityScenario(ClusterPlan cluster) implements SuiteScenario {
                 ScenarioRunner.seconds(longest.map(Outage::length).orElse(Duration.ZERO)),
                 longest.map(Outage::probe).orElse(""),
                 fault.armed().nodes(),
+                findings,
                 fault.armed().parameters());
     }
 }

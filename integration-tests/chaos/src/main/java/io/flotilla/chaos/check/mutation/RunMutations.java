@@ -11,6 +11,7 @@ import static io.flotilla.chaos.check.core.CheckId.C22;
 import static io.flotilla.chaos.check.core.CheckId.C23;
 import static io.flotilla.chaos.check.core.CheckId.C24;
 import static io.flotilla.chaos.check.core.CheckId.C25;
+import static io.flotilla.chaos.check.core.CheckId.C26;
 import static io.flotilla.chaos.check.core.CheckId.C9;
 import static io.flotilla.chaos.check.mutation.SyntheticHistory.SHARED;
 
@@ -40,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Mutations of consumer groups, metadata, brokers and the run itself. */
 final class RunMutations {
@@ -76,7 +78,8 @@ final class RunMutations {
                 Mutation.of("two leaders in a term", RunMutations::twoLeaders, C23),
                 Mutation.of("two votes in a term", RunMutations::twoVotes, C23),
                 Mutation.of("a probe is not served", RunMutations::outage, C24),
-                Mutation.of("the doctor misses an outage", RunMutations::unreportedOutage, C24, C25));
+                Mutation.of("the doctor misses an outage", RunMutations::unreportedOutage, C24, C25),
+                Mutation.of("the doctor misses a fault", RunMutations::undiagnosedFault, C26));
     }
 
     private static void outage(MutableHistory history) {
@@ -88,6 +91,18 @@ final class RunMutations {
         outage(history);
         long end = history.phase("healed") - 2 * SECOND;
         history.add(new Event.HealthChecked(end, end - SECOND, "doctor", 0, ""));
+    }
+
+    private static void undiagnosedFault(MutableHistory history) {
+        long end = history.phase("healed") - SECOND;
+        history.add(heldFault(end - 40 * SECOND, "armed"));
+        history.add(heldFault(end - 39 * SECOND, "verified"));
+        history.add(new Event.HealthChecked(end - SECOND, end - 2 * SECOND, "doctor", 0, ""));
+        history.add(heldFault(end, "disarmed"));
+    }
+
+    private static Event.FaultStep heldFault(long nanos, String phase) {
+        return new Event.FaultStep(nanos, 1_000, "FROZEN_DISK", phase, List.of(1), new TreeMap<>(), "");
     }
 
     private static CommitInvoked lastCommit(MutableHistory history) {

@@ -1,0 +1,45 @@
+package io.flotilla.chaos.check.availability;
+
+import io.flotilla.cli.diagnosis.Cause;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The cause of a finding of the doctor, and the broker that it concerns. */
+public record DoctorFinding(Cause cause, OptionalInt brokerId) {
+    private static final Pattern JSON = Pattern.compile("\"cause\":\"(\\w+)\"(?:.*\"broker\":(\\d+))?");
+    private static final Pattern TEXT = Pattern.compile("([a-z_]+)(?:@(\\d+))?");
+
+    /** Shortens the output of {@code doctor -o jsonl} to the form of a history: {@code broker_down@2,majority_down}. */
+    public static String summarize(String jsonLines) {
+        return JSON.matcher(jsonLines)
+                .results()
+                .map(found -> found.group(1) + (found.group(2) == null ? "" : "@" + found.group(2)))
+                .distinct()
+                .collect(Collectors.joining(","));
+    }
+
+    /** Parses a summary. Anything else has no findings, such as the whole output that older histories have. */
+    static List<DoctorFinding> parse(String summary) {
+        return Arrays.stream(summary.split(",", -1))
+                .map(TEXT::matcher)
+                .filter(Matcher::matches)
+                .flatMap(found -> Arrays.stream(Cause.values())
+                        .filter(cause -> cause.name().equalsIgnoreCase(found.group(1)))
+                        .map(cause -> new DoctorFinding(
+                                cause,
+                                found.group(2) == null
+                                        ? OptionalInt.empty()
+                                        : OptionalInt.of(Integer.parseInt(found.group(2))))))
+                .toList();
+    }
+
+    @Override
+    public String toString() {
+        return cause.name().toLowerCase(Locale.ROOT) + (brokerId.isPresent() ? "@" + brokerId.getAsInt() : "");
+    }
+}
