@@ -91,10 +91,11 @@ final class BrokerChecks {
                 List.of(
                         sample.broker(broker.brokerId()).failureText(),
                         broker.availability()
-                                .fencedSince()
-                                .map(since -> "The cluster has had no heartbeat from it since "
-                                        + since.truncatedTo(ChronoUnit.SECONDS) + ".")
-                                .orElse(notFenced)),
+                                        .fencedSince()
+                                        .map(since -> "The cluster has had no heartbeat from it since "
+                                                + since.truncatedTo(ChronoUnit.SECONDS) + ".")
+                                        .orElse(notFenced)
+                                + (broker.availability().diskFull() ? " It last reported a full disk." : "")),
                 "Start the broker at " + broker.address()
                         + ", or check its log and its network. If it is gone for good, decommission it.",
                 "flotilla broker decommission " + broker.brokerId() + " --dry-run");

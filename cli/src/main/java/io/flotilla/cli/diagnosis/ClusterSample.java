@@ -19,12 +19,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * What the cluster reported in one round of requests.
  *
+ * @param newTopics the names of those that were created or recreated since the previous round
  * @param brokers each registered broker's own report, by id
  * @param stuckGroups the descriptions of a few of the groups that do not advance, by name
  * @param unreachable why a connection to an advertised Kafka address has failed, by address
@@ -33,6 +36,7 @@ public record ClusterSample(
         Instant at,
         Observation<ClusterDescription> cluster,
         Observation<List<TopicDescription>> topics,
+        Set<String> newTopics,
         SortedMap<Integer, Observation<BrokerReport>> brokers,
         Observation<List<GroupLagReport>> progress,
         Map<String, GroupDescription> stuckGroups,
@@ -43,6 +47,7 @@ public record ClusterSample(
             Instant.EPOCH,
             Observation.none(),
             Observation.none(),
+            Set.of(),
             Collections.emptySortedMap(),
             Observation.none(),
             Map.of(),
@@ -51,6 +56,19 @@ public record ClusterSample(
 
     public List<BrokerDescription> registeredBrokers() {
         return cluster.last().map(ClusterDescription::brokers).orElse(List.of());
+    }
+
+    /** Returns the names of the later topics whose ids this sample lacks; none if it does not know the topics. */
+    public Set<String> topicsCreatedUntil(Observation<List<TopicDescription>> later) {
+        if (topics.last().isEmpty()) {
+            return Set.of();
+        }
+        Set<String> ids =
+                topics.last().get().stream().map(TopicDescription::topicId).collect(Collectors.toSet());
+        return later.last().orElse(List.of()).stream()
+                .filter(topic -> !ids.contains(topic.topicId()))
+                .map(TopicDescription::name)
+                .collect(Collectors.toSet());
     }
 
     public Observation<List<RecentGroupLag>> groups() {

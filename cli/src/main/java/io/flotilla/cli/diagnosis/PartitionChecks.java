@@ -35,10 +35,13 @@ final class PartitionChecks {
                 .collect(Collectors.toSet());
     }
 
+    /** A new topic is still electing its leaders, and must not confirm a finding about an earlier topic of its name. */
     static List<Finding> of(ClusterSample sample, List<PartitionState> all) {
         PartitionChecks checks = new PartitionChecks(
                 sample,
                 all.stream()
+                        .filter(partition -> !sample.newTopics()
+                                .contains(partition.partition().topic()))
                         .filter(partition -> partition.health() == PartitionState.Health.OFFLINE
                                 || partition.health() == PartitionState.Health.UNDER_REPLICATED)
                         .toList());

@@ -93,6 +93,7 @@ public final class ClusterSampler implements AutoCloseable {
                 clock.instant(),
                 cluster,
                 topics.join(),
+                previous.topicsCreatedUntil(topics.join()),
                 brokers,
                 groups.join(),
                 stuckGroups.join(),

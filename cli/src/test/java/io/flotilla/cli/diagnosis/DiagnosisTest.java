@@ -45,6 +45,8 @@ class DiagnosisTest {
     private List<RecentGroupLag> groups = List.of();
     private Map<String, GroupLagReport.Growth> growth = Map.of();
     private Map<String, String> unreachable = Map.of();
+    private String topicId = "id";
+    private ClusterSample sample = ClusterSample.NONE;
 
     @BeforeEach
     void beHealthy() {
@@ -107,15 +109,16 @@ class DiagnosisTest {
                         .toList());
         var topic = new TopicDescription(
                 "orders",
-                "id",
+                topicId,
                 3,
                 Map.of(),
                 List.of(new PartitionDescription(
                         ORDERS, IDS, OptionalInt.of(1), 1, OptionalLong.empty(), OptionalLong.empty())));
-        var sample = new ClusterSample(
+        sample = new ClusterSample(
                 NOW,
                 Observation.of(cluster, NOW),
                 Observation.of(List.of(topic), NOW),
+                sample.topicsCreatedUntil(Observation.of(List.of(topic), NOW)),
                 brokers,
                 Observation.of(
                         groups.stream()
@@ -190,6 +193,17 @@ class DiagnosisTest {
         assertThat(Diagnosis.confirmed(findings(), findings()))
                 .map(Finding::cause)
                 .containsExactly(Cause.PARTITION_WITHOUT_LEADER);
+    }
+
+    @Test
+    void shouldNotConfirmTheFirstElectionsOfATopicThatIsRecreated() {
+        IDS.forEach(id -> report(id, ReplicaRole.CANDIDATE, OptionalInt.empty()));
+        List<Finding> before = findings();
+
+        topicId = "another";
+
+        assertThat(Diagnosis.confirmed(before, findings())).isEmpty();
+        assertThat(findings()).isEqualTo(before).isNotEmpty();
     }
 
     @Test
