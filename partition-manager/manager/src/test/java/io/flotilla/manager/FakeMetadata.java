@@ -43,7 +43,7 @@ public final class FakeMetadata implements ClusterMetadata {
     }
 
     /** The same brokers at the newest feature level. */
-    static FakeMetadata atNewestLevel() {
+    public static FakeMetadata atNewestLevel() {
         FakeMetadata metadata = withThreeBrokers();
         metadata.image = metadata.image.withFeatureLevel(FeatureLevels.SUPPORTED.max());
         metadata.show();

@@ -21,7 +21,7 @@ class TopicPurgerStepsTest {
     private static final TopicPurgerSettings SETTINGS = new TopicPurgerSettings(
             Duration.ofMillis(INTERVAL_MILLIS), new Backoff(Duration.ofMillis(100), Duration.ofMillis(400)));
 
-    private final FakeMetadata metadata = FakeMetadata.withThreeBrokers();
+    private final FakeMetadata metadata = FakeMetadata.atNewestLevel();
     private long steadyMillis;
     private boolean leads = true;
     private final TopicPurgerSteps purging = new TopicPurgerSteps(metadata, () -> leads, SETTINGS, () -> steadyMillis);
