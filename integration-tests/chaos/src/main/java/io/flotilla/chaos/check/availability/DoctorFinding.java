@@ -1,16 +1,14 @@
 package io.flotilla.chaos.check.availability;
 
-import io.flotilla.cli.diagnosis.Cause;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The cause of a finding of the doctor, and the broker that it concerns. */
-public record DoctorFinding(Cause cause, OptionalInt brokerId) {
+public record DoctorFinding(String cause, OptionalInt brokerId) {
     private static final Pattern JSON = Pattern.compile("\"cause\":\"(\\w+)\"(?:.*\"broker\":(\\d+))?");
     private static final Pattern TEXT = Pattern.compile("([a-z_]+)(?:@(\\d+))?");
 
@@ -23,23 +21,21 @@ public record DoctorFinding(Cause cause, OptionalInt brokerId) {
                 .collect(Collectors.joining(","));
     }
 
-    /** Parses a summary. Anything else has no findings, such as the whole output that older histories have. */
+    /** Parses a summary. The whole output that older histories have yields no findings. */
     static List<DoctorFinding> parse(String summary) {
         return Arrays.stream(summary.split(",", -1))
                 .map(TEXT::matcher)
                 .filter(Matcher::matches)
-                .flatMap(found -> Arrays.stream(Cause.values())
-                        .filter(cause -> cause.name().equalsIgnoreCase(found.group(1)))
-                        .map(cause -> new DoctorFinding(
-                                cause,
-                                found.group(2) == null
-                                        ? OptionalInt.empty()
-                                        : OptionalInt.of(Integer.parseInt(found.group(2))))))
+                .map(found -> new DoctorFinding(
+                        found.group(1),
+                        found.group(2) == null
+                                ? OptionalInt.empty()
+                                : OptionalInt.of(Integer.parseInt(found.group(2)))))
                 .toList();
     }
 
     @Override
     public String toString() {
-        return cause.name().toLowerCase(Locale.ROOT) + (brokerId.isPresent() ? "@" + brokerId.getAsInt() : "");
+        return cause + (brokerId.isPresent() ? "@" + brokerId.getAsInt() : "");
     }
 }

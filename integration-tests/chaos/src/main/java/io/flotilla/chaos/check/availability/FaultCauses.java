@@ -1,34 +1,30 @@
 package io.flotilla.chaos.check.availability;
 
 import io.flotilla.chaos.fault.FaultId;
-import io.flotilla.cli.diagnosis.Cause;
-import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 
-/** What the doctor must say about each kind of fault. */
+/** What the doctor must say about each kind of fault, by the names in its JSON output. */
 final class FaultCauses {
     /** These follow from many faults, also on other brokers, so naming them is never wrong. */
-    static final Set<Cause> CONSEQUENCES = EnumSet.of(
-            Cause.METADATA_WITHOUT_LEADER,
-            Cause.MAJORITY_DOWN,
-            Cause.PARTITION_WITHOUT_LEADER,
-            Cause.REPLICA_MISSING,
-            Cause.FOLLOWER_BEHIND,
-            Cause.CONSUMER_STUCK,
-            Cause.REBALANCE_STUCK,
-            Cause.CONSUMER_FALLING_BEHIND,
-            Cause.NOT_CHECKED);
+    static final Set<String> CONSEQUENCES = Set.of(
+            "metadata_without_leader",
+            "majority_down",
+            "partition_without_leader",
+            "replica_missing",
+            "follower_behind",
+            "consumer_stuck",
+            "rebalance_stuck",
+            "consumer_falling_behind",
+            "not_checked");
 
     private FaultCauses() {}
 
     /** Returns the causes of which any one names the fault. A broker that exits because of it is down. */
-    static Set<Cause> of(FaultId kind) {
+    static Set<String> of(FaultId kind) {
         return switch (kind) {
-            case KILL, TERMINATE, POWER_LOSS, TORN_WRITE, ROLLING_RESTART, NEW_ADDRESSES ->
-                EnumSet.of(Cause.BROKER_DOWN);
-            case PAUSE, SCARCE_RESOURCES ->
-                EnumSet.of(Cause.BROKER_DOWN, Cause.BROKER_ISOLATED, Cause.NETWORK_DEGRADED, Cause.DISK_SLOW);
+            case KILL, TERMINATE, POWER_LOSS, TORN_WRITE, ROLLING_RESTART, NEW_ADDRESSES -> Set.of("broker_down");
+            case PAUSE, SCARCE_RESOURCES -> Set.of("broker_down", "broker_isolated", "network_degraded", "disk_slow");
             case PARTITION,
                     PARTITION_ONE_WAY,
                     PARTIAL_PARTITION,
@@ -38,23 +34,18 @@ final class FaultCauses {
                     DAMAGED_LINK,
                     NARROW_LINK,
                     SWIZZLE ->
-                EnumSet.of(
-                        Cause.BROKER_ISOLATED,
-                        Cause.NETWORK_DEGRADED,
-                        Cause.FOLLOWER_BEHIND,
-                        Cause.BROKER_DOWN,
-                        Cause.CLUSTER_UNREACHABLE);
-            case SLOW_DISK, FROZEN_DISK -> EnumSet.of(Cause.DISK_SLOW, Cause.DISK_STALLED);
-            case FULL_DISK -> EnumSet.of(Cause.DISK_FULL, Cause.BROKER_DOWN);
-            case IO_ERROR, READ_ONLY_DISK, BIT_ROT, FAILPOINT -> EnumSet.of(Cause.REPLICA_FAILED, Cause.BROKER_DOWN);
-            case CLOCK -> EnumSet.of(Cause.CLOCK_SKEW);
-            case METADATA_LOSS -> EnumSet.of(Cause.METADATA_WITHOUT_LEADER, Cause.BROKER_DOWN);
-            case STUCK_THREAD -> EnumSet.of(Cause.THREAD_STUCK, Cause.BACKGROUND_THREAD_STUCK, Cause.BROKER_DOWN);
-            case FULL_HEAP -> EnumSet.of(Cause.HEAP_EXHAUSTED, Cause.BROKER_DOWN);
-            case DEAD_LISTENER -> EnumSet.of(Cause.LISTENER_DOWN, Cause.BROKER_DOWN);
+                Set.of("broker_isolated", "network_degraded", "follower_behind", "broker_down", "cluster_unreachable");
+            case SLOW_DISK, FROZEN_DISK -> Set.of("disk_slow", "disk_stalled");
+            case FULL_DISK -> Set.of("disk_full", "broker_down");
+            case IO_ERROR, READ_ONLY_DISK, BIT_ROT, FAILPOINT -> Set.of("replica_failed", "broker_down");
+            case CLOCK -> Set.of("clock_skew");
+            case METADATA_LOSS -> Set.of("metadata_without_leader", "broker_down");
+            case STUCK_THREAD -> Set.of("thread_stuck", "background_thread_stuck", "broker_down");
+            case FULL_HEAP -> Set.of("heap_exhausted", "broker_down");
+            case DEAD_LISTENER -> Set.of("listener_down", "broker_down");
             case WIPE, RESTORE_ONE, RESTORE_ALL, LOW_SPACE_CATCH_UP ->
-                EnumSet.of(Cause.REPLICA_DIVERGED, Cause.REPLICA_MISSING, Cause.BROKER_DOWN);
-            case LYING_DISK, MEMBERSHIP, TRANSFER_STORM, CLIENT_FAULT -> EnumSet.noneOf(Cause.class);
+                Set.of("replica_diverged", "replica_missing", "broker_down");
+            case LYING_DISK, MEMBERSHIP, TRANSFER_STORM, CLIENT_FAULT -> Set.of();
         };
     }
 
