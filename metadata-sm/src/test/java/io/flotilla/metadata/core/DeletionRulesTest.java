@@ -130,6 +130,15 @@ class DeletionRulesTest {
     }
 
     @Test
+    void shouldPurgeEarlyOnlyFromFeatureLevel6() {
+        PurgeTopic early = new PurgeTopic(topic.id(), NOW, true);
+
+        assertThat(rejected(deleted.withFeatureLevel(5), early).message()).contains("is kept for");
+        assertThat(imageAfter(deleted.withFeatureLevel(6), early).deletedTopics())
+                .isEmpty();
+    }
+
+    @Test
     void shouldPurgeOnlyOnceTheGraceIsOver() {
         assertThat(rejected(deleted, new PurgeTopic(topic.id(), NOW + HOUR - 1)).message())
                 .contains("kept for 1 ms more");

@@ -302,6 +302,14 @@ class StoredFormatTest {
     }
 
     @Test
+    void shouldKeepAPurgeEarlyWhenItIsStampedAndStored() throws IOException {
+        MetadataCommand early = new MetadataCommand.PurgeTopic(TOPIC_ID, 0, true).stampedAt(7);
+
+        assertThat(CommandFormat.decode(CommandFormat.encode(early)))
+                .isEqualTo(new MetadataCommand.PurgeTopic(TOPIC_ID, 7, true));
+    }
+
+    @Test
     void shouldReadAStoredSnapshotOfVersion1(@TempDir Path directory) throws IOException {
         Files.write(directory.resolve("metadata.snapshot"), stored("snapshot"));
 
