@@ -3,7 +3,6 @@ package io.flotilla.simulation.conformance;
 import static io.flotilla.simulation.raft.SimulatedCluster.TIMEOUT;
 import static io.flotilla.simulation.raft.SimulatedCluster.others;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThatCode;
 import static org.awaitility.Awaitility.await;
 
 import io.flotilla.raftlog.raft.Peer;
@@ -30,10 +29,9 @@ class MembershipConformanceTest extends TransportFixture {
         int follower = others(leader).get(0);
         List<Peer> rest = others(follower).stream().map(cluster::peer).toList();
         group.append(leader, "a");
+        group.awaitFollowersOf(leader);
 
-        assumeThatCode(() -> change(leader, cluster.peers(), rest))
-                .as("members cannot be changed yet")
-                .doesNotThrowAnyException();
+        change(leader, cluster.peers(), rest);
         assertThat(group.member(leader).peers()).containsExactlyInAnyOrderElementsOf(rest);
         group.removeMember(follower);
         group.append(leader, "without it");
@@ -64,6 +62,7 @@ class MembershipConformanceTest extends TransportFixture {
         List<Peer> rest = others(removed).stream().map(cluster::peer).toList();
         group.append(leader, "a");
         group.awaitEntriesEverywhere(List.of("a"));
+        group.awaitFollowersOf(leader);
 
         cluster.isolate(other);
         CompletableFuture<Void> removal = group.member(leader).changePeers(cluster.peers(), rest);

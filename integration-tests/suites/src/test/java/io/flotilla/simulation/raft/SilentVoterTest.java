@@ -27,6 +27,7 @@ class SilentVoterTest extends GroupFixture {
         List<Peer> rest = all.stream()
                 .filter(peer -> !peer.id().equals(Network.peerId(silent)))
                 .toList();
+        group.awaitFollowersOf(leader);
         assertThat(member.changePeers(all, rest)).succeedsWithin(TIMEOUT);
         group.suspend(silent);
 

@@ -107,6 +107,11 @@ public final class SimulatedGroup {
                 .orElseThrow();
     }
 
+    /** Waits for both followers. A leader is ready with one, and may not remove it before the other has responded. */
+    public void awaitFollowersOf(int leader) {
+        await().atMost(TIMEOUT).until(() -> member(leader).caughtUpFollowers().size() == NODES.size() - 1);
+    }
+
     public CompletableFuture<Object> propose(int node, String text) {
         return member(node).propose(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
     }

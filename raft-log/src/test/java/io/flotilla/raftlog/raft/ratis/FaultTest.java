@@ -71,6 +71,7 @@ class FaultTest {
             int leader = hosts.awaitLeader(GROUP);
             int follower = leader % 3 + 1;
             hosts.propose(leader, GROUP, "a");
+            hosts.awaitFollowersOf(leader, GROUP);
             List<Peer> peers = hosts.group(leader, GROUP).peers();
 
             hosts.group(leader, GROUP)
@@ -97,6 +98,7 @@ class FaultTest {
             int leader = hosts.awaitLeader(GROUP);
             int follower = leader % 3 + 1;
             hosts.propose(leader, GROUP, "a");
+            hosts.awaitFollowersOf(leader, GROUP);
             List<Peer> peers = hosts.group(leader, GROUP).peers();
             hosts.stop(follower);
             hosts.group(leader, GROUP)

@@ -3,6 +3,7 @@ package io.flotilla.raftlog.raft.ratis;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.Peer;
 import io.flotilla.raftlog.raft.RaftSettings;
+import io.flotilla.raftlog.raft.ReplicatedGroup;
 import io.flotilla.raftlog.raft.ReplicatedState;
 import io.flotilla.raftlog.raft.ratis.files.LogFile;
 import java.io.IOException;
@@ -115,6 +116,14 @@ public final class Hosts extends LoopbackCluster {
                 .pollInterval(Duration.ofMillis(5))
                 .until(() -> readyLeader(group), Optional::isPresent)
                 .orElseThrow();
+    }
+
+    /** Waits for all followers. A leader is ready with a quorum, and may not shrink it before the rest has responded. */
+    public void awaitFollowersOf(int leader, GroupId id) {
+        ReplicatedGroup member = group(leader, id);
+        Awaitility.await()
+                .atMost(PATIENCE)
+                .until(() -> member.caughtUpFollowers().size() == member.peers().size() - 1);
     }
 
     private Optional<Integer> readyLeader(GroupId group) {

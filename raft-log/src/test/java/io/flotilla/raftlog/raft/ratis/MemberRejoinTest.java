@@ -249,8 +249,7 @@ class MemberRejoinTest {
             int leader = hosts.awaitLeader(GROUP);
             propose(hosts, leader, "a");
             List<Peer> all = hosts.peers();
-            await().atMost(PATIENCE)
-                    .until(() -> hosts.group(leader, GROUP).caughtUpFollowers().size() == 2);
+            hosts.awaitFollowersOf(leader, GROUP);
 
             assertThat(hosts.group(leader, GROUP).changePeers(without(all, leader % 3 + 1), all))
                     .failsWithin(PATIENCE)

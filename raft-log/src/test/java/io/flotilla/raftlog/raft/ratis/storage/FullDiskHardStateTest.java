@@ -84,6 +84,7 @@ class FullDiskHardStateTest {
         hosts.propose(leader, GROUP, "b");
         await().atMost(Hosts.PATIENCE)
                 .until(() -> hosts.state(1, GROUP).entries().contains("b"));
+        hosts.awaitFollowersOf(leader, GROUP);
         List<Peer> staying = List.of(
                 hosts.host(1).peer(), hosts.host(leader == 1 ? 2 : leader).peer());
         ConfigurationFile before =
