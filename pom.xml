@@ -40,6 +40,7 @@
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
     <common-protos.version>2.64.1</common-protos.version>
     <errorprone.version>2.42.0</errorprone.version>
     <errorprone-annotations.version>2.50.0</errorprone-annotations.version>
@@ -149,6 +150,11 @@
       <dependency>
         <groupId>io.flotilla</groupId>
         <artifactId>flotilla-manager</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.flotilla</groupId>
+        <artifactId>flotilla-archive</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -17,6 +17,7 @@
   <modules>
     <module>kafka-protocol</module>
     <module>manager</module>
+    <module>archive</module>
     <module>broker</module>
     <module>junit</module>
   </modules>

@@ -161,6 +161,13 @@ groups:
         annotations:
           summary: "The Raft port of {{ $labels.instance }} refused somebody: {{ $labels.reason }}."
 
+      - alert: FlotillaBackupOld
+        expr: min(flotilla_backup_age_seconds) > 15 * 60
+        labels:
+          severity: warning
+        annotations:
+          summary: "The newest complete restore point is more than 15 minutes old."
+
       - alert: FlotillaCertificateEndsSoon
         expr: flotilla_certificate_end_timestamp_seconds - time() < 14 * 24 * 3600
         labels:

@@ -25,6 +25,10 @@
     </dependency>
     <dependency>
       <groupId>io.flotilla</groupId>
+      <artifactId>flotilla-archive</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.flotilla</groupId>
       <artifactId>flotilla-kafka-protocol</artifactId>
     </dependency>
     <dependency>

@@ -12,6 +12,10 @@
   <logger name="org.apache.ratis" level="WARN"/>
   <logger name="org.rocksdb" level="WARN"/>
 
+  <!-- These would log signed requests and session tokens. The archive reports their failures itself. -->
+  <logger name="org.apache.hc" level="OFF"/>
+  <logger name="software.amazon.awssdk" level="OFF"/>
+
   <root level="INFO">
     <appender-ref ref="CONSOLE"/>
   </root>

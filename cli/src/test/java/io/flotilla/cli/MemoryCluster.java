@@ -4,6 +4,7 @@ import io.flotilla.cli.connection.ClusterClient;
 import io.flotilla.client.AccessOperation;
 import io.flotilla.client.AccessResource;
 import io.flotilla.client.Admin;
+import io.flotilla.client.BackupAdmin;
 import io.flotilla.client.BrokerAddress;
 import io.flotilla.client.BrokerAvailability;
 import io.flotilla.client.BrokerDescription;
@@ -485,6 +486,11 @@ public final class MemoryCluster implements ClusterClient, Admin {
     @Override
     public OperationDescription cancelOperation(String id) {
         return operations.cancel(id);
+    }
+
+    @Override
+    public BackupAdmin backup() {
+        return new MemoryBackup();
     }
 
     @Override

@@ -97,6 +97,8 @@ class PagesTest {
                     assertThat(block.group(2).lines()).allMatch(line -> line.startsWith("integration-tests/run "));
                 // RecoveredClusterTest runs these.
                 case "survivor" -> assertThat(page).hasFileName("troubleshooting.md");
+                // BackupPageTest runs these.
+                case "source", "drill" -> assertThat(page).hasFileName("backup.md");
                 // The page says that no test has a container engine.
                 case "engine" -> assertThat(page).hasFileName("containers.md");
                 default ->

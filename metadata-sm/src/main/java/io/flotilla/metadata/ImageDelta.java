@@ -1,6 +1,7 @@
 package io.flotilla.metadata;
 
 import io.flotilla.metadata.access.AccessDelta;
+import io.flotilla.metadata.archive.ArchiveState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -29,6 +30,7 @@ import java.util.function.Function;
  * @param metadataVoters empty if unchanged
  * @param access the changes to users, ACLs and quotas
  * @param settings all run-time settings; empty if unchanged
+ * @param archive empty if unchanged
  */
 public record ImageDelta(
         String clusterId,
@@ -46,7 +48,8 @@ public record ImageDelta(
         Optional<OperationsChange> operations,
         Optional<MetadataVoters> metadataVoters,
         AccessDelta access,
-        Optional<RuntimeSettings> settings) {
+        Optional<RuntimeSettings> settings,
+        Optional<ArchiveState> archive) {
 
     /** A new or changed deleted topic; its partitions are often unchanged. */
     public record DeletedTopicChange(TopicChange topic, long deletedAtMillis, long purgeAtMillis) {}
@@ -102,7 +105,8 @@ public record ImageDelta(
                         ? Optional.empty()
                         : Optional.of(after.metadataVoters()),
                 AccessDelta.between(before.access(), after.access()),
-                Optional.of(after.settings()).filter(changed -> !changed.equals(before.settings())));
+                Optional.of(after.settings()).filter(changed -> !changed.equals(before.settings())),
+                Optional.of(after.archive()).filter(changed -> !changed.equals(before.archive())));
     }
 
     private static <K, V> List<V> changed(SortedMap<K, V> before, SortedMap<K, V> after) {
@@ -162,7 +166,8 @@ public record ImageDelta(
                 operations.map(change -> change.applyTo(before.operations())).orElse(before.operations()),
                 metadataVoters.orElse(before.metadataVoters()),
                 access.applyTo(before.access()),
-                settings.orElse(before.settings()));
+                settings.orElse(before.settings()),
+                archive.orElse(before.archive()));
     }
 
     private static <K, V> SortedMap<K, V> merged(

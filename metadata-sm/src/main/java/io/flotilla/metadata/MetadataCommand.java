@@ -1,6 +1,8 @@
 package io.flotilla.metadata;
 
 import io.flotilla.metadata.access.AccessChange;
+import io.flotilla.metadata.archive.ArchiveCommand;
+import io.flotilla.metadata.archive.ArchiveState;
 import io.flotilla.metadata.group.GroupCommand;
 import io.flotilla.metadata.transaction.TransactionCommand;
 import io.flotilla.raftlog.feature.Feature;
@@ -75,6 +77,10 @@ public sealed interface MetadataCommand {
         R alterSettings(AlterSettings command);
 
         R changeTransactions(ChangeTransactions command);
+
+        R changeArchive(ChangeArchive command);
+
+        R restoreTopic(RestoreTopic command);
     }
 
     /**
@@ -541,6 +547,29 @@ public sealed interface MetadataCommand {
         @Override
         public <R> R match(Cases<R> cases) {
             return cases.changeTransactions(this);
+        }
+    }
+
+    /** Changes the state of the backup. The result is {@link Result.ArchiveChanged}. It must not be proposed without {@link Feature#ARCHIVE}. */
+    record ChangeArchive(ArchiveCommand change) implements MetadataCommand {
+        @Override
+        public <R> R match(Cases<R> cases) {
+            return cases.changeArchive(this);
+        }
+    }
+
+    /**
+     * Creates a topic whose partitions start with the records of a restore point. The result is {@link Result.TopicCreated}. It must
+     * not be proposed without {@link Feature#ARCHIVE}.
+     *
+     * @param incarnation above any that the source's partitions have had
+     * @param leaderEpoch likewise; the new leaders have higher ones
+     */
+    record RestoreTopic(CreateTopic topic, ArchiveState.TopicRestore source, int incarnation, int leaderEpoch)
+            implements MetadataCommand {
+        @Override
+        public <R> R match(Cases<R> cases) {
+            return cases.restoreTopic(this);
         }
     }
 }

@@ -2,6 +2,7 @@ package io.flotilla.metadata;
 
 import com.google.errorprone.annotations.CheckReturnValue;
 import io.flotilla.metadata.access.Access;
+import io.flotilla.metadata.archive.ArchiveState;
 import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.raft.Peer;
@@ -36,6 +37,7 @@ public final class MetadataImage {
     private final MetadataVoters metadataVoters;
     private final Access access;
     private final RuntimeSettings settings;
+    private final ArchiveState archive;
 
     /** Holds the parts of an image while it is built. */
     private static final class Builder {
@@ -50,6 +52,7 @@ public final class MetadataImage {
         MetadataVoters metadataVoters = MetadataVoters.UNKNOWN;
         Access access = Access.NONE;
         RuntimeSettings settings = RuntimeSettings.NONE;
+        ArchiveState archive = ArchiveState.NONE;
 
         /** Gives the cluster's current defaults to the topics that have changed since a version that had them. */
         void inheritDefaults(Topics inheriting) {
@@ -77,6 +80,7 @@ public final class MetadataImage {
         this.metadataVoters = builder.metadataVoters;
         this.access = builder.access;
         this.settings = builder.settings;
+        this.archive = builder.archive;
     }
 
     /** The image of a cluster in which nothing has happened yet: version 0. */
@@ -226,6 +230,10 @@ public final class MetadataImage {
         return settings;
     }
 
+    public ArchiveState archive() {
+        return archive;
+    }
+
     /** Every topic that has replicas on disks, whether or not it was deleted. */
     public Stream<Topic> keptTopics() {
         return Stream.concat(
@@ -303,7 +311,8 @@ public final class MetadataImage {
             List<Operation> newOperations,
             MetadataVoters newMetadataVoters,
             Access newAccess,
-            RuntimeSettings newSettings) {
+            RuntimeSettings newSettings,
+            ArchiveState newArchive) {
         return at(newVersion, builder -> {
             builder.featureLevel = newFeatureLevel;
             builder.nextProducerId = newNextProducerId;
@@ -315,6 +324,7 @@ public final class MetadataImage {
             builder.metadataVoters = newMetadataVoters;
             builder.access = newAccess;
             builder.settings = newSettings;
+            builder.archive = newArchive;
         });
     }
 
@@ -336,6 +346,7 @@ public final class MetadataImage {
         builder.metadataVoters = metadataVoters;
         builder.access = access;
         builder.settings = settings;
+        builder.archive = archive;
         change.accept(builder);
         builder.inheritDefaults(builder.settings.equals(settings) ? topics : Topics.NONE);
         return new MetadataImage(clusterId, builder);
@@ -441,6 +452,16 @@ public final class MetadataImage {
         return next(builder -> builder.settings = changed);
     }
 
+    /** Returns the next version, with this state of the backup. */
+    public MetadataImage with(ArchiveState changed) {
+        return next(builder -> builder.archive = changed);
+    }
+
+    /** Returns the same version with this state of the backup; used when an image is decoded. */
+    public MetadataImage withLoadedArchive(ArchiveState stored) {
+        return at(version, builder -> builder.archive = stored);
+    }
+
     /** Returns the same version with these users, ACLs and quotas; used when an image is decoded. */
     public MetadataImage withLoadedAccess(Access stored) {
         return at(version, builder -> builder.access = stored);
@@ -465,7 +486,8 @@ public final class MetadataImage {
                 && operations.equals(that.operations)
                 && metadataVoters.equals(that.metadataVoters)
                 && access.equals(that.access)
-                && settings.equals(that.settings);
+                && settings.equals(that.settings)
+                && archive.equals(that.archive);
     }
 
     @Override

@@ -47,6 +47,8 @@ public sealed interface Result {
         R settingsAltered(SettingsAltered result);
 
         R transactionsChanged(TransactionsChanged result);
+
+        R archiveChanged(ArchiveChanged result);
     }
 
     /** The current registration. */
@@ -210,6 +212,14 @@ public sealed interface Result {
         @Override
         public <R> R match(Cases<R> cases) {
             return cases.transactionsChanged(this);
+        }
+    }
+
+    /** The image of the outcome's version has the new state of the backup. */
+    record ArchiveChanged() implements Result {
+        @Override
+        public <R> R match(Cases<R> cases) {
+            return cases.archiveChanged(this);
         }
     }
 }

@@ -6,6 +6,7 @@ import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.PartitionSettings;
 import io.flotilla.raftlog.partition.rules.CleanupSettings;
 import io.flotilla.raftlog.partition.rules.RetentionSettings;
+import io.flotilla.raftlog.partition.rules.TieringSettings;
 import io.flotilla.raftlog.raft.GroupId;
 import java.util.HexFormat;
 import java.util.List;
@@ -106,6 +107,26 @@ public record Topic(
         return hasDeletePolicy()
                 ? new RetentionSettings(number(TopicConfig.RETENTION_MS), bytes)
                 : new RetentionSettings(RetentionSettings.UNLIMITED, RetentionSettings.UNLIMITED);
+    }
+
+    public boolean isTiered() {
+        return TopicConfig.REMOTE_STORAGE.isTrueIn(effectiveConfig());
+    }
+
+    public TieringSettings tiering() {
+        if (!isTiered()) {
+            return new TieringSettings(
+                    Optional.empty(), TopicConfig.REMOTE_DELETE_ON_DISABLE.isTrueIn(effectiveConfig()));
+        }
+        if (TopicConfig.REMOTE_COPY_DISABLE.isTrueIn(effectiveConfig())) {
+            return TieringSettings.OFF;
+        }
+        long millis = number(TopicConfig.LOCAL_RETENTION_MS);
+        long bytes = number(TopicConfig.LOCAL_RETENTION_BYTES);
+        RetentionSettings local = new RetentionSettings(
+                millis == TopicConfig.SAME_RETENTION ? retention().retentionMillis() : millis,
+                bytes == TopicConfig.SAME_RETENTION ? retention().retentionBytes() : bytes);
+        return new TieringSettings(Optional.of(local), false);
     }
 
     public CleanupSettings cleanup() {

@@ -8,6 +8,7 @@ import static io.flotilla.metadata.setting.TextValues.Type.INT;
 import static io.flotilla.metadata.setting.TextValues.Type.LONG;
 import static io.flotilla.metadata.setting.TextValues.Type.TEXT;
 import static io.flotilla.metadata.setting.TopicSetting.setting;
+import static io.flotilla.raftlog.feature.Feature.ARCHIVE;
 import static io.flotilla.raftlog.feature.Feature.COMPACTION;
 import static io.flotilla.raftlog.feature.Feature.KAFKA_BATCH_RULES;
 import static io.flotilla.raftlog.feature.Feature.KAFKA_SETTING_VALUES;
@@ -41,6 +42,9 @@ public final class TopicConfig {
     private static final RetentionSettings RETENTION = RetentionSettings.DEFAULT;
     private static final TextValues CODECS = TEXT.oneOf("producer", "uncompressed", "gzip", "snappy", "lz4", "zstd");
     private static final long NEVER = Long.MAX_VALUE;
+
+    /** The local retention that equals the topic's retention. */
+    public static final long SAME_RETENTION = -2;
 
     public static final TopicSetting SEGMENT_BYTES = declare(setting(
                     "segment.bytes", bytes(64 << 10, Integer.MAX_VALUE), SIZES.segmentBytesMax(), TOPICS)
@@ -135,14 +139,38 @@ public final class TopicConfig {
                     .withFeature(RUNTIME_SETTINGS)
                     .withDescription("The replicas that fetch files at a throttled rate."));
 
+    public static final TopicSetting REMOTE_STORAGE = declare(legacy("remote.storage.enable", BOOLEAN.any(), false)
+            .withFeature(ARCHIVE)
+            .withDescription(
+                    "If `true`, replicas delete the segments that are in the [object store](backup.md#tiered-storage)"
+                            + " according to the local retention."));
+    public static final TopicSetting LOCAL_RETENTION_MS =
+            declare(legacy("local.retention.ms", LONG.from(-2).withUnitsOf(millisFrom(-2)), SAME_RETENTION)
+                    .withRuntimeDefault("log.local.retention.ms")
+                    .withFeature(ARCHIVE)
+                    .withDescription(
+                            "Like `retention.ms`, for the local segments of a tiered topic. -2 means the same value."));
+    public static final TopicSetting LOCAL_RETENTION_BYTES = declare(
+            legacy("local.retention.bytes", LONG.from(-2).withUnitsOf(bytes(-2, Long.MAX_VALUE)), SAME_RETENTION)
+                    .withRuntimeDefault("log.local.retention.bytes")
+                    .withFeature(ARCHIVE)
+                    .withDescription(
+                            "Like `retention.bytes`, for the local segments of a tiered topic. -2 means the same value."));
+    public static final TopicSetting REMOTE_COPY_DISABLE = declare(legacy(
+                    "remote.log.copy.disable", BOOLEAN.any(), false)
+            .withFeature(ARCHIVE)
+            .withDescription("If `true`, a tiered topic keeps its remote records, and no more records become remote."));
+    public static final TopicSetting REMOTE_DELETE_ON_DISABLE = declare(legacy(
+                    "remote.log.delete.on.disable", BOOLEAN.any(), false)
+            .withFeature(ARCHIVE)
+            .withDescription("Must be `true` to turn `remote.storage.enable` off, which deletes the remote records."));
+
     // The remaining settings have no effect. Kafka applications set them routinely.
     public static final TopicSetting MIN_INSYNC_REPLICAS =
             declare(legacy("min.insync.replicas", INT.from(1), 1).withRuntimeDefault("min.insync.replicas"));
     public static final TopicSetting UNCLEAN_ELECTION =
             declare(legacy("unclean.leader.election.enable", BOOLEAN.any(), false)
                     .withRuntimeDefault("unclean.leader.election.enable"));
-    public static final TopicSetting REMOTE_STORAGE = declare(legacy(
-            "remote.storage.enable", BOOLEAN.matching("false", "false, since there is no tiered storage"), false));
 
     static {
         declare(legacy("flush.messages", LONG.from(1), NEVER).withRuntimeDefault("log.flush.interval.messages"));
@@ -152,10 +180,6 @@ public final class TopicConfig {
         declare(legacy("segment.jitter.ms", LONG.from(0), 0).withRuntimeDefault("log.roll.jitter.ms"));
         declare(legacy("preallocate", BOOLEAN.any(), false).withRuntimeDefault("log.preallocate"));
         declare(legacy("file.delete.delay.ms", LONG.from(0), 60_000).withRuntimeDefault("log.segment.delete.delay.ms"));
-        declare(legacy("local.retention.ms", LONG.from(-2), -2).withRuntimeDefault("log.local.retention.ms"));
-        declare(legacy("local.retention.bytes", LONG.from(-2), -2).withRuntimeDefault("log.local.retention.bytes"));
-        declare(legacy("remote.log.copy.disable", BOOLEAN.any(), false));
-        declare(legacy("remote.log.delete.on.disable", BOOLEAN.any(), false));
         // Kafka 4 no longer has the first of these, and has the second only for its tests.
         declare(legacy("message.timestamp.difference.max.ms", LONG.from(0), NEVER)
                 .withListing(Listing.NONE));

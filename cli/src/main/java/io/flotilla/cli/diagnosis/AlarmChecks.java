@@ -54,6 +54,16 @@ final class AlarmChecks {
                         Cause.REPLICA_DIVERGED,
                         "has a replica whose history differs from its leader's",
                         "Wait until the replica has rejoined. If disks were restored from snapshots, check the quarantine directory for records that you need.");
+            case "archive_failing" ->
+                new Explanation(
+                        Cause.ARCHIVE_FAILING,
+                        "has work for the object store that keeps failing",
+                        "Correct what it reports. Appends and reads of local records continue, but tiered topics keep their files until the store works.");
+            case "backup_old" ->
+                new Explanation(
+                        Cause.BACKUP_OLD,
+                        "sees no recent restore point",
+                        "Run `flotilla backup status`. A point needs the object store, and a leader for every partition.");
             case "thread_stuck" ->
                 new Explanation(
                         Cause.THREAD_STUCK,

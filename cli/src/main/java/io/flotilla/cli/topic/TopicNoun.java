@@ -1,6 +1,7 @@
 package io.flotilla.cli.topic;
 
 import io.flotilla.cli.Terminal;
+import io.flotilla.cli.backup.TopicRestore;
 import io.flotilla.cli.command.Noun;
 import io.flotilla.cli.connection.ClusterClient;
 import picocli.CommandLine;
@@ -22,6 +23,7 @@ public final class TopicNoun {
                 new TopicReplication(terminal, connector),
                 new TopicTrim(terminal, connector),
                 new TopicDelete(terminal, connector),
-                new TopicUndelete(terminal, connector));
+                new TopicUndelete(terminal, connector),
+                new TopicRestore(terminal, connector));
     }
 }

@@ -1,9 +1,11 @@
 package io.flotilla.cli.topic;
 
 import io.flotilla.cli.Terminal;
+import io.flotilla.cli.backup.BackupViews;
 import io.flotilla.cli.command.ClusterCommand;
 import io.flotilla.cli.connection.ClusterClient;
 import io.flotilla.cli.failure.ExitCode;
+import io.flotilla.client.TopicDescription;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -28,7 +30,8 @@ final class TopicShow extends ClusterCommand {
 
     @Override
     protected ExitCode run(ClusterClient cluster) {
-        printer().show(TopicViews.TOPIC, cluster.admin().describeTopic(name));
+        TopicDescription topic = cluster.admin().describeTopic(name);
+        printer().show(BackupViews.withStorage(TopicViews.TOPIC, BackupViews.storageOf(cluster.admin(), name)), topic);
         return ExitCode.OK;
     }
 }

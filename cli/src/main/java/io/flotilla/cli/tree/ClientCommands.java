@@ -2,6 +2,7 @@ package io.flotilla.cli.tree;
 
 import io.flotilla.cli.Terminal;
 import io.flotilla.cli.acl.AclNoun;
+import io.flotilla.cli.backup.BackupNoun;
 import io.flotilla.cli.broker.BrokerNoun;
 import io.flotilla.cli.certificate.CertNoun;
 import io.flotilla.cli.client.ClientNoun;
@@ -40,6 +41,7 @@ public final class ClientCommands {
         root.addSubcommand(TransactionNoun.create(terminal, connector));
         root.addSubcommand(PartitionNoun.create(terminal, connector));
         root.addSubcommand(ClusterNoun.create(terminal, connector));
+        root.addSubcommand(BackupNoun.create(terminal, connector));
         root.addSubcommand(new Doctor(terminal, connector));
         root.addSubcommand(BrokerNoun.create(terminal, connector));
         root.addSubcommand(OperationNoun.create(terminal, connector));

@@ -76,6 +76,13 @@ class EveryCommandTest {
             Map.entry("acl check", List.of("ann", "--produce", "orders")),
             Map.entry("quota set", List.of("--for-user", "ann", "--produce-rate", "1MiB")),
             Map.entry("client list", List.of()),
+            Map.entry("backup status", List.of()),
+            Map.entry("backup list", List.of()),
+            Map.entry("backup show", List.of("--at", "-2h")),
+            Map.entry("backup verify", List.of()),
+            Map.entry("backup adopt", List.of("old", "--yes")),
+            Map.entry("cluster restore", List.of("--from", "s3://backups")),
+            Map.entry("topic restore", List.of("orders", "--as", "copy")),
             Map.entry("doctor", List.of()),
             Map.entry("quota list", List.of()),
             Map.entry("quota delete", List.of("--for-user", "ann")));

@@ -445,4 +445,9 @@ public interface Admin {
 
     /** Returns the admin client for consumer groups. */
     GroupAdmin groups();
+
+    /** Returns the admin client for the backup and restores. */
+    default BackupAdmin backup() {
+        throw new UnsupportedOperationException("this Admin has no backup");
+    }
 }

@@ -13,6 +13,8 @@
   <logger name="io.flotilla.raftlog.raft.ratis.Checkpointer" level="DEBUG"/>
   <logger name="io.grpc" level="WARN"/>
   <logger name="io.netty" level="WARN"/>
+  <logger name="org.apache.hc" level="OFF"/>
+  <logger name="software.amazon.awssdk" level="OFF"/>
   <root level="INFO">
     <appender-ref ref="STDOUT"/>
   </root>

@@ -41,6 +41,7 @@ final class ArchitectureTest {
     private static final String RAFT_LOG = "io.flotilla.raftlog..";
     private static final String METADATA = "io.flotilla.metadata..";
     private static final String MANAGER = "io.flotilla.manager..";
+    private static final String ARCHIVE = "io.flotilla.archive..";
     private static final String BROKER = "io.flotilla.broker..";
     private static final String BROKER_CONFIG = "io.flotilla.broker.config..";
     private static final String LISTENER_SETTINGS = "io.flotilla.broker.config.listener";
@@ -76,14 +77,15 @@ final class ArchitectureTest {
                 onlyUses(RAFT_LOG, PROTOCOL),
                 onlyUses(METADATA, RAFT_LOG, PROTOCOL),
                 onlyUses(MANAGER, METADATA, RAFT_LOG, PROTOCOL),
-                onlyUses(BROKER, MANAGER, METADATA, RAFT_LOG, PROTOCOL, KAFKA_MESSAGES),
-                onlyUses(BROKER_CONFIG, MANAGER, METADATA, RAFT_LOG, PROTOCOL, KAFKA_MESSAGES),
+                onlyUses(ARCHIVE, MANAGER, METADATA, RAFT_LOG, PROTOCOL),
+                onlyUses(BROKER, ARCHIVE, MANAGER, METADATA, RAFT_LOG, PROTOCOL, KAFKA_MESSAGES),
+                onlyUses(BROKER_CONFIG, ARCHIVE, MANAGER, METADATA, RAFT_LOG, PROTOCOL, KAFKA_MESSAGES),
                 onlyUses(JUNIT, BROKER, CLIENT, PROTOCOL),
                 onlyUses(CLI, CLIENT, PROTOCOL),
                 onlyUses(CONSOLE, CLI, CLIENT, PROTOCOL),
                 onlyUses(CLUSTER, FREE_PORTS, CLIENT, CLI, PROTOCOL),
                 onlyUses(RUNNER, CLUSTER),
-                onlyUses(SIMULATION, RUNNER, BROKER, MANAGER, METADATA, RAFT_LOG, PROTOCOL),
+                onlyUses(SIMULATION, RUNNER, BROKER, ARCHIVE, MANAGER, METADATA, RAFT_LOG, PROTOCOL),
                 onlyUses(CHAOS, CLUSTER, CLI, CLIENT, METADATA, RAFT_LOG, PROTOCOL),
                 onlyUses(BENCHMARKS, RUNNER, CLUSTER, CLI, CLIENT, PROTOCOL));
     }
@@ -178,6 +180,7 @@ final class ArchitectureTest {
                         "io.flotilla.raftlog.raft.ratis.legacy",
                         "io.flotilla.raftlog.raft.ratis.store"),
                 Fence.around("org.rocksdb..", "io.flotilla.raftlog.index.."),
+                Fence.around("software.amazon..", "io.flotilla.archive.store.s3"),
                 Fence.around("org.pcollections..", "io.flotilla.metadata"),
                 Fence.around("io.micrometer..", "io.flotilla.broker.metrics..", "io.flotilla.client.metrics.."),
                 Fence.around("io.prometheus..", "io.flotilla.broker.metrics.."),
@@ -253,7 +256,7 @@ final class ArchitectureTest {
     private static ArchRule syncsOutside(String type) {
         return noClasses()
                 .that()
-                .resideInAnyPackage(RAFT_LOG, METADATA, MANAGER, BROKER)
+                .resideInAnyPackage(RAFT_LOG, METADATA, MANAGER, ARCHIVE, BROKER)
                 .and()
                 .doNotHaveFullyQualifiedName(type)
                 .should()
@@ -286,6 +289,8 @@ final class ArchitectureTest {
                 "io.flotilla.raftlog.partition.rules..",
                 "io.flotilla.raftlog.catchup.plan..",
                 "io.flotilla.raftlog.compaction..",
+                "io.flotilla.raftlog.archive..",
+                "io.flotilla.metadata.archive..",
                 "io.flotilla.metadata.transaction..",
                 "io.flotilla.cli.diagnosis..",
                 "io.flotilla.metadata.core..");

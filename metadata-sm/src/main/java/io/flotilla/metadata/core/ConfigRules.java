@@ -6,6 +6,8 @@ import io.flotilla.metadata.Outcome.Rejected;
 import io.flotilla.metadata.Result;
 import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.TopicConfig;
+import io.flotilla.metadata.core.setting.LegacySettingRules;
+import io.flotilla.metadata.core.setting.TieringRules;
 import io.flotilla.metadata.setting.TopicSetting;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.text.NearestName;
@@ -127,6 +129,10 @@ final class ConfigRules {
         brokerKeys.removeAll(command.set().keySet());
         brokerKeys.addAll(command.brokerKeys());
         Topic altered = topic.get().withLayers(topic.get().layers().withStored(config, brokerKeys));
+        refusal = TieringRules.validate(before, topic.get().effectiveConfig(), altered.effectiveConfig());
+        if (refusal.isPresent()) {
+            return Applied.rejected(before, refusal.get());
+        }
         MetadataImage after = altered.equals(topic.get()) ? before : before.with(List.of(altered));
         return Applied.accepted(after, new Result.TopicConfigAltered(altered));
     }

@@ -8,6 +8,7 @@ import io.flotilla.metadata.PartitionAssignment;
 import io.flotilla.metadata.Result;
 import io.flotilla.metadata.SettingScope;
 import io.flotilla.metadata.Topic;
+import io.flotilla.metadata.core.setting.TieringRules;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.raftlog.raft.PeerId;
 import java.util.List;
@@ -21,6 +22,17 @@ final class CreationRules {
 
     /** Idempotent: a retry after an unknown outcome returns the topic that the first command created. */
     static Applied create(MetadataImage before, MetadataCommand.CreateTopic command) {
+        Applied placed = place(before, command);
+        return placed.outcome() instanceof Outcome.Accepted accepted
+                        && accepted.result() instanceof Result.TopicCreated created
+                ? TieringRules.validate(before, Map.of(), created.topic().effectiveConfig())
+                        .map(refusal -> Applied.rejected(before, refusal))
+                        .orElse(placed)
+                : placed;
+    }
+
+    /** Like {@link #create}, but a tiered topic needs no object store of this cluster, since a restored one has its source. */
+    static Applied place(MetadataImage before, MetadataCommand.CreateTopic command) {
         Optional<Topic> made =
                 before.topic(command.id()).filter(topic -> topic.name().equals(command.name()));
         if (made.isPresent()) {

@@ -54,6 +54,16 @@ public final class Transition implements MetadataCommand.Cases<Applied> {
     }
 
     @Override
+    public Applied changeArchive(MetadataCommand.ChangeArchive command) {
+        return ArchiveTransition.apply(before, command.change());
+    }
+
+    @Override
+    public Applied restoreTopic(MetadataCommand.RestoreTopic command) {
+        return EarlyPurge.ifNeeded(before, image -> ArchiveTransition.restore(image, command));
+    }
+
+    @Override
     public Applied changeGroups(MetadataCommand.ChangeGroups command) {
         return StagedOffsetRules.discardSuperseded(
                 transactions, command.change(), GroupTransition.apply(before, groups, command.change()));

@@ -101,6 +101,11 @@ public final class MetadataReplica implements AutoCloseable {
         return state.current().transactions();
     }
 
+    /** Returns the state after the latest entry applied here that began a round of the backup. */
+    public Optional<Snapshot> roundSnapshot() {
+        return state.roundSnapshot();
+    }
+
     /** The consumer groups as of the newest entry applied here. */
     public Groups groups() {
         return state.groups();

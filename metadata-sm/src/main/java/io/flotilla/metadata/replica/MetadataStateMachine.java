@@ -36,6 +36,7 @@ final class MetadataStateMachine implements ReplicatedState, MetadataCatchUp.Ins
     private final MetadataCatchUp catchUp;
     private final boolean canCatchUp;
     private volatile Snapshot current;
+    private volatile @Nullable Snapshot roundSnapshot;
     private volatile LogPosition fetchedPosition = LogPosition.NONE;
     private volatile Leadership leadership = Leadership.UNKNOWN;
     private volatile @Nullable Throwable failure;
@@ -61,6 +62,10 @@ final class MetadataStateMachine implements ReplicatedState, MetadataCatchUp.Ins
     @Override
     public Snapshot current() {
         return current;
+    }
+
+    Optional<Snapshot> roundSnapshot() {
+        return Optional.ofNullable(roundSnapshot);
     }
 
     RecentImages recent() {
@@ -151,6 +156,9 @@ final class MetadataStateMachine implements ReplicatedState, MetadataCatchUp.Ins
                 applied.changedGroups().orElse(before.groups()),
                 applied.changedTransactions().orElse(before.transactions()),
                 false);
+        if (applied.image().archive().round() != before.image().archive().round()) {
+            roundSnapshot = current;
+        }
         if (changed) {
             recent.add(applied.image());
             listeners.imageChanged();

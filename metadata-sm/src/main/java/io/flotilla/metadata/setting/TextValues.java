@@ -10,11 +10,13 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Values without a unit.
+ * Values that are stored as text.
  *
  * @param allowed tests a value that has the syntax of its type
+ * @param units converts a number that is written with a unit, if it may be
  */
-public record TextValues(Type type, Predicate<String> allowed, String description) implements SettingValues {
+public record TextValues(Type type, Predicate<String> allowed, String description, Optional<Quantity> units)
+        implements SettingValues {
     public static final TextValues CLEANUP_POLICIES = new TextValues(
             Type.LIST,
             value -> List.of("delete", "compact").containsAll(itemsOf(value)),
@@ -71,6 +73,14 @@ public record TextValues(Type type, Predicate<String> allowed, String descriptio
         }
     }
 
+    public TextValues(Type type, Predicate<String> allowed, String description) {
+        this(type, allowed, description, Optional.empty());
+    }
+
+    public TextValues withUnitsOf(Quantity quantity) {
+        return new TextValues(type, allowed, description, Optional.of(quantity));
+    }
+
     public static List<String> itemsOf(String list) {
         return Arrays.stream(list.split(",", -1))
                 .map(String::strip)
@@ -82,6 +92,9 @@ public record TextValues(Type type, Predicate<String> allowed, String descriptio
     /** Removes insignificant whitespace, capitals and plus signs. */
     @Override
     public String normalize(String written) {
+        if (units.isPresent()) {
+            return units.get().normalize(written);
+        }
         String value = type == Type.TEXT ? written.strip() : written.strip().toLowerCase(Locale.ROOT);
         return switch (type) {
             case LIST -> String.join(",", itemsOf(value));

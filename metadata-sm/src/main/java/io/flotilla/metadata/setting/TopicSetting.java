@@ -84,6 +84,11 @@ public record TopicSetting(
         return config.getOrDefault(key, defaultValue);
     }
 
+    /** Like {@link #in}, for a boolean. */
+    public boolean isTrueIn(Map<String, String> config) {
+        return in(config).equals("true");
+    }
+
     /** Like {@link #in}, for an integer. */
     public long numberIn(Map<String, String> config) {
         String value = config.get(key);

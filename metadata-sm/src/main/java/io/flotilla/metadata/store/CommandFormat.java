@@ -25,6 +25,7 @@ import io.flotilla.metadata.v1.RaiseFeatureLevelCommand;
 import io.flotilla.metadata.v1.RegisterBrokerCommand;
 import io.flotilla.metadata.v1.ReportDiskCommand;
 import io.flotilla.metadata.v1.ReportLeadersCommand;
+import io.flotilla.metadata.v1.RestoreTopicCommand;
 import io.flotilla.metadata.v1.StartOperationCommand;
 import io.flotilla.metadata.v1.UndeleteTopicCommand;
 import io.flotilla.protocol.error.ErrorCode;
@@ -101,16 +102,16 @@ public final class CommandFormat {
                         command.hasKafka() ? Optional.of(ImageFormat.endpointOf(command.getKafka())) : Optional.empty(),
                         ImageFormat.endpointsOf(command.getKafkaListenersMap()));
             }
-            case CREATE_TOPIC -> {
-                CreateTopicCommand command = message.getCreateTopic();
-                yield new MetadataCommand.CreateTopic(
-                        ImageFormat.uuidOf(command.getId()),
-                        command.getName(),
-                        command.getPartitionCount(),
-                        command.getReplicationFactor(),
-                        command.getConfigMap(),
-                        Set.copyOf(command.getBrokerKeysList()),
-                        assignmentsOf(command.getAssignmentsList()));
+            case CREATE_TOPIC -> creationOf(message.getCreateTopic());
+            case CHANGE_ARCHIVE ->
+                new MetadataCommand.ChangeArchive(ArchiveFormat.commandOf(message.getChangeArchive()));
+            case RESTORE_TOPIC -> {
+                RestoreTopicCommand command = message.getRestoreTopic();
+                yield new MetadataCommand.RestoreTopic(
+                        creationOf(command.getTopic()),
+                        ArchiveFormat.restoreOf(command.getSource()),
+                        command.getIncarnation(),
+                        command.getLeaderEpoch());
             }
             case DELETE_TOPIC -> {
                 DeleteTopicCommand command = message.getDeleteTopic();
@@ -204,6 +205,28 @@ public final class CommandFormat {
         };
     }
 
+    private static MetadataCommand.CreateTopic creationOf(CreateTopicCommand command) {
+        return new MetadataCommand.CreateTopic(
+                ImageFormat.uuidOf(command.getId()),
+                command.getName(),
+                command.getPartitionCount(),
+                command.getReplicationFactor(),
+                command.getConfigMap(),
+                Set.copyOf(command.getBrokerKeysList()),
+                assignmentsOf(command.getAssignmentsList()));
+    }
+
+    private static CreateTopicCommand.Builder messageOf(MetadataCommand.CreateTopic command) {
+        return CreateTopicCommand.newBuilder()
+                .setId(ImageFormat.bytesOf(command.id()))
+                .setName(command.name())
+                .setPartitionCount(command.partitionCount())
+                .setReplicationFactor(command.replicationFactor())
+                .putAllConfig(command.config())
+                .addAllBrokerKeys(command.brokerKeys())
+                .addAllAssignments(messagesOf(command.assignments()));
+    }
+
     private static List<List<Integer>> assignmentsOf(List<BrokerIds> messages) {
         return messages.stream().map(BrokerIds::getIdsList).toList();
     }
@@ -261,14 +284,21 @@ public final class CommandFormat {
 
         @Override
         public Command.Builder createTopic(MetadataCommand.CreateTopic command) {
-            return message.setCreateTopic(CreateTopicCommand.newBuilder()
-                    .setId(ImageFormat.bytesOf(command.id()))
-                    .setName(command.name())
-                    .setPartitionCount(command.partitionCount())
-                    .setReplicationFactor(command.replicationFactor())
-                    .putAllConfig(command.config())
-                    .addAllBrokerKeys(command.brokerKeys())
-                    .addAllAssignments(messagesOf(command.assignments())));
+            return message.setCreateTopic(messageOf(command));
+        }
+
+        @Override
+        public Command.Builder changeArchive(MetadataCommand.ChangeArchive command) {
+            return message.setChangeArchive(ArchiveFormat.messageOf(command.change()));
+        }
+
+        @Override
+        public Command.Builder restoreTopic(MetadataCommand.RestoreTopic command) {
+            return message.setRestoreTopic(RestoreTopicCommand.newBuilder()
+                    .setTopic(messageOf(command.topic()))
+                    .setSource(ArchiveFormat.messageOf(command.source()))
+                    .setIncarnation(command.incarnation())
+                    .setLeaderEpoch(command.leaderEpoch()));
         }
 
         @Override

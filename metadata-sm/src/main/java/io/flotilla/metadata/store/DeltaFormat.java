@@ -44,6 +44,7 @@ public final class DeltaFormat {
             message.setAccess(AccessFormat.messageOf(delta.access()));
         }
         delta.settings().ifPresent(settings -> message.setSettings(SettingsFormat.messageOf(settings)));
+        delta.archive().ifPresent(archive -> message.setArchive(ArchiveFormat.messageOf(archive)));
         return ImageFormat.bytesOf(message.addAllPeers(peers.table()).build());
     }
 
@@ -91,7 +92,8 @@ public final class DeltaFormat {
                 AccessFormat.deltaOf(message.getAccess()),
                 message.hasSettings()
                         ? Optional.of(SettingsFormat.settingsOf(message.getSettings()))
-                        : Optional.empty());
+                        : Optional.empty(),
+                message.hasArchive() ? Optional.of(ArchiveFormat.stateOf(message.getArchive())) : Optional.empty());
     }
 
     private static TopicChangeState messageOf(TopicChange change, PeerTable.Builder peers) {

@@ -17,6 +17,7 @@ import io.flotilla.metadata.RuntimeSettings;
 import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.UsedIds;
 import io.flotilla.metadata.access.Access;
+import io.flotilla.metadata.archive.ArchiveState;
 import io.flotilla.metadata.v1.Broker;
 import io.flotilla.metadata.v1.DeletedTopicState;
 import io.flotilla.metadata.v1.HostPort;
@@ -102,6 +103,9 @@ public final class ImageFormat {
         if (!image.settings().equals(RuntimeSettings.NONE)) {
             message.setSettings(SettingsFormat.messageOf(image.settings()));
         }
+        if (!image.archive().equals(ArchiveState.NONE)) {
+            message.setArchive(ArchiveFormat.messageOf(image.archive()));
+        }
         return message.addAllPeers(peers.table()).build();
     }
 
@@ -128,7 +132,8 @@ public final class ImageFormat {
                             .toList(),
                     VotersFormat.votersOf(message.getMetadataVoters()));
             return image.withLoadedAccess(AccessFormat.accessOf(message.getAccess()))
-                    .withLoadedSettings(SettingsFormat.settingsOf(message.getSettings()));
+                    .withLoadedSettings(SettingsFormat.settingsOf(message.getSettings()))
+                    .withLoadedArchive(ArchiveFormat.stateOf(message.getArchive()));
         } catch (IllegalArgumentException invalid) {
             throw new IOException("metadata image contains an invalid value: " + invalid.getMessage(), invalid);
         }

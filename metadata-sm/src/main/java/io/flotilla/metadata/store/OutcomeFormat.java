@@ -84,6 +84,7 @@ public final class OutcomeFormat {
             case METADATA_VOTERS_CHANGED -> new Result.MetadataVotersChanged(message.getMetadataVotersChanged());
             case ACCESS_CHANGED -> new Result.AccessChanged();
             case REPLICAS_CLAIMED -> new Result.ReplicasClaimed();
+            case ARCHIVE_CHANGED -> new Result.ArchiveChanged();
             case SETTINGS_ALTERED -> new Result.SettingsAltered();
             case TRANSACTIONS_CHANGED -> TransactionCommandFormat.resultOf(message.getTransactionsChanged());
             case RESULT_NOT_SET -> throw unknown();
@@ -200,6 +201,11 @@ public final class OutcomeFormat {
         @Override
         public AcceptedOutcome.Builder settingsAltered(Result.SettingsAltered result) {
             return message.setSettingsAltered(true);
+        }
+
+        @Override
+        public AcceptedOutcome.Builder archiveChanged(Result.ArchiveChanged result) {
+            return message.setArchiveChanged(true);
         }
     }
 }

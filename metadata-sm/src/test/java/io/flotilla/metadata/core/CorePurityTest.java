@@ -14,7 +14,10 @@ class CorePurityTest {
         JavaClasses core = new ClassFileImporter()
                 .withImportOption(new ImportOption.DoNotIncludeTests())
                 .importPackages(
-                        "io.flotilla.metadata.core", "io.flotilla.metadata.group", "io.flotilla.metadata.transaction");
+                        "io.flotilla.metadata.archive",
+                        "io.flotilla.metadata.core",
+                        "io.flotilla.metadata.group",
+                        "io.flotilla.metadata.transaction");
 
         classes()
                 .should()
@@ -28,6 +31,7 @@ class CorePurityTest {
                         "com.google.errorprone.annotations",
                         "io.flotilla.metadata",
                         "io.flotilla.metadata.access",
+                        "io.flotilla.metadata.archive",
                         "io.flotilla.metadata.core..",
                         "io.flotilla.metadata.group",
                         "io.flotilla.metadata.setting",

@@ -2,7 +2,7 @@ package io.flotilla.broker;
 
 import io.flotilla.broker.config.ConfigException;
 import io.flotilla.broker.config.ConfigProblem;
-import io.flotilla.broker.config.FileErrors;
+import io.flotilla.broker.config.file.FileErrors;
 import io.flotilla.raftlog.io.DiskFullErrors;
 import java.io.IOException;
 import java.net.BindException;

@@ -94,6 +94,9 @@ record ReplicaPlan(
                             .ifPresent(recoveries::add);
                     continue;
                 }
+                if (assignment.isRecovering()) { // nor is there one for the others yet
+                    continue;
+                }
                 boolean founds = assignment.replicas().contains(self) && !assignment.moved();
                 if (!founds && assignment.wanted().contains(self)) {
                     joins.add(new Joining(id, assignment.incarnation(), topic.initialSettings()));

@@ -73,7 +73,9 @@ public enum Feature {
     /** Deleted topics are purged before the end of their grace period if new partitions need their capacity, or a disk is full. */
     EARLY_PURGE(6),
     /** Groups store the settings of Kafka's streams groups, which have no effect. */
-    STREAMS_GROUP_SETTINGS(6);
+    STREAMS_GROUP_SETTINGS(6),
+    /** Partitions record their segments in an object store, and the metadata has the rounds of the backup. */
+    ARCHIVE(6);
 
     private final int level;
 

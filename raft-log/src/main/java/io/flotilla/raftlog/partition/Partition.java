@@ -1,6 +1,7 @@
 package io.flotilla.raftlog.partition;
 
 import io.flotilla.protocol.record.LogRecord;
+import io.flotilla.raftlog.archive.ArchivedLog;
 import io.flotilla.raftlog.partition.rules.LeaderEpochs;
 import io.flotilla.raftlog.partition.rules.OpenTransaction;
 import io.flotilla.raftlog.partition.rules.ProducerStateEntry;
@@ -43,6 +44,11 @@ public interface Partition {
 
     /** First offset still readable. */
     long logStartOffset();
+
+    /** Returns the log's copies in the object store. */
+    default ArchivedLog archived() {
+        return ArchivedLog.NONE;
+    }
 
     /** First offset not yet committed, as far as this replica has applied the log. */
     long highWatermark();
@@ -128,7 +134,9 @@ public interface Partition {
     CompletableFuture<Long> advanceLogStart(long offset);
 
     /**
-     * Reads whole batches, beginning with the one that holds {@code offset}.
+     * Reads whole batches, beginning with the one that holds {@code offset}. For a remote record the result is empty until it
+     * has been loaded, and the read fails with LEADER_NOT_READY if that has failed; the listeners are called when it should be
+     * repeated.
      *
      * @param offset   from the log start offset to the high watermark inclusive; there the result is empty
      * @param maxBytes soft limit in bytes, at least 1; the first batch comes even if larger, so that a consumer facing
@@ -167,15 +175,15 @@ public interface Partition {
      */
     Optional<LogRecord> newestOf(byte[] key);
 
-    /** Finds the first committed record whose timestamp is the given one or later. */
-    Optional<TimestampedOffset> firstAtOrAfter(long timestampMillis);
+    /** Finds the first committed record whose timestamp is the given one or later. It waits for the disk, but not for the object store. */
+    CompletableFuture<Optional<TimestampedOffset>> firstAtOrAfter(long timestampMillis);
 
     /** Finds the committed record with the largest timestamp, the first one if several have it. */
-    Optional<TimestampedOffset> latestByTime();
+    CompletableFuture<Optional<TimestampedOffset>> latestByTime();
 
     /**
      * Timestamp of the batch that holds an offset, which is its first record's; of the log's first batch for an offset
-     * before the log start offset. Costs one short read, whatever the batch holds.
+     * before the log start offset. Costs one short read, whatever the batch holds. For a remote record it is an estimate.
      *
      * @return milliseconds since the epoch, -1 if its producer set none; empty at the high watermark and above
      * @throws io.flotilla.protocol.error.Refused with STORAGE_FAILURE if the replica has failed

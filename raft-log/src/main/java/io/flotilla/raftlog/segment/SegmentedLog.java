@@ -316,10 +316,41 @@ public final class SegmentedLog implements AutoCloseable {
     /** The segments from the one that holds the log's start on; the last one is being written to. */
     public List<SegmentDescription> segments() {
         LogView now = view;
+        return describe(now, now.startOffset());
+    }
+
+    /** The files of a log, and the compaction that wrote the first of them. */
+    public record FileList(CleanedRange cleaned, List<SegmentDescription> segments) {}
+
+    /** Lists the files up to an earlier end, including those before the log's start that have not been deleted. */
+    public FileList filesUpTo(LogEnd end) {
+        synchronized (replaceLock) {
+            return new FileList(cleaned, describe(view.until(end), 0));
+        }
+    }
+
+    /**
+     * Opens the described bytes of a segment, which stay readable until the caller closes the slice.
+     *
+     * @param compaction the number of the compaction that wrote it, or 0
+     * @throws IOException if it has been deleted or replaced
+     */
+    public LogSlice openFile(SegmentDescription described, long compaction) throws IOException {
+        synchronized (replaceLock) {
+            LogView now = view;
+            Segment segment = now.segments().get(now.segmentOf(described.baseOffset()));
+            if (segment.baseOffset() != described.baseOffset()
+                    || cleaned.compactionOf(described.baseOffset()) != compaction) {
+                throw new SegmentGone(directory.resolve(Segment.nameOf(described.baseOffset())));
+            }
+            segment.file().retain();
+            return LogSlice.in(segment.file(), 0, described.bytes(), described.endOffset());
+        }
+    }
+
+    private static List<SegmentDescription> describe(LogView now, long fromOffset) {
         List<SegmentDescription> described = new ArrayList<>();
-        for (int number = now.segmentOf(now.startOffset());
-                number < now.segments().size();
-                number++) {
+        for (int number = now.segmentOf(fromOffset); number < now.segments().size(); number++) {
             Segment segment = now.segments().get(number);
             described.add(new SegmentDescription(
                     segment.baseOffset(), now.endOffsetOf(number), now.bytesOf(number), segment.maxTimestamp()));

@@ -122,7 +122,15 @@ public final class LogTransactions implements KeyLookup.Committed {
             return new BatchSlice(ByteBuffer.allocate(0), offset);
         }
         // Entries before the requested offset may be gone, and none of them concerns the batch that holds it.
-        AbortFilter filter = filter(Math.max(offset, cleanedUpTo), upTo);
+        return visible(read, filter(Math.max(offset, cleanedUpTo), upTo), upTo);
+    }
+
+    /** Replaces markers and aborted batches as {@link #readCommitted} does, given all aborted transactions among the batches. */
+    public static BatchSlice withoutAborted(BatchSlice read, List<AbortedTransaction> aborted) throws IOException {
+        return visible(read, new AbortFilter((from, to) -> aborted, read.nextOffset()), read.nextOffset());
+    }
+
+    private static BatchSlice visible(BatchSlice read, AbortFilter filter, long upTo) throws IOException {
         ByteBuffer visible = ByteBuffer.allocate(read.bytes().remaining());
         for (RecordBatch batch : RecordBatch.in(read.bytes())) {
             if (batch.baseOffset() < upTo) {
@@ -186,7 +194,12 @@ public final class LogTransactions implements KeyLookup.Committed {
         return new AbortFilter((from, to) -> abortedBetween(Math.max(start, from), to), upTo);
     }
 
-    private List<AbortedTransaction> abortedBetween(long from, long upTo) throws IOException {
+    /**
+     * Returns the aborted transactions that have records in a range of the log's stable part.
+     *
+     * @throws Refused LEADER_NOT_READY while the index lacks an entry that is needed
+     */
+    public List<AbortedTransaction> abortedBetween(long from, long upTo) throws IOException {
         long lastAbort = status.offsets().lastAbort();
         if (from >= upTo || from > lastAbort) {
             return List.of();

@@ -3,6 +3,7 @@ package io.flotilla.client.admin;
 import io.flotilla.client.AccessOperation;
 import io.flotilla.client.AccessResource;
 import io.flotilla.client.Admin;
+import io.flotilla.client.BackupAdmin;
 import io.flotilla.client.BrokerAddress;
 import io.flotilla.client.BrokerDescription;
 import io.flotilla.client.BrokerReport;
@@ -101,6 +102,11 @@ public final class FlotillaAdmin implements Admin {
             }
             return existing;
         }
+    }
+
+    @Override
+    public BackupAdmin backup() {
+        return new FlotillaBackupAdmin(settings, calls);
     }
 
     private static CreateTopicRequest.Builder creation(NewTopic topic) {

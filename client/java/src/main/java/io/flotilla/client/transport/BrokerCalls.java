@@ -89,8 +89,14 @@ public final class BrokerCalls {
      * retriable, or {@code timeout} expires.
      */
     public <Q, R> CompletableFuture<R> callAny(MethodDescriptor<Q, R> method, Q request, Duration timeout) {
+        return callAny(method, request, timeout, settings.attemptTimeout());
+    }
+
+    /** As above, for a method that takes longer than the usual attempt. */
+    public <Q, R> CompletableFuture<R> callAny(
+            MethodDescriptor<Q, R> method, Q request, Duration timeout, Duration attemptTimeout) {
         CompletableFuture<R> reply = new LoopFuture<>(loop);
-        new RetryingCall<>(method, request, System.nanoTime() + timeout.toNanos(), reply).startRound();
+        new RetryingCall<>(method, request, System.nanoTime() + timeout.toNanos(), attemptTimeout, reply).startRound();
         return reply;
     }
 
@@ -99,6 +105,7 @@ public final class BrokerCalls {
         private final MethodDescriptor<Q, R> method;
         private final Q request;
         private final long deadlineNanos;
+        private final Duration attemptTimeout;
         private final CompletableFuture<R> reply;
         private final RetrySchedule backoff = RetrySchedule.of(settings);
         private @Nullable Failure last;
@@ -109,10 +116,16 @@ public final class BrokerCalls {
 
         private boolean reached;
 
-        RetryingCall(MethodDescriptor<Q, R> method, Q request, long deadlineNanos, CompletableFuture<R> reply) {
+        RetryingCall(
+                MethodDescriptor<Q, R> method,
+                Q request,
+                long deadlineNanos,
+                Duration attemptTimeout,
+                CompletableFuture<R> reply) {
             this.method = method;
             this.request = request;
             this.deadlineNanos = deadlineNanos;
+            this.attemptTimeout = attemptTimeout;
             this.reply = reply;
         }
 
@@ -133,8 +146,7 @@ public final class BrokerCalls {
                 return;
             }
             BrokerAddress broker = candidates.get(next);
-            Duration timeout = Duration.ofNanos(
-                    Math.min(remaining, settings.attemptTimeout().toNanos()));
+            Duration timeout = Duration.ofNanos(Math.min(remaining, attemptTimeout.toNanos()));
             attempts++;
             loop.after(call(broker, method, request, timeout), (result, thrown) -> {
                 if (thrown == null) {

@@ -34,6 +34,10 @@ final class DurableState {
         return directory.resolve("index");
     }
 
+    Path storeDirectory() {
+        return directory.resolve("store");
+    }
+
     Path partitionsDirectory() {
         return disk.fileSystem().getPath("/partitions");
     }

@@ -84,7 +84,7 @@ final class LogModel {
                 .map(LogRecord::offset);
         requireEqual(
                 "the first offset at or after time " + timestampMillis,
-                partition.firstAtOrAfter(timestampMillis).map(TimestampedOffset::offset),
+                partition.firstAtOrAfter(timestampMillis).join().map(TimestampedOffset::offset),
                 expected);
     }
 

@@ -11,6 +11,7 @@ import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.manager.controller.SteppedPurger;
 import io.flotilla.metadata.Endpoint;
 import io.flotilla.metadata.FeatureLevels;
+import io.flotilla.metadata.LeaderReport;
 import io.flotilla.metadata.MetadataCommand;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome;
@@ -32,13 +33,17 @@ import io.flotilla.raftlog.partition.replica.SteppedLeaders;
 import io.flotilla.raftlog.partition.replica.SteppedStorage;
 import io.flotilla.raftlog.partition.rules.CleanupSettings;
 import io.flotilla.raftlog.partition.rules.RetentionSettings;
+import io.flotilla.raftlog.partition.rules.TieringSettings;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.Leadership;
+import io.flotilla.raftlog.raft.LogPosition;
 import io.flotilla.raftlog.raft.ReplicatedGroup;
 import io.flotilla.raftlog.raft.ReplicatedState;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -71,6 +76,7 @@ final class RunningBroker {
     private final SteppedLeaders partitions;
     private final SteppedCoordinator groups;
     private final SteppedPurger purger;
+    private final SimulatedArchive archive;
     private final TransactionCoordinator transactions;
 
     RunningBroker(Timeline time, DurableState durable) throws IOException {
@@ -95,7 +101,11 @@ final class RunningBroker {
         this.groups = new SteppedCoordinator(
                 local, GROUPS, clockFile.clock(), new LeaseClock(time::nanoTime, time::wallMillis));
         this.purger = new SteppedPurger(local, clockFile.clock());
-        MarkerWriter markers = new MarkerWriter(id -> Optional.of(partitions.partition(id)), time.wallClock());
+        MarkerWriter markers = new MarkerWriter(
+                id -> Optional.of(partitions.partition(id)),
+                (id, round) ->
+                        partitions.archivable(id).orElseThrow().cut(round, LogPosition.NONE.index(), Runnable::run),
+                time.wallClock());
         this.transactions = new TransactionCoordinator(
                 local,
                 TRANSACTIONS,
@@ -103,6 +113,13 @@ final class RunningBroker {
                 () -> CompletableFuture.completedFuture(durable.nextProducerId()),
                 (brokerId, sent) -> markers.write(sent),
                 Runnable::run);
+        this.archive = new SimulatedArchive(
+                Files.createDirectories(durable.storeDirectory()),
+                SingleVoterLog.VOTER.id(),
+                metadata,
+                local,
+                clockFile.clock(),
+                partitions);
         Endpoint unused = new Endpoint("localhost", 1);
         submit(new MetadataCommand.RegisterBroker(1, "disk", unused, unused, "", 0, 0, FeatureLevels.SUPPORTED));
     }
@@ -164,6 +181,21 @@ final class RunningBroker {
         transactions.tick();
     }
 
+    /** Reports the leaders, as a broker does after an election, and runs the backup once. */
+    void backUp() throws IOException {
+        List<LeaderReport> leaders = partitions.ids().stream()
+                .map(id -> new LeaderReport(
+                        id,
+                        Math.toIntExact(partitions.partition(id).leadership().term()),
+                        1,
+                        List.of(SingleVoterLog.VOTER.id())))
+                .toList();
+        if (!leaders.isEmpty()) {
+            submit(new MetadataCommand.ReportLeaders(leaders));
+        }
+        archive.backUp();
+    }
+
     /** Shuts down gracefully, with last checkpoints and a last note of the clock. */
     void stop() throws IOException {
         clockFile.close();
@@ -199,6 +231,11 @@ final class RunningBroker {
         @Override
         public Optional<CleanupSettings> cleanupOf(PartitionId id) {
             return metadata.image().topic(id.topicId()).map(Topic::cleanup);
+        }
+
+        @Override
+        public TieringSettings tieringOf(PartitionId id) {
+            return metadata.image().topic(id.topicId()).map(Topic::tiering).orElse(TieringSettings.OFF);
         }
 
         @Override

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * after a restart unless a checkpoint covers it. The log outlives the broker's process.
  */
 final class SingleVoterLog implements ReplicatedGroup {
+    static final Peer VOTER = new Peer(new PeerId("1-disk"), "localhost", 1);
+
     private record Entry(LogPosition position, ByteBuffer bytes) {}
 
     private final GroupId id;
@@ -104,7 +106,7 @@ final class SingleVoterLog implements ReplicatedGroup {
 
     @Override
     public Optional<List<Peer>> committedPeers() {
-        return Optional.empty();
+        return Optional.of(List.of(VOTER));
     }
 
     @Override

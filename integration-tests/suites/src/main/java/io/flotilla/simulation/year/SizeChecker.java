@@ -55,6 +55,7 @@ final class SizeChecker {
                 running.transactions().transactions().size());
         List<Object> metadata = List.of(running.metadata(), running.coordinator());
         add("disk bytes of all partitions", bytesIn(durable.partitionsDirectory(), ""));
+        add("bytes of the object store", bytesIn(durable.storeDirectory(), ""));
         add("heap bytes of all partitions", RetainedSize.of(List.of(partitions), any -> false));
         add("heap bytes of the metadata", RetainedSize.of(metadata, any -> false));
         add("bytes of the metadata snapshot", running.metadata().snapshot(0).remaining());

@@ -89,7 +89,12 @@ record TopicPlan(String name, Map<String, String> config, Traffic traffic, Conte
                     "cache",
                     "cleanup.policy=compact,delete retention.ms=1d segment.ms=2h",
                     Content.FIXED_KEYS,
-                    ofDays(4)));
+                    ofDays(4)),
+            events(
+                    "tiered",
+                    "retention.ms=10d segment.ms=1h remote.storage.enable=true local.retention.ms=1d",
+                    Traffic.steady(ofMinutes(10)),
+                    ofDays(15)));
 
     /** Returns the plan of a topic that is deleted again soon. */
     static TopicPlan temporary(String name) {

@@ -116,6 +116,7 @@ public final class YearSimulation {
     }
 
     private void sample() throws IOException {
+        broker.running().backUp();
         durable.purgeLogs();
         broker.running().partitions().flush();
         checkReads();

@@ -10,7 +10,7 @@
  * everything that will expire, and {@code Lifetime} states how early and how late that may happen. {@code SizeChecker} checks that
  * sizes level off.
  *
- * <p>Threading: a simulation is confined to one thread. Equal seeds give equal runs, except for the size of RocksDB's files.
+ * <p>Threading: a simulation is confined to one thread. Equal seeds give equal runs, except for the sizes of RocksDB's files and of the object store.
  */
 @NullMarked
 package io.flotilla.simulation.year;

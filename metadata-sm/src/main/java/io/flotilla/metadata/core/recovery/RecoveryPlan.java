@@ -68,7 +68,8 @@ public record RecoveryPlan(MetadataImage image, Transactions transactions, List<
                         new MetadataVoters(
                                 List.of(source), voters.target().isEmpty() ? voters.voters() : voters.target()))
                 .withLoadedAccess(before.access())
-                .withLoadedSettings(before.settings());
+                .withLoadedSettings(before.settings())
+                .withLoadedArchive(before.archive());
         return new RecoveryPlan(
                 image, TransactionRules.afterLostEntries(transactions, firstProducerId), List.copyOf(plans.values()));
     }

@@ -1,5 +1,6 @@
 package io.flotilla.broker.config;
 
+import io.flotilla.archive.context.ArchiveSettings;
 import io.flotilla.broker.config.coordinator.GroupSettings;
 import io.flotilla.broker.config.coordinator.TransactionSettings;
 import io.flotilla.broker.config.listener.KafkaLimits;
@@ -67,6 +68,7 @@ public record BrokerConfig(
         Control control,
         GroupSettings groups,
         TransactionSettings transactions,
+        ArchiveSettings archive,
         int metricsPartitionsMax,
         int metricsGroupsMax,
         boolean rackAwareReads,
@@ -96,6 +98,7 @@ public record BrokerConfig(
      * @param deleteGrace how long a deleted topic can be undeleted; zero purges it at once
      * @param cleanup the further topic settings, such as those of compaction, that differ from the cluster's defaults
      * @param deletionEnabled whether this broker accepts requests to delete a topic
+     * @param hasObjectStore whether this broker has an {@code archive.url}
      */
     public record TopicDefaults(
             int partitionCount,
@@ -104,7 +107,8 @@ public record BrokerConfig(
             RetentionSettings retention,
             Duration deleteGrace,
             Map<String, String> cleanup,
-            boolean deletionEnabled) {
+            boolean deletionEnabled,
+            boolean hasObjectStore) {
         /** Creates defaults with which topics can be deleted. */
         public TopicDefaults(
                 int partitionCount,
@@ -113,7 +117,7 @@ public record BrokerConfig(
                 RetentionSettings retention,
                 Duration deleteGrace,
                 Map<String, String> cleanup) {
-            this(partitionCount, replicationFactor, partition, retention, deleteGrace, cleanup, true);
+            this(partitionCount, replicationFactor, partition, retention, deleteGrace, cleanup, true, false);
         }
     }
 
@@ -231,7 +235,8 @@ public record BrokerConfig(
                         BrokerConfig::security,
                         BrokerConfig::sasl,
                         BrokerConfig::control,
-                        GroupKeys::of));
+                        GroupKeys::of,
+                        ArchiveKeys::of));
         return new BrokerConfig(
                 settings.integer(BrokerKeys.NODE_ID),
                 settings.directory(BrokerKeys.DATA_DIR),
@@ -265,6 +270,7 @@ public record BrokerConfig(
                 control(settings),
                 GroupKeys.of(settings),
                 TransactionKeys.of(settings),
+                ArchiveKeys.of(settings),
                 settings.integer(BrokerKeys.METRICS_PARTITIONS),
                 settings.integer(BrokerKeys.METRICS_GROUPS),
                 settings.text(BrokerKeys.REPLICA_SELECTOR).equals(BrokerKeys.RACK_AWARE_SELECTOR),
@@ -358,7 +364,8 @@ public record BrokerConfig(
                         settings.number(BrokerKeys.RETENTION_MS), settings.number(BrokerKeys.RETENTION_BYTES)),
                 Duration.ofMillis(settings.number(BrokerKeys.DELETE_GRACE)),
                 TopicKeys.topicDefaults(settings),
-                settings.flag(BrokerKeys.DELETE_TOPICS));
+                settings.flag(BrokerKeys.DELETE_TOPICS),
+                ArchiveKeys.hasUrl(settings));
     }
 
     private static boolean autoCreateTopics(Settings settings) {

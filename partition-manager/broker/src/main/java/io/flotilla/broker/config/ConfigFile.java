@@ -1,6 +1,7 @@
 package io.flotilla.broker.config;
 
 import io.flotilla.broker.config.RawSetting.Source;
+import io.flotilla.broker.config.file.FileErrors;
 import io.flotilla.protocol.text.SettingsFile;
 import java.io.IOException;
 import java.io.InputStream;

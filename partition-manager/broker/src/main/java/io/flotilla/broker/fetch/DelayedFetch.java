@@ -10,15 +10,19 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** A read that waits for records (long polling). It retries after each change of the replica and when the wait expires. */
 final class DelayedFetch {
     private final Supplier<FetchedBatches> read;
+    private final UnaryOperator<FetchedBatches> check;
     private final WakeableTask attempt;
     private final CompletableFuture<FetchedBatches> result = new CompletableFuture<>();
     private volatile boolean expired;
 
-    DelayedFetch(Supplier<FetchedBatches> read, Executor readers) {
+    /** @param check may throw instead of returning the last read */
+    DelayedFetch(Supplier<FetchedBatches> read, UnaryOperator<FetchedBatches> check, Executor readers) {
+        this.check = check;
         this.read = read;
         this.attempt = new WakeableTask(readers, this::attempt);
     }
@@ -55,7 +59,7 @@ final class DelayedFetch {
         try {
             FetchedBatches batches = read.get();
             if (last || batches.batches().hasRemaining()) {
-                result.complete(batches);
+                result.complete(check.apply(batches));
             }
         } catch (RuntimeException | Error failure) { // the caller must not wait forever
             result.completeExceptionally(failure);

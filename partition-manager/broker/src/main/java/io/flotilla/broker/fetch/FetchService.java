@@ -34,6 +34,9 @@ public final class FetchService {
     /** Longest wait for the first record. */
     public static final Duration WAIT_MAX = Duration.ofSeconds(30);
 
+    /** A read of a remote record waits at least this long for it, and then fails with a retriable error. */
+    private static final Duration LOAD_WAIT = Duration.ofSeconds(3);
+
     private final ReplicaLookup replicas;
     private final ClientMetrics metrics;
     private final ScheduledExecutorService timer;
@@ -104,14 +107,22 @@ public final class FetchService {
         try {
             Partition partition = replicas.leading(name);
             FetchedBatches now = readNow(partition, offset, bytes, isolation);
-            if (now.batches().hasRemaining() || maxWait.isZero() || waiting.get() >= waitingMax) {
+            if (now.batches().hasRemaining()) {
                 return CompletableFuture.completedFuture(now);
+            }
+            boolean remote =
+                    partition.archived().isRemote(offset); // an empty result would look like the end of the log
+            if (waiting.get() >= waitingMax || (maxWait.isZero() && !remote)) {
+                return CompletableFuture.completedFuture(requireNotLoading(partition, now));
             }
             waiting.incrementAndGet();
             PartitionName awaited = name.boundTo(partition.id().topicId()); // never a recreated topic
-            DelayedFetch poll =
-                    new DelayedFetch(() -> readNow(replicas.leading(awaited), offset, bytes, isolation), readers);
-            poll.start(partition, timer, maxWait.compareTo(WAIT_MAX) > 0 ? WAIT_MAX : maxWait);
+            DelayedFetch poll = new DelayedFetch(
+                    () -> readNow(replicas.leading(awaited), offset, bytes, isolation),
+                    last -> requireNotLoading(partition, last),
+                    readers);
+            Duration wait = remote && maxWait.compareTo(LOAD_WAIT) < 0 ? LOAD_WAIT : maxWait;
+            poll.start(partition, timer, wait.compareTo(WAIT_MAX) > 0 ? WAIT_MAX : wait);
             var unused = poll.result().whenComplete((response, failure) -> waiting.decrementAndGet());
             return poll.result();
         } catch (LogException refused) {
@@ -119,6 +130,15 @@ public final class FetchService {
             var unused = confirmed(name, refused).thenAccept(failed::completeExceptionally);
             return failed;
         }
+    }
+
+    private static FetchedBatches requireNotLoading(Partition partition, FetchedBatches read) {
+        if (!read.batches().hasRemaining() && partition.archived().isRemote(read.nextOffset())) {
+            throw new Refused(
+                    ErrorCode.LEADER_NOT_READY,
+                    "offset " + read.nextOffset() + " is being loaded from the object store; try again");
+        }
+        return read;
     }
 
     /**

@@ -22,6 +22,8 @@ public final class OffsetFinder {
     public enum Position {
         /** The first record still readable. */
         EARLIEST,
+        /** The first record that is not remote. */
+        EARLIEST_LOCAL,
         /** The end of the log; see {@link Isolation#endOf}. */
         LATEST,
         /** The first record at or after a timestamp. */
@@ -63,27 +65,37 @@ public final class OffsetFinder {
             Partition partition = replicas.leading(name);
             return partition
                     .readBarrier()
-                    .thenApplyAsync(nothing -> found(partition, position, timestampMillis, isolation), readers);
+                    .thenComposeAsync(nothing -> found(partition, position, timestampMillis, isolation), readers);
         } catch (LogException refused) {
             return CompletableFuture.failedFuture(refused);
         }
     }
 
-    private static Found found(Partition partition, Position position, long timestampMillis, Isolation isolation) {
+    private static CompletableFuture<Found> found(
+            Partition partition, Position position, long timestampMillis, Isolation isolation) {
         return switch (position) {
-            case EARLIEST -> Found.at(partition, partition.logStartOffset());
-            case LATEST -> Found.at(partition, isolation.endOf(partition));
+            case EARLIEST -> at(partition, partition.logStartOffset());
+            case EARLIEST_LOCAL ->
+                at(
+                        partition,
+                        Math.max(
+                                partition.logStartOffset(), partition.archived().localStartOffset()));
+            case LATEST -> at(partition, isolation.endOf(partition));
             case TIMESTAMP -> found(partition, isolation, () -> partition.firstAtOrAfter(timestampMillis));
             case LATEST_BY_TIME -> found(partition, isolation, partition::latestByTime);
         };
     }
 
-    private static Found found(Partition partition, Isolation isolation, Supplier<Optional<TimestampedOffset>> search) {
+    private static CompletableFuture<Found> at(Partition partition, long offset) {
+        return CompletableFuture.completedFuture(Found.at(partition, offset));
+    }
+
+    private static CompletableFuture<Found> found(
+            Partition partition, Isolation isolation, Supplier<CompletableFuture<Optional<TimestampedOffset>>> search) {
         // Read before the search: records that arrive during it are ordered after the request.
         long end = isolation.endOf(partition);
-        return search.get()
-                .filter(record -> record.offset() < isolation.endOf(partition))
+        return search.get().thenApply(found -> found.filter(record -> record.offset() < isolation.endOf(partition))
                 .map(record -> Found.of(partition, record))
-                .orElseGet(() -> Found.at(partition, end));
+                .orElseGet(() -> Found.at(partition, end)));
     }
 }

@@ -16,6 +16,8 @@ public record Alarm(Kind kind, String message) {
         BROKER_ISOLATED(false),
         NETWORK_DEGRADED(false),
         REPLICA_DIVERGED(false),
+        ARCHIVE_FAILING(false),
+        BACKUP_OLD(false),
         THREAD_STUCK(true),
         BACKGROUND_THREAD_STUCK(false),
         HEAP_EXHAUSTED(true),

@@ -6,7 +6,7 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.flotilla.broker.config.ConfigException;
-import io.flotilla.broker.config.FileErrors;
+import io.flotilla.broker.config.file.FileErrors;
 import io.flotilla.raftlog.io.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -27,12 +27,17 @@ public final class LogLevels {
     /** Kafka's levels. Logback has nothing above ERROR, so FATAL means ERROR. */
     private static final List<String> LEVELS = List.of("FATAL", "ERROR", "WARN", "INFO", "DEBUG", "TRACE");
 
+    /** These libraries log signed requests and session tokens, so they stay off and are not shown. */
+    private static final List<String> SILENCED = List.of("org.apache.hc", "software.amazon.awssdk");
+
     private LogLevels() {}
 
     /** Returns the level in force of every logger, by name. */
     public static SortedMap<String, String> all() {
         SortedMap<String, String> levels = new TreeMap<>();
-        for (Logger logger : context().getLoggerList()) {
+        for (Logger logger : context().getLoggerList().stream()
+                .filter(each -> !isSilenced(each))
+                .toList()) {
             levels.put(
                     isRoot(logger) ? ROOT : logger.getName(),
                     logger.getEffectiveLevel().toString());
@@ -63,13 +68,17 @@ public final class LogLevels {
         }
     }
 
+    private static boolean isSilenced(Logger logger) {
+        return SILENCED.stream().anyMatch(logger.getName()::startsWith);
+    }
+
     private static boolean isRoot(Logger logger) {
         return logger.getName().equals(org.slf4j.Logger.ROOT_LOGGER_NAME);
     }
 
     private static Logger find(String name) {
         Logger logger = context().exists(name.equals(ROOT) ? org.slf4j.Logger.ROOT_LOGGER_NAME : name);
-        if (logger == null) {
+        if (logger == null || isSilenced(logger)) {
             throw new Refused(
                     ErrorCode.INVALID_CONFIG,
                     "logger '" + name + "' does not exist; name " + ROOT

@@ -5,6 +5,7 @@ import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Outcome;
 import io.flotilla.metadata.group.Groups;
 import io.flotilla.metadata.replica.MetadataReplica;
+import io.flotilla.metadata.store.Snapshot;
 import io.flotilla.metadata.transaction.Transactions;
 import io.flotilla.raftlog.partition.Partition.Listening;
 import io.flotilla.raftlog.raft.GroupProgress;
@@ -182,4 +183,9 @@ public final class VoterMetadata implements BrokerMetadata {
 
     @Override
     public void close() {}
+
+    /** See {@link MetadataReplica#roundSnapshot}. */
+    public Optional<Snapshot> roundSnapshot() {
+        return replica.roundSnapshot();
+    }
 }

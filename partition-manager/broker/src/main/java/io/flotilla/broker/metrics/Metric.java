@@ -182,6 +182,35 @@ public enum Metric {
             "1",
             "Entries in the metadata Raft log that this broker's offset commits have used."),
 
+    BACKUP_AGE(
+            "flotilla_backup_age_seconds",
+            GAUGE,
+            "seconds",
+            "Time since the newest complete restore point. Reported by every broker that has archive.url."),
+    ARCHIVE_BACKLOG(
+            "flotilla_archive_backlog_bytes",
+            GAUGE,
+            "bytes",
+            "Closed segments that this broker has yet to upload as their leader."),
+    ARCHIVE_CACHE("flotilla_archive_cache_bytes", GAUGE, "bytes", "Heap that holds records from the object store."),
+    ARCHIVE_CALLS(
+            "flotilla_archive_calls_total",
+            COUNTER,
+            "1",
+            "Calls to the object store, by operation: put, get, list or delete.",
+            "operation"),
+    ARCHIVE_FAILURES(
+            "flotilla_archive_failures_total",
+            COUNTER,
+            "1",
+            "Calls to the object store that failed after their retries.",
+            "operation"),
+    ARCHIVE_BYTES(
+            "flotilla_archive_transferred_bytes_total",
+            COUNTER,
+            "bytes",
+            "Bytes sent to the object store or received from it, by operation: put or get.",
+            "operation"),
     TRANSACTIONAL_IDS(
             "flotilla_transactional_ids",
             GAUGE,

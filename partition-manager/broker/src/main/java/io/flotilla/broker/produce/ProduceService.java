@@ -6,6 +6,7 @@ import io.flotilla.broker.replica.ReplicaLookup;
 import io.flotilla.manager.ClusterMetadata;
 import io.flotilla.metadata.MetadataImage;
 import io.flotilla.metadata.Topic;
+import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.record.BatchRules;
@@ -101,6 +102,7 @@ public final class ProduceService {
         try {
             Optional<Refused> refused = refusal.get()
                     .or(() -> QuorumSpace.refusal(metadata.image(), leading.id()))
+                    .or(() -> refusalWhileRestoring(name, leading))
                     .or(chain::refusal);
             if (refused.isPresent()) {
                 return CompletableFuture.failedFuture(refused.get());
@@ -117,6 +119,16 @@ public final class ProduceService {
         } catch (RuntimeException failure) { // the caller relies on the future, also for bugs
             return CompletableFuture.failedFuture(failure);
         }
+    }
+
+    /** A restored partition has a single replica at first. */
+    private Optional<Refused> refusalWhileRestoring(PartitionName name, Partition leading) {
+        return metadata.image().archive().isRestoring(leading.id().topicId())
+                ? Optional.of(new Refused(
+                        ErrorCode.LEADER_NOT_READY,
+                        "topic '" + name.topic()
+                                + "' is being restored; it accepts records once it has all its replicas"))
+                : Optional.empty();
     }
 
     private BatchRules rulesOf(PartitionName name, Partition leading, Mode mode, boolean transactional) {

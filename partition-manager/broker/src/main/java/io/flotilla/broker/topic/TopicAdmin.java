@@ -13,8 +13,9 @@ import io.flotilla.metadata.Result;
 import io.flotilla.metadata.SettingScope;
 import io.flotilla.metadata.Topic;
 import io.flotilla.metadata.TopicConfig;
-import io.flotilla.metadata.core.LegacySettingRules;
+import io.flotilla.metadata.archive.ArchiveState;
 import io.flotilla.metadata.core.Transition;
+import io.flotilla.metadata.core.setting.LegacySettingRules;
 import io.flotilla.metadata.setting.TopicSetting;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
@@ -101,11 +102,25 @@ public final class TopicAdmin {
     }
 
     /** Converts values such as {@code 7d} and {@code 128MiB} to numbers. Unknown settings are left for the metadata to reject. */
-    private static Map<String, String> inNumbers(Map<String, String> written) {
+    private Map<String, String> inNumbers(Map<String, String> written) {
         Map<String, String> numbers = new HashMap<>(written);
         numbers.replaceAll((key, value) ->
                 TopicConfig.ofKey(key).map(setting -> setting.normalize(value)).orElse(value));
+        requireStoreFor(numbers);
         return numbers;
+    }
+
+    /** The store need not work yet, since a tiered topic keeps its files until they are archived. */
+    private void requireStoreFor(Map<String, String> config) {
+        TopicSetting setting = TopicConfig.REMOTE_STORAGE;
+        if (setting.isTrueIn(config)
+                && !defaults.hasObjectStore()
+                && metadata.image().archive().equals(ArchiveState.NONE)) {
+            throw new Refused(
+                    ErrorCode.INVALID_CONFIG,
+                    setting.key() + " needs an object store; set archive.url on every broker",
+                    Map.of("config", setting.key()));
+        }
     }
 
     /** Returns the defaults that differ from the cluster's. */

@@ -8,5 +8,7 @@ import io.flotilla.raftlog.partition.PartitionId;
  *
  * @param incarnation of the partition; a replica of another one must not take it
  * @param number of the transaction
+ * @param backupRound the latest round of the backup that the coordinator knew after the transaction was decided, or 0
  */
-public record Marker(PartitionId partition, int incarnation, TransactionMarker content, long number) {}
+public record Marker(
+        PartitionId partition, int incarnation, TransactionMarker content, long number, long backupRound) {}

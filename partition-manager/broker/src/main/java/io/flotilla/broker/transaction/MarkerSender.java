@@ -41,7 +41,8 @@ final class MarkerSender {
      *     of a deleted topic, which needs its markers in case it is restored
      */
     CompletableFuture<Boolean> send(PartitionId partition, TransactionMarker content, long number, int attempt) {
-        Optional<PartitionAssignment> kept = image.get().keptPartition(partition);
+        MetadataImage now = image.get();
+        Optional<PartitionAssignment> kept = now.keptPartition(partition);
         if (kept.isEmpty()) {
             return CompletableFuture.completedFuture(true);
         }
@@ -54,7 +55,12 @@ final class MarkerSender {
         return batchers.computeIfAbsent(
                         brokerId,
                         id -> new Batcher<>(markers -> brokers.apply(id, markers), marker -> MARKER_BYTES, executor))
-                .submit(new Marker(partition, kept.get().incarnation(), content, number))
+                .submit(new Marker(
+                        partition,
+                        kept.get().incarnation(),
+                        content,
+                        number,
+                        now.archive().round()))
                 .exceptionally(unreachable -> false);
     }
 }

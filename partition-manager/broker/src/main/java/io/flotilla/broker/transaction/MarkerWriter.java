@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** Appends markers to the partitions that this broker leads. Threading: thread-safe. */
@@ -21,14 +22,22 @@ public final class MarkerWriter {
     private static final Duration WAIT_MAX = Duration.ofSeconds(1);
 
     private final Function<PartitionId, Optional<Partition>> replicas;
+    private final BiFunction<PartitionId, Long, CompletableFuture<?>> backup;
     private final InstantSource clock;
 
     /** The markers that a partition has not applied yet, so that repeated calls do not fill its queue. */
     private final Map<Marker, CompletableFuture<Boolean>> inFlight = new ConcurrentHashMap<>();
 
-    /** @param clock the wall clock, for the markers' timestamps */
-    public MarkerWriter(Function<PartitionId, Optional<Partition>> replicas, InstantSource clock) {
+    /**
+     * @param backup completes when a partition has been captured for a round, which must precede that round's markers
+     * @param clock the wall clock, for the markers' timestamps
+     */
+    public MarkerWriter(
+            Function<PartitionId, Optional<Partition>> replicas,
+            BiFunction<PartitionId, Long, CompletableFuture<?>> backup,
+            InstantSource clock) {
         this.replicas = replicas;
+        this.backup = backup;
         this.clock = clock;
     }
 
@@ -54,8 +63,9 @@ public final class MarkerWriter {
         if (earlier != null) {
             return earlier;
         }
-        var unused = replica.get()
-                .append(ValidBatch.marker(marker.content(), marker.number(), clock.millis()))
+        var unused = captured(marker)
+                .thenCompose(done ->
+                        replica.get().append(ValidBatch.marker(marker.content(), marker.number(), clock.millis())))
                 .whenComplete((result, failure) -> {
                     inFlight.remove(marker);
                     written.complete(failure == null
@@ -63,6 +73,12 @@ public final class MarkerWriter {
                                     ProposalErrors.asLogException(failure).code()));
                 });
         return written;
+    }
+
+    private CompletableFuture<?> captured(Marker marker) {
+        return marker.backupRound() == 0
+                ? CompletableFuture.completedFuture(null)
+                : backup.apply(marker.partition(), marker.backupRound());
     }
 
     /** The transaction has ended in the partition before, or has no records there because another one is open. */

@@ -27,6 +27,7 @@ import io.flotilla.metadata.Topic;
 import io.flotilla.raftlog.background.BackgroundTask;
 import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.partition.replica.PartitionHost;
+import io.flotilla.raftlog.partition.rules.TieringSettings;
 import io.flotilla.raftlog.raft.Leadership;
 import io.grpc.BindableService;
 import java.io.IOException;
@@ -54,6 +55,7 @@ public final class RegisteredBroker implements Stage {
     private final BrokerConfig config;
     private final BrokerMetadata metadata;
     private final ControlPlaneTasks controlPlane;
+    private final ArchiveWiring archive;
     private final GroupWiring groups;
     private final TransactionWiring transactions;
 
@@ -81,6 +83,7 @@ public final class RegisteredBroker implements Stage {
         joined.own(metadata.listen(
                 new FeatureLevelUpdater(broker.directory, joined.partitions, broker.threads.requests())::onImage));
         joined.own(metadata.listen(registration::onImage));
+        archive = new ArchiveWiring(broker, joined);
         startReplicaTasks(registeredAt);
         NetworkProbe probe = new NetworkProbe(config.nodeId(), joined.peerStates, joined.network);
         joined.repeat(
@@ -99,7 +102,7 @@ public final class RegisteredBroker implements Stage {
                 broker.threads.timer()));
         joined.own(TopicPurger.start(metadata, joined.role::isReadyLeader, TopicPurgerSettings.DEFAULT, joined.clock));
         groups = new GroupWiring(broker, joined);
-        transactions = new TransactionWiring(broker, joined);
+        transactions = new TransactionWiring(broker, joined, archive.archive);
         groups.startMeasuringLag();
     }
 
@@ -150,7 +153,8 @@ public final class RegisteredBroker implements Stage {
                 ReplicaReconcilerSettings.DEFAULT));
         joined.own(partitions.startScrubbing(config.scrubbing(), List.of(joined.membership.metadataGroup())));
         joined.own(partitions.startRetention(
-                id -> metadata.image().topic(id.topicId()).map(Topic::retention)));
+                id -> metadata.image().topic(id.topicId()).map(Topic::retention),
+                id -> metadata.image().topic(id.topicId()).map(Topic::tiering).orElse(TieringSettings.OFF)));
         joined.own(partitions.startCleanup(
                 id -> metadata.image().topic(id.topicId()).map(Topic::cleanup), config.cleanupInterval()));
     }
@@ -167,6 +171,7 @@ public final class RegisteredBroker implements Stage {
 
         List<BindableService> services = new ArrayList<>(data.grpcServices());
         services.addAll(admin.grpcServices(data.services.replicas()));
+        services.add(archive.grpcService());
         services.add(groups.grpcService());
         services.add(transactions.grpcService());
 

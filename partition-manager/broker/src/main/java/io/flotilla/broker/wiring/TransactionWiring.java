@@ -1,5 +1,6 @@
 package io.flotilla.broker.wiring;
 
+import io.flotilla.archive.BrokerArchive;
 import io.flotilla.broker.grpc.group.TransactionEndpoint;
 import io.flotilla.broker.kafka.Handlers;
 import io.flotilla.broker.kafka.group.offsets.OffsetCommitHandler;
@@ -24,12 +25,12 @@ final class TransactionWiring {
     private final JoinedBroker joined;
     final TransactionRouter router;
 
-    TransactionWiring(ListeningBroker broker, JoinedBroker joined) {
+    TransactionWiring(ListeningBroker broker, JoinedBroker joined, BrokerArchive archive) {
         this.broker = broker;
         this.joined = joined;
         int self = broker.config.nodeId();
         TransactionPeers peers = new RemoteTransactions(broker.peerClient, joined.metadata::image);
-        MarkerWriter writer = new MarkerWriter(joined.partitions::find, Clock.systemUTC());
+        MarkerWriter writer = new MarkerWriter(joined.partitions::find, archive::beforeMarker, Clock.systemUTC());
         TransactionCoordinator coordinator = new TransactionCoordinator(
                 joined.role.groups(),
                 broker.config.transactions(),

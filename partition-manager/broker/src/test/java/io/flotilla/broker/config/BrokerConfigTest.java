@@ -294,7 +294,7 @@ class BrokerConfigTest {
     void shouldDocumentEverySetting() {
         assertThat(BrokerKeys.ALL).allSatisfy(key -> {
             assertThat(key.doc()).endsWith(".");
-            assertThat(key.environmentName()).matches("FLOTILLA_[A-Z_]+");
+            assertThat(key.environmentName()).matches("FLOTILLA_[A-Z0-9_]+");
         });
     }
 

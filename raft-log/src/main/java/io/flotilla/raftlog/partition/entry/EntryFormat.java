@@ -137,6 +137,14 @@ public final class EntryFormat {
                 Kind.COMPACT, proposedAtMillis, new Compact(proposedAtMillis, upTo, tombstonesUpTo).fields());
     }
 
+    public ByteBuffer addArchived(AddArchived entry) {
+        return withChecksum(Kind.ADD_ARCHIVED, entry.proposedAtMillis(), entry.fields());
+    }
+
+    public ByteBuffer advanceLocalStart(AdvanceLocalStart entry) {
+        return withChecksum(Kind.ADVANCE_LOCAL_START, entry.proposedAtMillis(), entry.fields());
+    }
+
     private ByteBuffer withChecksum(Kind kind, long proposedAtMillis, ByteBuffer fields) {
         return withChecksum(EntryHeader.FIRST, kind, proposedAtMillis, fields);
     }
@@ -181,6 +189,8 @@ public final class EntryFormat {
             case ROLL_SEGMENT -> RollSegment.decode(header, header.fieldsIn(bytes));
             case RESIZE_SEGMENTS -> ChangeSegmentSize.decode(header, header.fieldsIn(bytes));
             case COMPACT -> Compact.decode(header, header.fieldsIn(bytes));
+            case ADD_ARCHIVED -> AddArchived.decode(header, header.fieldsIn(bytes));
+            case ADVANCE_LOCAL_START -> AdvanceLocalStart.decode(header, header.fieldsIn(bytes));
             case BATCH_PART -> BatchPart.decode(header, header.fieldsIn(bytes));
         };
     }

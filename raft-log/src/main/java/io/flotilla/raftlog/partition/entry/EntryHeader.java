@@ -17,7 +17,7 @@ import java.util.UUID;
  *     5, whose classes give its meaning</td></tr>
  * <tr><td>5</td><td>1</td><td>kind, 1: {@link AppendEntry}, 2: {@link AdvanceLogStart}; from feature level 3 on
  *     3: {@link RollSegment}, 4: {@link Compact}, 5: {@link BatchPart}; from feature level 5 on 6:
- *     {@link ChangeSegmentSize}</td></tr>
+ *     {@link ChangeSegmentSize}; from feature level 6 on 7: {@link AddArchived}, 8: {@link AdvanceLocalStart}</td></tr>
  * <tr><td>6</td><td>2</td><td>bytes of this header, 48</td></tr>
  * <tr><td>8</td><td>16</td><td>topic id</td></tr>
  * <tr><td>24</td><td>4</td><td>partition</td></tr>
@@ -51,7 +51,9 @@ record EntryHeader(
         ROLL_SEGMENT(3),
         COMPACT(4),
         BATCH_PART(5),
-        RESIZE_SEGMENTS(6);
+        RESIZE_SEGMENTS(6),
+        ADD_ARCHIVED(7),
+        ADVANCE_LOCAL_START(8);
 
         private final byte number;
 
@@ -65,7 +67,7 @@ record EntryHeader(
                     return kind;
                 }
             }
-            throw new IOException("entry of kind " + number + "; this release knows kinds 1 to 6: run a newer one");
+            throw new IOException("entry of kind " + number + "; this release knows kinds 1 to 8: run a newer one");
         }
     }
 

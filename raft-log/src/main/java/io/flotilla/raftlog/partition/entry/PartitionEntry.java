@@ -4,7 +4,14 @@ import java.io.IOException;
 
 /** One entry of a partition's Raft log. {@link EntryHeader} describes the common header. */
 public sealed interface PartitionEntry
-        permits AppendEntry, AdvanceLogStart, RollSegment, Compact, BatchPart, ChangeSegmentSize {
+        permits AppendEntry,
+                AdvanceLogStart,
+                RollSegment,
+                Compact,
+                BatchPart,
+                ChangeSegmentSize,
+                AddArchived,
+                AdvanceLocalStart {
     /** The proposer's cluster time, in milliseconds since the epoch. */
     long proposedAtMillis();
 
@@ -23,5 +30,9 @@ public sealed interface PartitionEntry
         R resizeSegments(ChangeSegmentSize entry);
 
         R batchPart(BatchPart entry) throws IOException;
+
+        R addArchived(AddArchived entry);
+
+        R advanceLocalStart(AdvanceLocalStart entry) throws IOException;
     }
 }

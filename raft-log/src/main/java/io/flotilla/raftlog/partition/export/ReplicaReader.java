@@ -75,7 +75,11 @@ public final class ReplicaReader {
             return new Offsets(first, first, new SegmentScan(first, Long.MAX_VALUE, batches, problems).run(segments));
         }
         NavigableMap<Long, Path> segments = CleanedFiles.segmentsIn(directory, base.cleaned());
-        new SegmentScan(base.logStartOffset(), base.end().endOffset(), batches, problems).run(segments);
+        if (base.archive().hasRemoteRecords()) {
+            problems.accept("the records before offset " + base.localStartOffset()
+                    + " are only in the object store; restore a backup to read them");
+        }
+        new SegmentScan(base.localStartOffset(), base.end().endOffset(), batches, problems).run(segments);
         EntryReplay replay = new EntryReplay(base);
         long end;
         try {

@@ -5,6 +5,7 @@ import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.record.LogRecord;
 import io.flotilla.protocol.record.RecordBatch;
+import io.flotilla.raftlog.archive.ArchivedLog;
 import io.flotilla.raftlog.compaction.CompactionState;
 import io.flotilla.raftlog.partition.FetchedBatches;
 import io.flotilla.raftlog.partition.LocatedBatches;
@@ -34,7 +35,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The read side of a replica. It serves reads from the segments while they are open, and keeps the log's offsets after
+ * The read side of a replica. It serves reads of local records from the segments while they are open, and keeps the log's offsets after
  * they are closed. A read error fails the replica.
  *
  * <p>Threading: thread-safe; the state is in volatile fields, each replaced as a whole.
@@ -61,6 +62,7 @@ final class AppliedLog {
     private volatile LeaderEpochs epochs = LeaderEpochs.NONE;
     private volatile AppendTimes appendTimes = AppendTimes.NONE;
     private volatile CompactionState compactions = CompactionState.NONE;
+    private volatile ArchivedLog archive = ArchivedLog.NONE;
     private volatile @Nullable KeyLookup keys;
     private volatile @Nullable LogTransactions transactions;
 
@@ -114,8 +116,28 @@ final class AppliedLog {
         segments = null;
     }
 
+    void archived(ArchivedLog newest) {
+        archive = newest;
+    }
+
+    ArchivedLog archived() {
+        return archive;
+    }
+
+    AppendTimes appendTimes() {
+        return appendTimes;
+    }
+
+    /** Returns the log start offset, which precedes the segments if there are remote records. */
     long startOffset() {
-        return startOffset;
+        long local = startOffset;
+        ArchivedLog known = archive;
+        return known.hasRemoteRecords() ? known.startOffset() : local;
+    }
+
+    /** Returns whether the log still has records that a compaction has rewritten or will rewrite. */
+    boolean hasCompactedRecords() {
+        return compactions.newest().upTo() > startOffset();
     }
 
     long highWatermark() {
@@ -332,13 +354,16 @@ final class AppliedLog {
     /** Returns the compaction that is due, or empty while this replica has not finished the previous one. */
     Optional<CompactionDue> compactionDue(CleanupSettings settings, long nowMillis) {
         CompactionState known = compactions;
-        return settings.compacted() && cleaned().number() == known.newest().number()
+        return settings.compacted()
+                        && !archive.hasRemoteRecords()
+                        && cleaned().number() == known.newest().number()
                 ? CompactionDue.of(
                         stableSegments(), known.keepingLastRecord(highWatermark), appendTimes, settings, nowMillis)
                 : Optional.empty();
     }
 
-    private List<SegmentDescription> stableSegments() {
+    /** Returns the closed segments before the last stable offset. */
+    List<SegmentDescription> stableSegments() {
         long stable = lastStableOffset();
         return closedSegments().stream()
                 .takeWhile(segment -> segment.endOffset() <= stable)
@@ -383,7 +408,7 @@ final class AppliedLog {
 
     /** Returns whether records would be retained too long because a wrong clock stamped the latest ones. */
     boolean needsNewTimestamp(long nowMillis) {
-        return startOffset < highWatermark && appendTimes.needsNewTimestamp(nowMillis);
+        return startOffset() < highWatermark && appendTimes.needsNewTimestamp(nowMillis);
     }
 
     /** Returns the closed segments, or none while the replica is not open. */
@@ -402,7 +427,30 @@ final class AppliedLog {
         return open == null ? List.of() : open.segments();
     }
 
-    private SegmentedLog openSegments() {
+    /** Returns the largest timestamp of the closed segments that begin before an offset. */
+    long maxTimestampBefore(long offset) {
+        return inOneVersion(
+                open -> {
+                    for (SegmentDescription segment : open.segments()) {
+                        if (segment.baseOffset() < offset) {
+                            open.loadMaxTimestamp(segment.baseOffset());
+                        }
+                    }
+                    return open.segments().stream()
+                            .filter(segment -> segment.baseOffset() < offset)
+                            .mapToLong(segment -> segment.maxTimestamp().orElse(Long.MAX_VALUE))
+                            .max()
+                            .orElse(Long.MIN_VALUE);
+                },
+                outdated -> {});
+    }
+
+    /** Fails the replica because a file of this log is damaged, unless the log has been closed since. */
+    void reportDamage(SegmentedLog readFrom, IOException cause) {
+        var unused = readFailed(readFrom, cause);
+    }
+
+    SegmentedLog openSegments() {
         SegmentedLog open = segments;
         if (open == null || owner.hasFailed()) {
             throw owner.storageFailure();

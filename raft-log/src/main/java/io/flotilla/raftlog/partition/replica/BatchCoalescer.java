@@ -9,6 +9,7 @@ import io.flotilla.raftlog.partition.AppendResult;
 import io.flotilla.raftlog.partition.ProposalErrors;
 import io.flotilla.raftlog.partition.StorageSettings;
 import io.flotilla.raftlog.partition.entry.EntryFormat;
+import io.flotilla.raftlog.partition.rules.CommitDelay;
 import io.flotilla.raftlog.partition.state.AppendOutcomes;
 import java.util.ArrayList;
 import java.util.List;

@@ -90,7 +90,7 @@ final class CompactionLoop implements AutoCloseable {
                 .compactionDue(wanted, nowMillis)
                 .ifPresent(due -> pending.add(entryProposer.compact(nowMillis, due)));
         if (end.activeBytes() > 0 && ageOf(replica, end.activeBase(), nowMillis) >= wanted.rollMillis()) {
-            pending.add(entryProposer.rollSegment(nowMillis, end.activeBase()));
+            pending.add(entryProposer.rollSegment(end.activeBase()));
         }
         proposing.add(id);
         var unused = CompletableFuture.allOf(pending.toArray(CompletableFuture[]::new))

@@ -5,11 +5,14 @@ import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.OffsetOutOfRange;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.record.RecordBatch;
+import io.flotilla.raftlog.archive.ArchivedRange;
 import io.flotilla.raftlog.clock.SteadyClock;
 import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.ProposalErrors;
 import io.flotilla.raftlog.partition.StorageSettings;
+import io.flotilla.raftlog.partition.entry.AddArchived;
+import io.flotilla.raftlog.partition.entry.AdvanceLocalStart;
 import io.flotilla.raftlog.partition.entry.EntryFormat;
 import io.flotilla.raftlog.partition.rules.CompactionDue;
 import io.flotilla.raftlog.partition.state.AppendOutcomes;
@@ -118,8 +121,8 @@ final class EntryProposer {
     }
 
     /** Proposes to roll the segment with this base offset. */
-    CompletableFuture<?> rollSegment(long nowMillis, long baseOffset) {
-        return propose(entries.rollSegment(nowMillis, baseOffset), AppendOutcomes.class);
+    CompletableFuture<?> rollSegment(long baseOffset) {
+        return propose(entries.rollSegment(clock.millis(), baseOffset), AppendOutcomes.class);
     }
 
     /** Proposes another segment size, if the feature level allows it. */
@@ -131,6 +134,15 @@ final class EntryProposer {
 
     CompletableFuture<?> compact(long nowMillis, CompactionDue due) {
         return propose(entries.compact(nowMillis, due.upTo(), due.tombstonesUpTo()), AppendOutcomes.class);
+    }
+
+    CompletableFuture<?> addArchived(long version, List<ArchivedRange> ranges) {
+        return propose(entries.addArchived(new AddArchived(clock.millis(), version, ranges)), AppendOutcomes.class);
+    }
+
+    CompletableFuture<?> advanceLocalStart(long offset, long maxTimestamp) {
+        var entry = new AdvanceLocalStart(clock.millis(), offset, maxTimestamp);
+        return propose(entries.advanceLocalStart(entry), AppendOutcomes.class);
     }
 
     private <A> CompletableFuture<A> propose(ByteBuffer entry, Class<A> reply) {

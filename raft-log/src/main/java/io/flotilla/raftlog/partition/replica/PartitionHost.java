@@ -8,6 +8,7 @@ import io.flotilla.raftlog.clock.SteadyClock;
 import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.index.IndexStore;
 import io.flotilla.raftlog.index.RebuildingIndexStore;
+import io.flotilla.raftlog.partition.ArchiveReader;
 import io.flotilla.raftlog.partition.Partition;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.PartitionSettings;
@@ -19,6 +20,7 @@ import io.flotilla.raftlog.partition.repair.Scrubbable;
 import io.flotilla.raftlog.partition.repair.Scrubber;
 import io.flotilla.raftlog.partition.rules.CleanupSettings;
 import io.flotilla.raftlog.partition.rules.RetentionSettings;
+import io.flotilla.raftlog.partition.rules.TieringSettings;
 import io.flotilla.raftlog.partition.state.BackgroundFlusher;
 import io.flotilla.raftlog.partition.state.PartitionStateMachine;
 import io.flotilla.raftlog.raft.GroupId;
@@ -203,7 +205,14 @@ public final class PartitionHost implements AutoCloseable {
      * @return stops retention; close it before the Raft host
      */
     public AutoCloseable startRetention(Function<PartitionId, Optional<RetentionSettings>> settingsOf) {
-        RetentionLoop retention = new RetentionLoop(replicas::all, settingsOf, clock);
+        return startRetention(settingsOf, id -> TieringSettings.OFF);
+    }
+
+    /** As above, and for the local files of archived records too. */
+    public AutoCloseable startRetention(
+            Function<PartitionId, Optional<RetentionSettings>> settingsOf,
+            Function<PartitionId, TieringSettings> tieringOf) {
+        RetentionLoop retention = new RetentionLoop(replicas::all, settingsOf, tieringOf, clock);
         retention.start(settings.retentionCheckInterval());
         return retention;
     }
@@ -325,6 +334,32 @@ public final class PartitionHost implements AutoCloseable {
      */
     public void setFeatureLevel(int level) {
         featureLevel = level;
+    }
+
+    /** Sets the reader of remote records. Until then, reading one fails with a retriable error. */
+    public void readArchiveWith(ArchiveReader reader) {
+        lifecycle.archive().readWith(reader);
+    }
+
+    /** Like {@link #all}, for the archiver and the backup. */
+    public List<ArchivableReplica> archivable() {
+        return replicas.listed().map(PartitionReplica::archivable).toList();
+    }
+
+    /** Like {@link #find}, for the archiver and the backup. */
+    public Optional<ArchivableReplica> archivable(PartitionId id) {
+        return Optional.ofNullable(replicas.get(id))
+                .filter(PartitionReplica::isListed)
+                .map(PartitionReplica::archivable);
+    }
+
+    /**
+     * Makes restored files a replica, which is stopped until {@link #recover} starts this incarnation from it.
+     *
+     * @param files a directory in the data directory, with durable segments and a checkpoint; it is moved
+     */
+    public void install(PartitionId id, int incarnation, Path files) throws IOException {
+        lifecycle.install(id, incarnation, files);
     }
 
     /** Returns the service through which other brokers fetch this broker's replicas. */

@@ -3,9 +3,11 @@ package io.flotilla.raftlog.partition.replica;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.record.LogRecord;
+import io.flotilla.raftlog.archive.ArchivedLog;
 import io.flotilla.raftlog.clock.SteadyClock;
 import io.flotilla.raftlog.compaction.CompactionState;
 import io.flotilla.raftlog.partition.AppendResult;
+import io.flotilla.raftlog.partition.ArchiveAccess;
 import io.flotilla.raftlog.partition.FetchedBatches;
 import io.flotilla.raftlog.partition.LocatedBatches;
 import io.flotilla.raftlog.partition.LogSample;
@@ -22,6 +24,7 @@ import io.flotilla.raftlog.partition.rules.OpenTransaction;
 import io.flotilla.raftlog.partition.rules.PartitionRules;
 import io.flotilla.raftlog.partition.rules.ProducerStateEntry;
 import io.flotilla.raftlog.partition.rules.TransactionTable;
+import io.flotilla.raftlog.partition.state.Checkpoint;
 import io.flotilla.raftlog.partition.state.PartitionStateMachine;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.Leadership;
@@ -33,6 +36,7 @@ import io.flotilla.raftlog.raft.ReplicatedGroup;
 import io.flotilla.raftlog.segment.SegmentDescription;
 import io.flotilla.raftlog.segment.SegmentedLog;
 import io.flotilla.raftlog.transaction.LogTransactions;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -46,7 +50,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The implementation of {@link Partition}. It lives as long as the replica's directory, while its Raft member and its
- * open log can be replaced. {@link AppliedLog} serves reads; appends go through {@link BatchCoalescer} and
+ * open log can be replaced. {@link TieredLog} serves reads; appends go through {@link BatchCoalescer} and
  * {@link EntryProposer} to the {@link GroupHandle}.
  *
  * <p>Threading: thread-safe; the state is in volatile fields, each replaced as a whole.
@@ -60,6 +64,8 @@ final class PartitionReplica implements Partition, PartitionStateMachine.Owner, 
     private final GroupId groupId;
     private final PartitionListeners partitionListeners;
     private final AppliedLog applied;
+    private final TieredLog tiered;
+    private final ArchivableReplica archivable;
     private final GroupHandle group;
     private final EntryProposer proposer;
     private final BatchCoalescer batchCoalescer;
@@ -76,13 +82,16 @@ final class PartitionReplica implements Partition, PartitionStateMachine.Owner, 
             PartitionSettings settings,
             StorageSettings storage,
             SteadyClock clock,
-            IntSupplier featureLevel) {
+            IntSupplier featureLevel,
+            ArchiveAccess archive) {
         this.id = id;
         this.incarnation = incarnation;
         this.groupId = id.groupId(incarnation);
         this.settings = settings;
         this.partitionListeners = new PartitionListeners(id);
         this.applied = new AppliedLog(this);
+        this.tiered = new TieredLog(applied, archive::reader, partitionListeners::fire);
+        this.archivable = new ArchivableReplica(this, archive.pins());
         this.group = new GroupHandle(id);
         this.proposer = new EntryProposer(id, storage, clock, featureLevel, group);
         this.batchCoalescer = new BatchCoalescer(storage, proposer::append, System::nanoTime);
@@ -117,6 +126,12 @@ final class PartitionReplica implements Partition, PartitionStateMachine.Owner, 
         changed.run();
         batchCoalescer.failWaiting(storageFailure());
         notifyListeners();
+    }
+
+    /** Lists a new replica whose Raft member only a recovery can create. */
+    void awaitRecovery() {
+        listed = true;
+        pause(new IOException("it was restored from a backup, and its Raft group is being created"));
     }
 
     /** Changes the reason why the replica has stopped, unless it has changed meanwhile. */
@@ -307,42 +322,42 @@ final class PartitionReplica implements Partition, PartitionStateMachine.Owner, 
 
     @Override
     public FetchedBatches read(long offset, int maxBytes) {
-        return applied.read(offset, maxBytes);
+        return tiered.read(offset, maxBytes, false);
     }
 
     @Override
     public FetchedBatches readCommitted(long offset, int maxBytes) {
-        return applied.readCommitted(offset, maxBytes);
+        return tiered.read(offset, maxBytes, true);
     }
 
     @Override
     public LocatedBatches locateCommitted(long offset, int maxBytes, boolean atLeastOneBatch) {
-        return applied.locateCommitted(offset, maxBytes, atLeastOneBatch);
+        return tiered.locate(offset, maxBytes, atLeastOneBatch, true);
     }
 
     @Override
     public LocatedBatches locate(long offset, int maxBytes) {
-        return applied.locate(offset, maxBytes);
+        return tiered.locate(offset, maxBytes, true, false);
     }
 
     @Override
     public LocatedBatches locateWithin(long offset, int maxBytes) {
-        return applied.locateWithin(offset, maxBytes);
+        return tiered.locate(offset, maxBytes, false, false);
     }
 
     @Override
-    public Optional<TimestampedOffset> firstAtOrAfter(long timestampMillis) {
-        return applied.firstAtOrAfter(timestampMillis);
+    public CompletableFuture<Optional<TimestampedOffset>> firstAtOrAfter(long timestampMillis) {
+        return tiered.firstAtOrAfter(timestampMillis);
     }
 
     @Override
-    public Optional<TimestampedOffset> latestByTime() {
-        return applied.latestByTime();
+    public CompletableFuture<Optional<TimestampedOffset>> latestByTime() {
+        return tiered.latestByTime();
     }
 
     @Override
     public OptionalLong batchTimestamp(long offset) {
-        return applied.batchTimestamp(offset);
+        return tiered.batchTimestamp(offset);
     }
 
     @Override
@@ -358,6 +373,36 @@ final class PartitionReplica implements Partition, PartitionStateMachine.Owner, 
     /** Returns the applied log, for the background loops. */
     AppliedLog applied() {
         return applied;
+    }
+
+    TieredLog tiered() {
+        return tiered;
+    }
+
+    ArchivableReplica archivable() {
+        return archivable;
+    }
+
+    @Override
+    public ArchivedLog archived() {
+        return applied.archived();
+    }
+
+    @Override
+    public void archived(ArchivedLog newest) {
+        applied.archived(newest);
+    }
+
+    @Override
+    public void checkpointFrom(Supplier<Checkpoint> current) {
+        archivable.checkpointFrom(current);
+    }
+
+    boolean hasAppliedAllCommitted() {
+        return group.member()
+                .flatMap(ReplicatedGroup::progress)
+                .filter(progress -> progress.committedIndex() <= applied.appliedIndex())
+                .isPresent();
     }
 
     ReplicaStatistics statistics() {
@@ -499,6 +544,7 @@ final class PartitionReplica implements Partition, PartitionStateMachine.Owner, 
     @Override
     public void closed() {
         applied.closed();
+        archivable.discardCut();
         batchCoalescer.failWaiting(storageFailure());
         notifyListeners();
     }

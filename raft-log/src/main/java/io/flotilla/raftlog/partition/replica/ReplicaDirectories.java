@@ -5,6 +5,7 @@ import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.PartitionSettings;
 import io.flotilla.raftlog.partition.state.Checkpoint;
 import io.flotilla.raftlog.partition.state.CheckpointFile;
+import io.flotilla.raftlog.partition.state.IncarnationMarker;
 import io.flotilla.raftlog.raft.MemberOrigin;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -98,6 +99,11 @@ final class ReplicaDirectories {
         DurableFiles.createDirectory(of(id));
         IncarnationMarker.joining(incarnation).write(of(id)); // before the checkpoint makes it a replica
         CheckpointFile.write(of(id), Checkpoint.initial(id, settings));
+    }
+
+    /** Atomically makes a directory of the same file system that of a replica. */
+    void moveIn(PartitionId id, Path files) throws IOException {
+        DurableFiles.rename(files, of(id));
     }
 
     IncarnationMarker incarnation(PartitionId id) throws IOException {

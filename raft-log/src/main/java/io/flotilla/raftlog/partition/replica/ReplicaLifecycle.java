@@ -6,12 +6,14 @@ import io.flotilla.raftlog.catchup.ReplicaSource;
 import io.flotilla.raftlog.clock.SteadyClock;
 import io.flotilla.raftlog.index.IndexStore;
 import io.flotilla.raftlog.index.LogIndex;
+import io.flotilla.raftlog.partition.ArchiveAccess;
 import io.flotilla.raftlog.partition.Partition;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.PartitionSettings;
 import io.flotilla.raftlog.partition.StorageSettings;
 import io.flotilla.raftlog.partition.repair.ReplicaRepairs;
 import io.flotilla.raftlog.partition.state.CheckpointFile;
+import io.flotilla.raftlog.partition.state.IncarnationMarker;
 import io.flotilla.raftlog.raft.DamagedMember;
 import io.flotilla.raftlog.raft.DivergedMember;
 import io.flotilla.raftlog.raft.GroupId;
@@ -22,6 +24,7 @@ import io.flotilla.raftlog.raft.RaftHost;
 import io.flotilla.raftlog.raft.ReplicatedGroup;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -49,6 +52,7 @@ final class ReplicaLifecycle implements AutoCloseable {
     private final StorageSettings settings;
     private final SteadyClock clock;
     private final IntSupplier featureLevel;
+    private final ArchiveAccess archive = new ArchiveAccess();
     private final UncleanRecovery uncleanRecovery;
     private final ReplicaRepairs<PartitionId> repairs;
     private final Object lock = new Object();
@@ -136,7 +140,7 @@ final class ReplicaLifecycle implements AutoCloseable {
 
     private PartitionReplica add(PartitionId id, int incarnation, PartitionSettings partitionSettings) {
         PartitionReplica replica =
-                new PartitionReplica(id, incarnation, partitionSettings, settings, clock, featureLevel);
+                new PartitionReplica(id, incarnation, partitionSettings, settings, clock, featureLevel, archive);
         replicas.put(replica);
         return replica;
     }
@@ -186,6 +190,10 @@ final class ReplicaLifecycle implements AutoCloseable {
     private void join(PartitionReplica replica, ReplicatedGroup group) throws IOException {
         directories.markJoined(replica.id());
         replica.attach(group);
+    }
+
+    ArchiveAccess archive() {
+        return archive;
     }
 
     UncleanRecovery incarnations() {
@@ -340,6 +348,21 @@ final class ReplicaLifecycle implements AutoCloseable {
             }
             log.info("created replica, which joins its group partition={}", id);
             repairs.joining(underRepair(replica));
+        }
+    }
+
+    /** As {@link PartitionHost#install}. */
+    void install(PartitionId id, int incarnation, Path files) throws IOException {
+        synchronized (lock) {
+            awaitCreation(id);
+            if (replicas.get(id) != null) {
+                throw new IOException("partition " + id + " already has a replica here, so " + files + " is not used");
+            }
+            PartitionSettings restored = CheckpointFile.read(files, id).settings();
+            invalidateIndex(id);
+            new IncarnationMarker(incarnation, incarnation - 1, IncarnationMarker.UNKNOWN).write(files);
+            directories.moveIn(id, files);
+            add(id, incarnation, restored).awaitRecovery();
         }
     }
 

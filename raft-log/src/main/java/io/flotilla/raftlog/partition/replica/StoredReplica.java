@@ -1,6 +1,7 @@
 package io.flotilla.raftlog.partition.replica;
 
 import io.flotilla.raftlog.partition.PartitionId;
+import io.flotilla.raftlog.partition.state.IncarnationMarker;
 import io.flotilla.raftlog.raft.GroupId;
 import java.io.IOException;
 import java.nio.file.Files;

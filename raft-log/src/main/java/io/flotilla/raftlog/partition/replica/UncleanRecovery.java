@@ -2,6 +2,7 @@ package io.flotilla.raftlog.partition.replica;
 
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.state.CheckpointFile;
+import io.flotilla.raftlog.partition.state.IncarnationMarker;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.RaftHost;
 import java.io.IOException;

@@ -109,6 +109,17 @@ public record AppendTimes(List<Mark> marks, Mark newest) {
         return kept;
     }
 
+    /** Returns the append times by a clock that is ahead of this one by so many milliseconds. */
+    public AppendTimes shifted(long millis) {
+        return marks.isEmpty()
+                ? this
+                : new AppendTimes(
+                        marks.stream()
+                                .map(mark -> new Mark(mark.endOffset, mark.millis + millis))
+                                .toList(),
+                        new Mark(newest.endOffset, newest.millis + millis));
+    }
+
     /** Returns the append times of a log that starts at this offset. */
     public AppendTimes from(long startOffset) {
         int first = 0;

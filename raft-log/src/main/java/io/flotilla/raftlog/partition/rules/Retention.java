@@ -1,8 +1,11 @@
 package io.flotilla.raftlog.partition.rules;
 
+import io.flotilla.raftlog.archive.ArchivedRange;
 import io.flotilla.raftlog.segment.SegmentDescription;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 
 /**
@@ -58,6 +61,36 @@ public final class Retention {
             if (segment.isEmpty()
                     || !(isTooOld(segment, nowMillis, appended, settings, wall) || isEnough(bytesFromHere, settings))) {
                 return segment.baseOffset();
+            }
+        }
+        return oldestFirst.get(oldestFirst.size() - 1).endOffset();
+    }
+
+    /**
+     * Returns the log start offset that retention calls for among archived ranges, or their end if it keeps none of them.
+     *
+     * @param bytesAfter the size of the log after the ranges
+     * @param pages returns the ranges in a page; without them the page is kept or deleted as a whole
+     */
+    public static long archivedStart(
+            List<ArchivedRange> oldestFirst,
+            long bytesAfter,
+            long nowMillis,
+            AppendTimes appended,
+            RetentionSettings settings,
+            Function<ArchivedRange, Optional<List<ArchivedRange>>> pages) {
+        WallTimes wall = new WallTimes(nowMillis, base -> OptionalLong.empty());
+        long bytesFromHere = bytesAfter
+                + oldestFirst.stream().mapToLong(ArchivedRange::bytes).sum();
+        for (ArchivedRange range : oldestFirst) {
+            bytesFromHere -= range.bytes();
+            var described = new SegmentDescription(
+                    range.baseOffset(), range.endOffset(), 1, OptionalLong.of(range.maxTimestamp()));
+            if (!isTooOld(described, nowMillis, appended, settings, wall) && !isEnough(bytesFromHere, settings)) {
+                Optional<List<ArchivedRange>> inside = range.isPage() ? pages.apply(range) : Optional.empty();
+                return inside.isPresent()
+                        ? archivedStart(inside.get(), bytesFromHere, nowMillis, appended, settings, pages)
+                        : range.baseOffset();
             }
         }
         return oldestFirst.get(oldestFirst.size() - 1).endOffset();

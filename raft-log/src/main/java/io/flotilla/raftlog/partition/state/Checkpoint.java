@@ -1,5 +1,6 @@
 package io.flotilla.raftlog.partition.state;
 
+import io.flotilla.raftlog.archive.ArchivedLog;
 import io.flotilla.raftlog.compaction.CompactionState;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.PartitionSettings;
@@ -24,15 +25,25 @@ public record Checkpoint(
         PartitionRules.State state,
         CompactionState compactions,
         CleanedRange cleaned,
-        ByteBuffer partialBatch) {
-    /** Creates the checkpoint of a partition that was never compacted and has no partial batch. */
+        ByteBuffer partialBatch,
+        ArchivedLog archive) {
+    /** Creates the checkpoint of a partition that was never compacted or archived, and has no partial batch. */
     Checkpoint(
             PartitionId partition,
             PartitionSettings settings,
             LogPosition position,
             LogEnd end,
             PartitionRules.State state) {
-        this(partition, settings, position, end, state, CompactionState.NONE, CleanedRange.NONE, PartialBatch.NOTHING);
+        this(
+                partition,
+                settings,
+                position,
+                end,
+                state,
+                CompactionState.NONE,
+                CleanedRange.NONE,
+                PartialBatch.NOTHING,
+                ArchivedLog.NONE);
     }
 
     public Checkpoint {
@@ -49,6 +60,11 @@ public record Checkpoint(
         return state.logStartOffset();
     }
 
+    /** Returns the first offset that is read from the replica's own files. */
+    public long localStartOffset() {
+        return Math.max(logStartOffset(), archive.localStartOffset());
+    }
+
     public boolean isCompacted() {
         return compactions.newest().number() > 0;
     }
@@ -62,7 +78,7 @@ public record Checkpoint(
      * of its command.
      */
     public long firstNeededOffset() {
-        return firstNeededOffset(state, compactions, cleaned);
+        return awaitsCompaction() ? compactions.newest().from() : localStartOffset();
     }
 
     private static long firstNeededOffset(
@@ -72,8 +88,12 @@ public record Checkpoint(
                 : state.logStartOffset();
     }
 
-    Checkpoint with(CleanedRange newer) {
-        return new Checkpoint(partition, settings, position, end, state, compactions, newer, partialBatch);
+    public Checkpoint with(CleanedRange newer) {
+        return new Checkpoint(partition, settings, position, end, state, compactions, newer, partialBatch, archive);
+    }
+
+    public Checkpoint with(ArchivedLog other) {
+        return new Checkpoint(partition, settings, position, end, state, compactions, cleaned, partialBatch, other);
     }
 
     /** Returns the checkpoint of a replica that has applied nothing. */

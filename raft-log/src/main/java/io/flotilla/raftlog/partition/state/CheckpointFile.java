@@ -1,5 +1,7 @@
 package io.flotilla.raftlog.partition.state;
 
+import io.flotilla.raftlog.archive.ArchivedLog;
+import io.flotilla.raftlog.archive.ArchivedLogFormat;
 import io.flotilla.raftlog.compaction.Compaction;
 import io.flotilla.raftlog.compaction.CompactionState;
 import io.flotilla.raftlog.io.Crc32c;
@@ -34,15 +36,16 @@ import java.util.UUID;
  * The file {@code checkpoint} in a replica's directory, which is replaced atomically.
  *
  * <table>
- * <caption>Checkpoint, version 1 to 5; integers big-endian</caption>
+ * <caption>Checkpoint, version 1 to 6; integers big-endian</caption>
  * <tr><th>Bytes</th><th>Field</th></tr>
  * <tr><td>4</td><td>magic, "FLCP"</td></tr>
  * <tr><td>4</td>
- *     <td>version: 5, which has all fields of 4, if the partition has had a transaction; 4, which has all fields of 3, if a producer's batch has a timestamp, from feature level 5 on;
+ *     <td>version: 6, which has all fields of 5, if the partition has been archived; 5, which has all fields of 4, if the partition has had a transaction; 4, which has all fields of 3, if a producer's batch has a timestamp, from feature level 5 on;
  *     3, which has all fields of 2, if the partition is compacted or has a partial batch; 2 if it has an
  *     age ({@code PartitionAge}); else 1</td></tr>
  * <tr><td>4</td><td>bytes of the body</td></tr>
  * <tr><td colspan="2">body:</td></tr>
+ * <tr><td>1</td><td>in version 6: 1 if the fields of version 2 are present, else 0</td></tr>
  * <tr><td>16, 4</td><td>topic id, partition</td></tr>
  * <tr><td>4, 4</td><td>settings: largest segment, largest batch, in bytes</td></tr>
  * <tr><td>8, 8</td><td>term and index of the last entry applied</td></tr>
@@ -65,6 +68,7 @@ import java.util.UUID;
  *     <td>in version 3: number and end of the compaction that has been run; number of its files, then for each: base
  *     offset (8), bytes (4)</td></tr>
  * <tr><td></td><td>in version 5: the transactions, as {@link TransactionTableFormat} describes them</td></tr>
+ * <tr><td></td><td>in version 6: the archive, as {@link ArchivedLogFormat} describes it</td></tr>
  *   <tr><td>the rest</td><td>in version 3: the received parts of a split batch</td></tr>
  * <tr><td colspan="2">after the body:</td></tr>
  * <tr><td>4</td><td>CRC-32C of all bytes before</td></tr>
@@ -79,6 +83,7 @@ public final class CheckpointFile {
     private static final int VERSION_WITH_COMPACTION = 3;
     private static final int VERSION_WITH_TIMESTAMPS = 4;
     private static final int VERSION_WITH_TRANSACTIONS = 5;
+    private static final int VERSION_WITH_ARCHIVE = 6;
     private static final int COMPACTION_BYTES = 68;
     private static final int FILE_BYTES = 12;
     private static final int HEADER_BYTES = 12;
@@ -126,7 +131,9 @@ public final class CheckpointFile {
             bodyBytes += AGE_BYTES + producers.size() * SEEN_BYTES + Integer.BYTES + appended.size() * MARK_BYTES;
         }
         TransactionTable.State transactions = checkpoint.state().transactions();
-        boolean hasTransactions = !transactions.equals(TransactionTable.State.NONE);
+        boolean hasArchive = !checkpoint.archive().equals(ArchivedLog.NONE);
+        ByteBuffer archive = hasArchive ? ArchivedLogFormat.encode(checkpoint.archive()) : ByteBuffer.allocate(0);
+        boolean hasTransactions = hasArchive || !transactions.equals(TransactionTable.State.NONE);
         boolean hasTimestamps = hasTransactions
                 || producers.stream()
                         .flatMap(producer -> producer.batches().stream())
@@ -144,11 +151,14 @@ public final class CheckpointFile {
                     + checkpoint.partialBatch().remaining();
         }
         if (hasTransactions) {
-            version = VERSION_WITH_TRANSACTIONS;
-            bodyBytes += TransactionTableFormat.bytesOf(transactions);
+            version = hasArchive ? VERSION_WITH_ARCHIVE : VERSION_WITH_TRANSACTIONS;
+            bodyBytes += TransactionTableFormat.bytesOf(transactions) + (hasArchive ? 1 + archive.remaining() : 0);
         }
         ByteBuffer file = ByteBuffer.allocate(HEADER_BYTES + bodyBytes + CRC_BYTES);
         file.putInt(MAGIC).putInt(version).putInt(bodyBytes);
+        if (hasArchive) { // a partition of feature level 1 that has been idle since has no age
+            file.put((byte) (age.isPresent() ? 1 : 0));
+        }
         file.putLong(checkpoint.partition().topicId().getMostSignificantBits());
         file.putLong(checkpoint.partition().topicId().getLeastSignificantBits());
         file.putInt(checkpoint.partition().partition());
@@ -179,7 +189,7 @@ public final class CheckpointFile {
             if (hasTransactions) {
                 TransactionTableFormat.encode(file, transactions);
             }
-            file.put(checkpoint.partialBatch().duplicate());
+            file.put(archive).put(checkpoint.partialBatch().duplicate());
         }
         return file.putInt(Crc32c.beforePosition(file)).flip();
     }
@@ -240,9 +250,10 @@ public final class CheckpointFile {
         }
     }
 
-    static Checkpoint decode(ByteBuffer file) {
+    /** @throws IllegalArgumentException if the bytes are corrupt or of another version */
+    public static Checkpoint decode(ByteBuffer file) {
         int version = checkFrame(file);
-        boolean hasAge = version >= VERSION_WITH_AGE;
+        boolean hasAge = version >= VERSION_WITH_ARCHIVE ? file.get() == 1 : version >= VERSION_WITH_AGE;
         PartitionId partition = new PartitionId(new UUID(file.getLong(), file.getLong()), file.getInt());
         PartitionSettings settings = new PartitionSettings(file.getInt(), file.getInt());
         LogPosition position = new LogPosition(file.getLong(), file.getLong());
@@ -272,6 +283,7 @@ public final class CheckpointFile {
                 version >= VERSION_WITH_TRANSACTIONS
                         ? TransactionTableFormat.decode(file)
                         : TransactionTable.State.NONE);
+        ArchivedLog archive = version >= VERSION_WITH_ARCHIVE ? ArchivedLogFormat.decodeLog(file) : ArchivedLog.NONE;
         return hasCompaction
                 ? new Checkpoint(
                         partition,
@@ -281,7 +293,8 @@ public final class CheckpointFile {
                         state,
                         compactions,
                         cleaned,
-                        file.slice(file.position(), file.remaining() - CRC_BYTES))
+                        file.slice(file.position(), file.remaining() - CRC_BYTES),
+                        archive)
                 : new Checkpoint(partition, settings, position, end, state);
     }
 
@@ -290,9 +303,9 @@ public final class CheckpointFile {
         int magic = file.getInt();
         int version = file.getInt();
         int bodyBytes = file.getInt();
-        if (magic != MAGIC || version < FIRST_VERSION || version > VERSION_WITH_TRANSACTIONS) {
+        if (magic != MAGIC || version < FIRST_VERSION || version > VERSION_WITH_ARCHIVE) {
             throw new IllegalArgumentException("magic " + Integer.toHexString(magic) + " and version " + version
-                    + "; this release knows magic 464c4350 and versions 1 to 5");
+                    + "; this release knows magic 464c4350 and versions 1 to 6");
         }
         if (bodyBytes != file.remaining() - CRC_BYTES) {
             throw new IllegalArgumentException(

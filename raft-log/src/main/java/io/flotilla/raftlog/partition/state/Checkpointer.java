@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 
 /**
  * Makes one replica durable in the required order: the segments, then the index and its mark, then the checkpoint file.
- * Only then does it delete the segments before the checkpoint's log start offset. Everything that a checkpoint refers
+ * Only then does it delete the segments before the checkpoint's local start offset. Everything that a checkpoint refers
  * to therefore survives a crash.
  *
  * <p>Threading: thread-safe; one thread works at a time.
@@ -48,7 +48,7 @@ final class Checkpointer {
         this.directory = directory;
         this.log = log;
         this.durable = durable.position();
-        this.durableStartOffset = durable.logStartOffset();
+        this.durableStartOffset = durable.localStartOffset();
         this.capture = capture;
         this.sideloader = sideloader;
         this.dueBytes = settings.checkpointBytes();
@@ -57,7 +57,7 @@ final class Checkpointer {
         this.writtenAtNanos = nanoTime.getAsLong();
     }
 
-    /** Returns whether the log start offset has advanced since the last checkpoint. */
+    /** Returns whether the local start offset has advanced since the last checkpoint. */
     boolean hasSegmentsToDelete() {
         return log.startOffset() > durableStartOffset;
     }
@@ -126,13 +126,13 @@ final class Checkpointer {
         log.markIndexed(captured.end());
         CheckpointFile.write(directory, captured);
         durable = captured.position();
-        durableStartOffset = captured.logStartOffset();
+        durableStartOffset = captured.localStartOffset();
         sideloader.checkpointed(captured.position().index());
     }
 
     private void deleteUnneeded(Checkpoint written) throws IOException {
         if (!written.awaitsCompaction()) {
-            log.deleteBefore(written.logStartOffset());
+            log.deleteBefore(written.localStartOffset());
         }
     }
 

@@ -2,9 +2,12 @@ package io.flotilla.raftlog.partition.state;
 
 import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.protocol.record.TransactionMarker;
+import io.flotilla.raftlog.archive.ArchivedLog;
 import io.flotilla.raftlog.compaction.CompactionState;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.PartitionSettings;
+import io.flotilla.raftlog.partition.entry.AddArchived;
+import io.flotilla.raftlog.partition.entry.AdvanceLocalStart;
 import io.flotilla.raftlog.partition.entry.AdvanceLogStart;
 import io.flotilla.raftlog.partition.entry.AppendEntry;
 import io.flotilla.raftlog.partition.entry.BatchPart;
@@ -41,6 +44,7 @@ final class EntryApplier implements PartitionEntry.Cases<Object> {
     private final PartialBatch partialBatch;
     private volatile CompactionState compactions;
     private PartitionSettings settings;
+    private ArchivedLog archive;
     private int leaderEpoch;
     private long index;
 
@@ -59,6 +63,7 @@ final class EntryApplier implements PartitionEntry.Cases<Object> {
         this.rules = PartitionRules.from(base.state());
         this.partialBatch = new PartialBatch(base.partialBatch());
         this.compactions = base.compactions();
+        this.archive = base.archive();
     }
 
     /**
@@ -77,6 +82,7 @@ final class EntryApplier implements PartitionEntry.Cases<Object> {
         owner.epochs(rules.epochs());
         owner.appendTimes(rules.appendTimes());
         owner.compactions(compactions);
+        owner.archived(archive);
     }
 
     CompactionState compactions() {
@@ -96,7 +102,8 @@ final class EntryApplier implements PartitionEntry.Cases<Object> {
                 rules.state(),
                 compactions,
                 log.cleaned(),
-                partialBatch.bytes());
+                partialBatch.bytes(),
+                archive);
     }
 
     @Override
@@ -176,8 +183,32 @@ final class EntryApplier implements PartitionEntry.Cases<Object> {
     @Override
     public Long advanceLogStart(AdvanceLogStart entry) throws IOException {
         long logStartOffset = rules.advanceLogStart(entry.offset(), entry.proposedAtMillis());
-        log.advanceStart(logStartOffset);
+        archive = archive.from(logStartOffset);
+        advanceLocalStart();
         return logStartOffset;
+    }
+
+    @Override
+    public AppendOutcomes advanceLocalStart(AdvanceLocalStart entry) throws IOException {
+        archive = archive.withLocalStart(entry.offset(), entry.maxTimestamp());
+        advanceLocalStart();
+        return AppendOutcomes.NONE;
+    }
+
+    /** A reader that no longer finds a record in the segments must already know where it is. */
+    private void advanceLocalStart() throws IOException {
+        owner.archived(archive);
+        log.advanceStart(Math.max(rules.logStartOffset(), archive.localStartOffset()));
+    }
+
+    /** Compacted segments differ between replicas, so a log that has some is not archived. */
+    @Override
+    public AppendOutcomes addArchived(AddArchived entry) {
+        rules.enableTimeTracking(entry.proposedAtMillis());
+        if (compactions.newest().upTo() <= rules.logStartOffset()) {
+            archive = archive.with(entry.version(), entry.ranges(), rules.logStartOffset());
+        }
+        return AppendOutcomes.NONE;
     }
 
     @Override
@@ -198,8 +229,11 @@ final class EntryApplier implements PartitionEntry.Cases<Object> {
     @Override
     public AppendOutcomes compact(Compact entry) {
         rules.enableTimeTracking(entry.proposedAtMillis());
-        compactions = compactions.with(
-                rules.logStartOffset(), entry.upTo(), entry.tombstonesUpTo(), entry.proposedAtMillis());
+        if (!archive.hasRemoteRecords()) { // a compaction needs all records, or it would bring deleted keys back
+            compactions = compactions.with(
+                    rules.logStartOffset(), entry.upTo(), entry.tombstonesUpTo(), entry.proposedAtMillis());
+            archive = archive.withoutRanges();
+        }
         return AppendOutcomes.NONE;
     }
 }

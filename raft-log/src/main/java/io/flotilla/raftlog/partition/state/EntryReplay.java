@@ -1,6 +1,8 @@
 package io.flotilla.raftlog.partition.state;
 
 import io.flotilla.protocol.record.RecordBatch;
+import io.flotilla.raftlog.partition.entry.AddArchived;
+import io.flotilla.raftlog.partition.entry.AdvanceLocalStart;
 import io.flotilla.raftlog.partition.entry.AdvanceLogStart;
 import io.flotilla.raftlog.partition.entry.AppendEntry;
 import io.flotilla.raftlog.partition.entry.BatchPart;
@@ -125,6 +127,17 @@ public final class EntryReplay implements PartitionEntry.Cases<List<RecordBatch>
 
     @Override
     public List<RecordBatch> resizeSegments(ChangeSegmentSize entry) {
+        return List.of();
+    }
+
+    @Override
+    public List<RecordBatch> addArchived(AddArchived entry) {
+        rules.enableTimeTracking(entry.proposedAtMillis());
+        return List.of();
+    }
+
+    @Override
+    public List<RecordBatch> advanceLocalStart(AdvanceLocalStart entry) {
         return List.of();
     }
 }

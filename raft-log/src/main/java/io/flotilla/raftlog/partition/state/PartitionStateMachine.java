@@ -1,5 +1,6 @@
 package io.flotilla.raftlog.partition.state;
 
+import io.flotilla.raftlog.archive.ArchivedLog;
 import io.flotilla.raftlog.catchup.CatchUpSettings;
 import io.flotilla.raftlog.catchup.DiskSpace;
 import io.flotilla.raftlog.catchup.ReplicaFetcher;
@@ -68,6 +69,12 @@ public final class PartitionStateMachine implements ReplicatedState {
 
         /** Reports the log's compaction commands, at the same points as the epochs. */
         default void compactions(CompactionState compactions) {}
+
+        /** Reports the log's copies in the object store, at the same points as the epochs and before files are hidden. */
+        default void archived(ArchivedLog archive) {}
+
+        /** Provides the state after the latest entry on demand, before {@link #opened}. Any thread may call the supplier. */
+        default void checkpointFrom(Supplier<Checkpoint> current) {}
 
         /** Provides the state of the rules on demand, before {@link #opened}. Any thread may call the supplier. */
         default void stateFrom(Supplier<PartitionRules.State> current) {}
@@ -213,7 +220,7 @@ public final class PartitionStateMachine implements ReplicatedState {
                     base.cleaned(),
                     sideloader.extentsAfter(base.position().index()),
                     segmentFileCache);
-            log.advanceStart(base.logStartOffset());
+            log.advanceStart(base.localStartOffset());
             LogTransactions transactions =
                     new LogTransactions(log, index, base.state().transactions());
             EntryApplier applier = new EntryApplier(base, log, transactions, sideloader, owner);
@@ -252,6 +259,7 @@ public final class PartitionStateMachine implements ReplicatedState {
                     flushScheduler.schedulePeriodic(() -> background(repeated)));
             applier.notifyOwner();
             owner.stateFrom(() -> stateOf(applier));
+            owner.checkpointFrom(() -> capture(applier));
             owner.transactions(transactions);
             owner.opened(log, base.position());
             return base.position();

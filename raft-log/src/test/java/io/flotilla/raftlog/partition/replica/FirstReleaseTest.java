@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.flotilla.raftlog.index.InMemoryIndexStore;
 import io.flotilla.raftlog.index.LogIndex;
 import io.flotilla.raftlog.partition.AppendResult;
+import io.flotilla.raftlog.partition.ArchiveAccess;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.PartitionSettings;
 import io.flotilla.raftlog.partition.StorageSettings;
@@ -45,7 +46,8 @@ class FirstReleaseTest {
         LogIndex index = new InMemoryIndexStore().of(ID.groupId());
         PartitionSettings settings = new PartitionSettings(64 << 10, 64 << 10);
         CheckpointFile.write(directory, Checkpoint.initial(ID, settings));
-        var replica = new PartitionReplica(ID, 0, settings, StorageSettings.DEFAULT, () -> 0, () -> 1);
+        var replica =
+                new PartitionReplica(ID, 0, settings, StorageSettings.DEFAULT, () -> 0, () -> 1, new ArchiveAccess());
         try (var flusher = new BackgroundFlusher(1, Duration.ofMinutes(1), Duration.ofMinutes(1));
                 var state = new PartitionStateMachine(
                         ID, directory, index, StorageSettings.DEFAULT, flusher, () -> 0, replica)) {

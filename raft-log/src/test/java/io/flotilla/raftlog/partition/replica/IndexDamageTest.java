@@ -143,6 +143,7 @@ class IndexDamageTest {
                 assertThat(partition.read(offset, 1).nextOffset()).isEqualTo(offset + 1);
                 assertThat(partition
                                 .firstAtOrAfter(1_000 + offset)
+                                .join()
                                 .orElseThrow()
                                 .offset())
                         .isEqualTo(offset);

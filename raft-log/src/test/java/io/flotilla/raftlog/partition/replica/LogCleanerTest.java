@@ -11,6 +11,7 @@ import io.flotilla.raftlog.catchup.DiskSpace;
 import io.flotilla.raftlog.catchup.ReplicaFetcher;
 import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.index.InMemoryIndexStore;
+import io.flotilla.raftlog.partition.ArchiveAccess;
 import io.flotilla.raftlog.partition.FetchedBatches;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.PartitionSettings;
@@ -50,8 +51,8 @@ class LogCleanerTest {
     private static final long RESERVE_BYTES = 3_000_000;
 
     private final Queue<Runnable> asked = new ArrayDeque<>();
-    private final PartitionReplica replica =
-            new PartitionReplica(ID, 0, PartitionSettings.DEFAULT, StorageSettings.DEFAULT, () -> 0, () -> 3);
+    private final PartitionReplica replica = new PartitionReplica(
+            ID, 0, PartitionSettings.DEFAULT, StorageSettings.DEFAULT, () -> 0, () -> 3, new ArchiveAccess());
     private final ReplicaFetcher fetcher = new ReplicaFetcher(
             (group, minIndex, known) -> {
                 throw new IOException("no peer responds");
@@ -154,7 +155,7 @@ class LogCleanerTest {
 
         new SplittableRandom(1).longs(500, 0, 200).forEach(offset -> assertThat(firstFrom(offset))
                 .isEqualTo(Math.max(100, offset)));
-        assertThat(replica.firstAtOrAfter(7)).contains(new TimestampedOffset(100, 100));
+        assertThat(replica.firstAtOrAfter(7).join()).contains(new TimestampedOffset(100, 100));
         assertThat(replica.batchTimestamp(7)).hasValue(100);
     }
 

@@ -133,8 +133,8 @@ class PartitionHostTest {
         assertThat(valuesOf(partition, 0)).containsExactly("a", "b", "c");
         assertThat(valuesOf(partition, 2)).containsExactly("c");
         assertThat(partition.read(3, 1).batches().remaining()).isZero();
-        assertThat(partition.firstAtOrAfter(1_001)).contains(new TimestampedOffset(2, 2_000));
-        assertThat(partition.firstAtOrAfter(2_001)).isEmpty();
+        assertThat(partition.firstAtOrAfter(1_001).join()).contains(new TimestampedOffset(2, 2_000));
+        assertThat(partition.firstAtOrAfter(2_001).join()).isEmpty();
         assertThat(partition.batchTimestamp(1)).hasValue(1_000);
         assertThat(partition.batchTimestamp(2)).hasValue(2_000);
         assertThat(partition.batchTimestamp(3)).isEmpty();

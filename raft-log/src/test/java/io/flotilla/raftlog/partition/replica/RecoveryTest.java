@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.flotilla.raftlog.partition.AppendResult;
 import io.flotilla.raftlog.partition.Partition;
 import io.flotilla.raftlog.partition.PartitionSettings;
+import io.flotilla.raftlog.partition.state.IncarnationMarker;
 import io.flotilla.raftlog.raft.GroupId;
 import io.flotilla.raftlog.raft.PeerId;
 import java.io.IOException;

@@ -13,6 +13,7 @@ import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.protocol.record.TransactionMarker;
 import io.flotilla.raftlog.index.AbortedTransaction;
 import io.flotilla.raftlog.index.RocksIndexStore;
+import io.flotilla.raftlog.partition.ArchiveAccess;
 import io.flotilla.raftlog.partition.FetchedBatches;
 import io.flotilla.raftlog.partition.LocatedBatches;
 import io.flotilla.raftlog.partition.PartitionId;
@@ -63,8 +64,8 @@ class TransactionalPartitionTest {
     private static final CleanupSettings COMPACTED = new CleanupSettings(1, true, 0, 0, Long.MAX_VALUE, Long.MAX_VALUE);
 
     private final Queue<Runnable> tasks = new ArrayDeque<>();
-    private final PartitionReplica replica =
-            new PartitionReplica(ID, 0, PartitionSettings.DEFAULT, StorageSettings.DEFAULT, () -> 0, () -> 5);
+    private final PartitionReplica replica = new PartitionReplica(
+            ID, 0, PartitionSettings.DEFAULT, StorageSettings.DEFAULT, () -> 0, () -> 5, new ArchiveAccess());
     private final RocksIndexStore store;
     private final PartitionStateMachine state;
     private Runnable periodic = () -> {};

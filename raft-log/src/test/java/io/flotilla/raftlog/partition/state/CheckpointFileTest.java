@@ -3,6 +3,8 @@ package io.flotilla.raftlog.partition.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.flotilla.raftlog.archive.ArchivedLog;
+import io.flotilla.raftlog.archive.ArchivedRange;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.PartitionSettings;
 import io.flotilla.raftlog.partition.StoredExample;
@@ -66,6 +68,20 @@ class CheckpointFileTest {
 
         assertThat(CheckpointFile.read(directory, ID)).isEqualTo(FULL);
         assertThat(CheckpointFile.encode(FULL)).isEqualTo(stored);
+    }
+
+    @Test
+    void shouldKeepTheArchiveInVersionSixEvenWithoutAnAge() {
+        var segment = new ArchivedRange("a/segments/first", 0, 0, FULL.end().endOffset(), 140, 60, 500, 555);
+        ArchivedLog archive = ArchivedLog.NONE
+                .with(1, List.of(segment), FULL.logStartOffset())
+                .withLocalStart(FULL.end().activeBase(), 555);
+        Checkpoint checkpoint = FULL.with(archive);
+
+        ByteBuffer file = CheckpointFile.encode(checkpoint);
+
+        assertThat(file.getInt(4)).isEqualTo(6);
+        assertThat(CheckpointFile.decode(file)).isEqualTo(checkpoint);
     }
 
     @Test

@@ -2,12 +2,15 @@ package io.flotilla.raftlog.partition.replica;
 
 import io.flotilla.raftlog.clock.SteadyClock;
 import io.flotilla.raftlog.index.LogIndex;
+import io.flotilla.raftlog.partition.ArchiveAccess;
+import io.flotilla.raftlog.partition.ArchiveReader;
 import io.flotilla.raftlog.partition.Partition;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.PartitionSettings;
 import io.flotilla.raftlog.partition.StorageSettings;
 import io.flotilla.raftlog.partition.rules.CleanupSettings;
 import io.flotilla.raftlog.partition.rules.RetentionSettings;
+import io.flotilla.raftlog.partition.rules.TieringSettings;
 import io.flotilla.raftlog.partition.state.CheckpointFile;
 import io.flotilla.raftlog.partition.state.FlushScheduler;
 import io.flotilla.raftlog.partition.state.PartitionStateMachine;
@@ -44,6 +47,8 @@ public final class SteppedLeaders implements AutoCloseable {
 
         Optional<CleanupSettings> cleanupOf(PartitionId id);
 
+        TieringSettings tieringOf(PartitionId id);
+
         LogIndex indexOf(PartitionId id);
 
         /** Opens the state, applies the entries after its checkpoint, and returns a group that this broker leads. */
@@ -57,6 +62,7 @@ public final class SteppedLeaders implements AutoCloseable {
     private final Map<PartitionId, PartitionReplica> replicas = new LinkedHashMap<>();
     private final Map<PartitionId, PartitionStateMachine> states = new LinkedHashMap<>();
     private final QueuedFlusher flusher = new QueuedFlusher();
+    private final ArchiveAccess archive = new ArchiveAccess();
     private final RetentionLoop retention;
     private final CompactionLoop cleanup;
 
@@ -65,7 +71,7 @@ public final class SteppedLeaders implements AutoCloseable {
         this.host = host;
         this.clock = clock;
         this.nanoTime = nanoTime;
-        this.retention = new RetentionLoop(replicas::values, host::retentionOf, clock);
+        this.retention = new RetentionLoop(replicas::values, host::retentionOf, host::tieringOf, clock);
         this.cleanup = new CompactionLoop(replicas::values, host::cleanupOf, clock);
     }
 
@@ -76,7 +82,7 @@ public final class SteppedLeaders implements AutoCloseable {
             storage.create(id, settings, host.indexOf(id));
         }
         StorageSettings defaults = StorageSettings.DEFAULT;
-        PartitionReplica replica = new PartitionReplica(id, 0, settings, defaults, clock, host::featureLevel);
+        PartitionReplica replica = new PartitionReplica(id, 0, settings, defaults, clock, host::featureLevel, archive);
         PartitionStateMachine state =
                 new PartitionStateMachine(id, directory, host.indexOf(id), defaults, flusher, nanoTime, replica);
         replica.attach(host.lead(id, state));
@@ -98,6 +104,18 @@ public final class SteppedLeaders implements AutoCloseable {
 
     public Partition partition(PartitionId id) {
         return replica(id);
+    }
+
+    public List<ArchivableReplica> archivable() {
+        return replicas.values().stream().map(PartitionReplica::archivable).toList();
+    }
+
+    public Optional<ArchivableReplica> archivable(PartitionId id) {
+        return Optional.ofNullable(replicas.get(id)).map(PartitionReplica::archivable);
+    }
+
+    public void readArchiveWith(ArchiveReader reader) {
+        archive.readWith(reader);
     }
 
     public List<SegmentDescription> segments(PartitionId id) {

@@ -22,6 +22,7 @@ import io.flotilla.metadata.store.CommandFormat;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.v1.AccessServiceGrpc;
+import io.flotilla.protocol.v1.BackupServiceGrpc;
 import io.flotilla.protocol.v1.CheckPermissionRequest;
 import io.flotilla.protocol.v1.ClusterServiceGrpc;
 import io.flotilla.protocol.v1.ConsumerServiceGrpc;
@@ -54,6 +55,7 @@ public final class RequiredPermissions {
         addGroups(permissionTable);
         addTransactions(permissionTable);
         addCluster(permissionTable);
+        addBackup(permissionTable);
         addAccess(permissionTable);
         return permissionTable;
     }
@@ -232,9 +234,7 @@ public final class RequiredPermissions {
                 .of(ClusterServiceGrpc.getRebalanceClusterMethod(), onCluster(ALTER))
                 .of(ClusterServiceGrpc.getUpgradeClusterMethod(), onCluster(ALTER))
                 // A recovery can undo changes of users and ACLs.
-                .of(
-                        RecoveryServiceGrpc.getRecoverClusterMethod(),
-                        (authorizer, request) -> authorizer.requireAdministrationIfSecured(ALTER))
+                .of(RecoveryServiceGrpc.getRecoverClusterMethod(), administersIfSecured(ALTER))
                 .of(SettingsServiceGrpc.getListSettingsMethod(), onCluster(DESCRIBE_CONFIGS))
                 .of(SettingsServiceGrpc.getAlterSettingsMethod(), onCluster(ALTER_CONFIGS))
                 .of(SettingsServiceGrpc.getListLogLevelsMethod(), onCluster(DESCRIBE_CONFIGS))
@@ -248,6 +248,36 @@ public final class RequiredPermissions {
                 .of(OperationServiceGrpc.getListOperationsMethod(), onCluster(DESCRIBE))
                 .of(OperationServiceGrpc.getGetOperationMethod(), onCluster(DESCRIBE))
                 .of(OperationServiceGrpc.getCancelOperationMethod(), onCluster(ALTER));
+    }
+
+    /** Only an administrator makes the brokers use their credentials for another store, or restores users and ACLs. */
+    private static void addBackup(PermissionTable permissionTable) {
+        permissionTable
+                .of(BackupServiceGrpc.getGetBackupStatusMethod(), onCluster(DESCRIBE))
+                .of(BackupServiceGrpc.getDescribeTopicStorageMethod(), onTopic(DESCRIBE, request -> request.getTopic()))
+                .of(
+                        BackupServiceGrpc.getListRestorePointsMethod(),
+                        (authorizer, request) -> lists(authorizer, request.getUrl()))
+                .of(
+                        BackupServiceGrpc.getDescribeRestorePointMethod(),
+                        (authorizer, request) ->
+                                lists(authorizer, request.getSelector().getUrl()))
+                .of(BackupServiceGrpc.getVerifyRestorePointMethod(), administersIfSecured(ALTER))
+                .of(BackupServiceGrpc.getRestoreClusterMethod(), administersIfSecured(ALTER))
+                .of(BackupServiceGrpc.getAdoptArchiveMethod(), administersIfSecured(ALTER))
+                .of(BackupServiceGrpc.getRestoreTopicMethod(), (authorizer, request) -> {
+                    authorizer.require(ALTER, Resource.CLUSTER);
+                    authorizer.require(READ, Resource.topic(request.getTopic()));
+                    authorizer.requireCreation(request.getNewName());
+                });
+    }
+
+    private static void lists(CallAuthorizer authorizer, String url) {
+        if (url.isEmpty()) {
+            authorizer.require(DESCRIBE, Resource.CLUSTER);
+        } else {
+            authorizer.requireAdministrationIfSecured(ALTER);
+        }
     }
 
     private static void checks(CallAuthorizer authorizer, CheckPermissionRequest request) {
@@ -306,5 +336,9 @@ public final class RequiredPermissions {
 
     private static <Q> BiConsumer<CallAuthorizer, Q> administers(Operation operation) {
         return (authorizer, request) -> authorizer.requireAdministration(operation);
+    }
+
+    private static <Q> BiConsumer<CallAuthorizer, Q> administersIfSecured(Operation operation) {
+        return (authorizer, request) -> authorizer.requireAdministrationIfSecured(operation);
     }
 }

@@ -12,6 +12,7 @@ import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.metadata.access.Operation;
 import io.flotilla.metadata.access.Resource;
 import io.flotilla.protocol.error.LogException;
+import io.flotilla.raftlog.partition.Partition;
 import io.flotilla.thirdparty.kafka.common.message.ListOffsetsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
 import io.flotilla.thirdparty.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
@@ -48,7 +49,6 @@ public final class ListOffsetsHandler implements Handler<ListOffsetsRequestData>
         LATEST(-1, 1),
         EARLIEST(-2, 1),
         MAX_TIMESTAMP(-3, 7),
-        /** There is no tiered storage, so this is the log start offset. */
         EARLIEST_LOCAL(-4, 8),
         LATEST_TIERED(-5, 9),
         EARLIEST_PENDING_UPLOAD(-6, 11);
@@ -124,13 +124,31 @@ public final class ListOffsetsHandler implements Handler<ListOffsetsRequestData>
         return switch (special) {
             case LATEST ->
                 offsets.find(name, Position.LATEST, 0, isolation).thenApply(end -> inCurrentEpoch(name, end));
-            case EARLIEST, EARLIEST_LOCAL ->
-                offsets.find(name, Position.EARLIEST, 0, isolation)
-                        .thenApply(start -> start.leaderEpoch().isPresent() ? start : inCurrentEpoch(name, start));
+            case EARLIEST -> start(name, Position.EARLIEST, isolation);
+            case EARLIEST_LOCAL -> start(name, Position.EARLIEST_LOCAL, isolation);
             case MAX_TIMESTAMP -> byTime(name, Position.LATEST_BY_TIME, 0, isolation);
-            case LATEST_TIERED, EARLIEST_PENDING_UPLOAD ->
-                offsets.find(name, Position.LATEST, 0, isolation).thenApply(end -> nothing());
+            case LATEST_TIERED -> nearArchivedEnd(name, -1);
+            case EARLIEST_PENDING_UPLOAD -> nearArchivedEnd(name, 0);
         };
+    }
+
+    private CompletableFuture<Found> start(PartitionName name, Position position, Isolation isolation) {
+        return offsets.find(name, position, 0, isolation)
+                .thenApply(start -> start.leaderEpoch().isPresent() ? start : inCurrentEpoch(name, start));
+    }
+
+    /** As in Kafka, only a tiered topic has these offsets, although the backup archives the others too. */
+    private CompletableFuture<Found> nearArchivedEnd(PartitionName name, int distance) {
+        return start(name, Position.EARLIEST, Isolation.READ_UNCOMMITTED).thenApply(start -> {
+            Partition partition = partitions.leading(name);
+            long end = partition.archived().endOffset();
+            if (!partitions.topicOf(name).isTiered() || (end == 0 && distance < 0)) {
+                return nothing();
+            }
+            return end == 0
+                    ? start
+                    : new Found(end + distance, OptionalLong.empty(), partition.epochAt(end + distance));
+        });
     }
 
     /** The epoch is read after the offset: an offset beyond the end of its epoch would look like a truncation. */

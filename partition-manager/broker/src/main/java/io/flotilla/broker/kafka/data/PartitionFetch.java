@@ -142,7 +142,8 @@ final class PartitionFetch implements AutoCloseable {
                 ? take(service.locateNow(
                         replica, next, Math.max(1, remaining), atLeastOneBatch && remaining > 0, consumer.isolation()))
                 : 0;
-        hasMore = next < (consumer.readCommitted() ? lastStableOffset : end);
+        boolean isLoading = taken == 0 && remaining > 0 && replica.archived().isRemote(next);
+        hasMore = !isLoading && next < (consumer.readCommitted() ? lastStableOffset : end);
         return taken;
     }
 

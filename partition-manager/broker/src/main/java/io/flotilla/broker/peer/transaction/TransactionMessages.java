@@ -50,6 +50,7 @@ public final class TransactionMessages {
                 .setCommit(content.commit())
                 .setCoordinatorEpoch(content.coordinatorEpoch())
                 .setNumber(marker.number())
+                .setBackupRound(marker.backupRound())
                 .build();
     }
 
@@ -62,6 +63,7 @@ public final class TransactionMessages {
                         (short) message.getEpoch(),
                         message.getCommit(),
                         message.getCoordinatorEpoch()),
-                message.getNumber());
+                message.getNumber(),
+                message.getBackupRound());
     }
 }

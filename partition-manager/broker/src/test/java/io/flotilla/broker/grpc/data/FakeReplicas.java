@@ -217,8 +217,8 @@ public final class FakeReplicas implements ClusterMetadata {
         }
 
         @Override
-        public Optional<TimestampedOffset> firstAtOrAfter(long timestampMillis) {
-            return Optional.empty();
+        public CompletableFuture<Optional<TimestampedOffset>> firstAtOrAfter(long timestampMillis) {
+            return CompletableFuture.completedFuture(Optional.empty());
         }
 
         @Override
@@ -227,8 +227,8 @@ public final class FakeReplicas implements ClusterMetadata {
         }
 
         @Override
-        public Optional<TimestampedOffset> latestByTime() {
-            return Optional.empty();
+        public CompletableFuture<Optional<TimestampedOffset>> latestByTime() {
+            return CompletableFuture.completedFuture(Optional.empty());
         }
 
         @Override
