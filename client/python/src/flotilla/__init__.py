@@ -19,6 +19,17 @@ happened. Names with a leading underscore are the implementation; `flotilla.v1` 
 
 from flotilla._record.compression import Compression
 from flotilla.admin import Admin
+from flotilla.backup_admin import BackupAdmin
+from flotilla.backup_descriptions import (
+    ArchiveSource,
+    BackedUpTopic,
+    BackupStatus,
+    PartitionStorage,
+    PointContent,
+    PointSelector,
+    RestorePoint,
+    RestoringTopic,
+)
 from flotilla.client import FlotillaClient
 from flotilla.consumer import Consumer
 from flotilla.consumer_loop import ConsumerLoop, RecordHandler
@@ -89,6 +100,10 @@ from flotilla.types import (
 __all__ = [
     "Admin",
     "AffectedPartition",
+    "ArchiveSource",
+    "BackedUpTopic",
+    "BackupAdmin",
+    "BackupStatus",
     "BrokerAddress",
     "BrokerAlarm",
     "BrokerAvailability",
@@ -131,6 +146,9 @@ __all__ = [
     "OperationState",
     "OutOfRangePolicy",
     "PartitionDescription",
+    "PartitionStorage",
+    "PointContent",
+    "PointSelector",
     "Position",
     "Producer",
     "ProducerRecord",
@@ -143,6 +161,8 @@ __all__ = [
     "Refused",
     "ReplicaDescription",
     "ReplicaRole",
+    "RestorePoint",
+    "RestoringTopic",
     "Security",
     "SecurityDisabled",
     "TopicDescription",

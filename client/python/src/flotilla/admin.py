@@ -7,6 +7,7 @@ from collections.abc import Collection, Mapping, Sequence
 from flotilla import aio
 from flotilla._arguments.places import AnyPosition
 from flotilla._transport.loop_thread import LoopThread
+from flotilla.backup_admin import BackupAdmin
 from flotilla.descriptions import (
     BrokerDescription,
     BrokerSetting,
@@ -38,6 +39,10 @@ class Admin:
     def groups(self) -> GroupAdmin:
         """Consumer groups."""
         return self._groups
+
+    def backup(self) -> BackupAdmin:
+        """The continuous backup, restores and tiered storage."""
+        return BackupAdmin(self._admin.backup(), self._thread)
 
     def create_topic(self, topic: NewTopic | str, exist_ok: bool = False) -> TopicDescription:
         """Creates a topic and returns it once the cluster has agreed on it; its partitions elect leaders right after. A name

@@ -24,7 +24,7 @@ _PORTS = range(20_000, 29_990)
 class Brokers:
     """Seeds of one cluster, by number from 1. Whoever starts them closes them."""
 
-    def __init__(self, folder: Path) -> None:
+    def __init__(self, folder: Path, settings: str = "") -> None:
         self._folder = folder
         self._ports = {number: (free_port(), free_port()) for number in range(1, _BROKERS + 1)}
         self._processes: dict[int, subprocess.Popen[bytes]] = {}
@@ -39,6 +39,7 @@ class Brokers:
                 "leader.return.delay.ms=600000\n"  # tests choose who leads
                 "raft.election.timeout.min.ms=500\n"
                 "raft.election.timeout.max.ms=1000\n"
+                f"{settings}"
             )
 
     @property

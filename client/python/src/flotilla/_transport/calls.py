@@ -60,11 +60,12 @@ class BrokerCalls:
             closed_below = Failure.of(ErrorCode.BROKER_NOT_AVAILABLE, f"the connection to broker {broker} was closed")
             raise FailedCall(closed_below) from cancelled
 
-    async def at_any(self, method: Method[Q, R], request: Q, timeout: float) -> R:
+    async def at_any(self, method: Method[Q, R], request: Q, timeout: float, extra: float = 0) -> R:
         """Asks one broker after the other, with pauses once all have failed, until one gives an answer or a failure
-        that no retry can change, or `timeout` seconds are over. Raises LogException, at last TIMEOUT."""
+        that no retry can change, or `timeout` seconds are over. Raises LogException, at last TIMEOUT. A slow method gets
+        `extra` seconds more, for the call and for each attempt."""
         now = asyncio.get_running_loop().time
-        deadline = now() + timeout
+        deadline = now() + timeout + extra
         schedule = self.schedule()
         attempts = 0
         last: Failure | None = None
@@ -75,7 +76,7 @@ class BrokerCalls:
                     raise self._expired(method, attempts, last)
                 attempts += 1
                 try:
-                    return await self.at(broker, method, request, min(left, self._settings.attempt_timeout))
+                    return await self.at(broker, method, request, min(left, self._settings.attempt_timeout + extra))
                 except FailedCall as failed:
                     failure = self.brokers.judged_among_all(broker, failed.failure)
                     # An attempt cut short by the end of the call tells less than what failed before.

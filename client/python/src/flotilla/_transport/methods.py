@@ -8,6 +8,7 @@ from typing import Any, Generic, TypeVar
 
 from google.protobuf.message import Message
 
+from flotilla.v1 import backup_service_pb2 as backup
 from flotilla.v1 import cluster_service_pb2 as cluster
 from flotilla.v1 import consumer_service_pb2 as consumer
 from flotilla.v1 import group_service_pb2 as group
@@ -109,3 +110,20 @@ STAGE_OFFSETS = Method(
 END_TRANSACTION = Method(
     "TransactionService", "EndTransaction", transaction.EndTransactionRequest, transaction.EndTransactionResponse
 )
+
+_B = "BackupService"
+
+GET_BACKUP_STATUS = Method(_B, "GetBackupStatus", backup.GetBackupStatusRequest, backup.GetBackupStatusResponse)
+DESCRIBE_TOPIC_STORAGE = Method(
+    _B, "DescribeTopicStorage", backup.DescribeTopicStorageRequest, backup.DescribeTopicStorageResponse
+)
+LIST_RESTORE_POINTS = Method(_B, "ListRestorePoints", backup.ListRestorePointsRequest, backup.ListRestorePointsResponse)
+DESCRIBE_RESTORE_POINT = Method(
+    _B, "DescribeRestorePoint", backup.DescribeRestorePointRequest, backup.DescribeRestorePointResponse
+)
+VERIFY_RESTORE_POINT = Method(
+    _B, "VerifyRestorePoint", backup.VerifyRestorePointRequest, backup.VerifyRestorePointResponse
+)
+RESTORE_CLUSTER = Method(_B, "RestoreCluster", backup.RestoreClusterRequest, backup.RestoreClusterResponse)
+RESTORE_TOPIC = Method(_B, "RestoreTopic", backup.RestoreTopicRequest, backup.RestoreTopicResponse)
+ADOPT_ARCHIVE = Method(_B, "AdoptArchive", backup.AdoptArchiveRequest, backup.AdoptArchiveResponse)

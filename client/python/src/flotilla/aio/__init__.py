@@ -16,6 +16,7 @@ A client and what is made from it belong to the event loop on which they are fir
 """
 
 from flotilla.aio.admin import Admin
+from flotilla.aio.backup_admin import BackupAdmin
 from flotilla.aio.client import FlotillaClient
 from flotilla.aio.consumer import Consumer
 from flotilla.aio.group_admin import GroupAdmin
@@ -25,6 +26,7 @@ from flotilla.aio.transactional_producer import Transaction, TransactionalProduc
 
 __all__ = [
     "Admin",
+    "BackupAdmin",
     "Consumer",
     "FlotillaClient",
     "GroupAdmin",

@@ -20,6 +20,7 @@ from flotilla._transport import methods
 from flotilla._transport.calls import BrokerCalls
 from flotilla._transport.failure import FailedCall
 from flotilla._transport.methods import Method
+from flotilla.aio.backup_admin import BackupAdmin
 from flotilla.aio.group_admin import GroupAdmin
 from flotilla.descriptions import (
     BrokerDescription,
@@ -72,6 +73,10 @@ class Admin:
     def groups(self) -> GroupAdmin:
         """Consumer groups."""
         return self._groups
+
+    def backup(self) -> BackupAdmin:
+        """The continuous backup, restores and tiered storage."""
+        return BackupAdmin(self._settings, self._calls)
 
     async def _ask(self, method: Method[Q, R], request: Q) -> R:
         return await self._calls.at_any(method, request, self._settings.request_timeout)
