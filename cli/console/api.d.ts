@@ -185,6 +185,7 @@ interface Queries {
   setup: Setup;
   identity: { user: string };
   overview: OverviewData;
+  backup: { age: Millis | null; hasPoint: boolean; restoringTopics: number };
   history: History_;
   brokers: { brokers: BrokerRow[]; stale: Staleness | null };
   broker: { broker: BrokerRow; findings: Findings; problems: string[]; certificateExpiresAt: Millis | null; listeners: Listener[]; replicas: Listing<ReplicaRow> };
@@ -192,6 +193,7 @@ interface Queries {
   clients: { clients: Listing<{ brokerId: number; client: Client }>; gaps: string[] };
   topics: { topics: Listing<TopicRow>; stale: Staleness | null };
   topic: TopicData;
+  'topic-storage': { archivedBytes: Long | null };
   partitions: Listing<PartitionRow>;
   partition: { partition: PartitionRow; replicas: LiveReplica[] };
   'deleted-topics': Listing<DeletedTopic>;

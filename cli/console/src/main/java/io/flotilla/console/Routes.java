@@ -1,6 +1,7 @@
 package io.flotilla.console;
 
 import io.flotilla.console.api.AccessApi;
+import io.flotilla.console.api.BackupApi;
 import io.flotilla.console.api.BrokerApi;
 import io.flotilla.console.api.ClientApi;
 import io.flotilla.console.api.GroupApi;
@@ -64,6 +65,8 @@ final class Routes {
         get("partitions", topics::partitions);
         get("partition", topics::partition);
         get("deleted-topics", TopicApi::deleted);
+        get("backup", BackupApi::status);
+        get("topic-storage", BackupApi::storage);
         GroupApi groups = new GroupApi(monitor);
         get("groups", groups::list);
         get("group", groups::show);

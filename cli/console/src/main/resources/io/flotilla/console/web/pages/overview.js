@@ -65,6 +65,16 @@ function health({ sampleAge, complete, groupsChecked, brokers, brokersUp, offlin
 }
 
 /** @returns {Child} */
+function Backup() {
+  const backup = usePoll('backup', {}, 5000).data;
+  if (backup?.restoringTopics) {
+    return notice(`Restoring ${plural(backup.restoringTopics, 'topic')} from a backup. Appends to them are refused until that ends.`);
+  }
+  return backup && backup.age !== null
+    && h('p.muted', backup.hasPoint ? `The newest restore point is ${duration(backup.age)} old.` : 'The backup has no restore point yet.');
+}
+
+/** @returns {Child} */
 export function Overview() {
   const loaded = usePoll('overview');
   const id = loaded.data?.clusterId;
@@ -80,6 +90,7 @@ export function Overview() {
         ['In', byteRate(cluster.traffic?.bytesIn), cluster.traffic && `${rounded(cluster.traffic.recordsIn)} records/s`],
         ['Out', byteRate(cluster.traffic?.bytesOut)],
         ['Append latency', duration(cluster.traffic?.latencyP99Millis), '99th percentile']),
+      cluster.complete && use(Backup, {}),
       use(Charts, { scope: 'cluster', charts: TRAFFIC_CHARTS }),
       h('div.columns',
         card(TOPICS.label, table(TOPICS, cluster.busiestTopics), pageLink('topics', 'All topics')),

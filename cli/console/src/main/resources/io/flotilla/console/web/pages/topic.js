@@ -96,6 +96,7 @@ function settings({ topic, settings: rows }) {
 export function Topic({ params }) {
   const { name } = params;
   const loaded = usePoll('topic', { name });
+  const archived = usePoll('topic-storage', { topic: name }, 10_000).data?.archivedBytes ?? null;
   const row = loaded.data?.topic;
   return [
     heading({
@@ -112,7 +113,7 @@ export function Topic({ params }) {
       figures(
         ['Partitions', count(details.topic.partitions), `${plural(details.topic.replicationFactor, 'replica')} each`],
         ['Offsets', count(details.topic.totals.records), 'from log start to end'],
-        ['Size', bytes(details.topic.totals.bytes), 'of one replica'],
+        ['Size', bytes(details.topic.totals.bytes), archived === null ? 'of one replica' : `of one replica; ${bytes(archived)} archived`],
         ['Records/s', rounded(details.topic.totals.recordsPerSecond)]),
       tabs({ name }, {
         records: () => use(Records, { topic: details.topic, params }),
