@@ -23,7 +23,8 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description = {
             "Starts three brokers on this machine and sends every line of the input. Halfway through it kills the"
-                    + " broker that leads the most partitions and restarts it. Then it reads everything back and compares.",
+                    + " broker that leads the most partitions and restarts it. Then it reads everything back and compares."
+                    + " Last it deletes the data of all brokers, and restores their backup.",
             "Exits with 0 if no acknowledged line is missing, changed or duplicated and all replicas are"
                     + " identical, byte for byte; with 1 if a check fails or the cluster does not respond in time; and with"
                     + " 2 if the input cannot be used."
@@ -43,7 +44,8 @@ public final class Quickstart implements Callable<Integer> {
 
     @Option(
             names = "--keep",
-            description = "Leave the brokers and the web console running, and print how to stop them.")
+            description =
+                    "Leave the brokers and the web console running, and print how to stop them. Their data is not deleted.")
     private boolean keep;
 
     @Option(names = "--project", hidden = true, description = "Root of the checkout whose sources are sent.")
@@ -89,9 +91,16 @@ public final class Quickstart implements Callable<Integer> {
             printProgress("brokers are ready at " + cluster.bootstrap());
             printProgress("console: " + console.url());
             Outcome outcome = new Demonstration(cluster, history, this::printProgress).run(lines, lineCount);
+            passed = outcome.passed()
+                    && (keep
+                            || Disaster.isSurvived(
+                                    cluster,
+                                    ClusterSettings.of(BROKERS, directory.resolve("restored")),
+                                    this::printProgress));
             out.println();
             Report.lines(outcome).forEach(out::println);
-            passed = outcome.passed();
+            out.println();
+            out.println(passed ? "RESULT PASS" : "RESULT FAIL");
             if (keep) {
                 leaveRunning(cluster, console, directory);
             }
@@ -107,8 +116,12 @@ public final class Quickstart implements Callable<Integer> {
     }
 
     /** With {@code --keep} the user may continue with Kafka's tools, which expect topics to be created on first use. */
-    private static ClusterSettings settings(Path directory) {
-        return ClusterSettings.of(BROKERS, directory).withKafka().with("auto.create.topics.enable", "true");
+    private static ClusterSettings settings(Path directory) throws IOException {
+        return ClusterSettings.of(BROKERS, directory)
+                .withKafka()
+                .with("auto.create.topics.enable", "true")
+                .with("archive.url", "file:" + Files.createDirectory(directory.resolve("backup")))
+                .with("archive.point.interval.ms", "2000");
     }
 
     private void leaveRunning(ProcessCluster cluster, ConsoleProcess console, Path directory) {

@@ -25,8 +25,6 @@ final class Report {
             lines.add("");
             outcome.lines().checkReport().toText().lines().forEach(lines::add);
         }
-        lines.add("");
-        lines.add(outcome.passed() ? "RESULT PASS" : "RESULT FAIL");
         return lines;
     }
 
