@@ -6,6 +6,7 @@ import io.flotilla.runner.Listing;
 import io.flotilla.runner.Suite;
 import io.flotilla.simulation.storage.CrashStatesSuite;
 import io.flotilla.simulation.year.YearSuite;
+import io.flotilla.suite.archive.ArchiveSuite;
 import io.flotilla.suite.availability.AvailabilitySuite;
 import io.flotilla.suite.benchmark.ManyPartitionsSuite;
 import io.flotilla.suite.benchmark.MetadataScaleSuite;
@@ -52,6 +53,7 @@ public final class Suites {
             DifferentialSuite.class,
             SecuritySuite.class,
             CompactionSuite.class,
+            ArchiveSuite.class,
             CatchUpSuite.class,
             UpgradeSuite.class,
             MembershipSuite.class,

@@ -23,9 +23,11 @@ final class BytemanRulesTest {
     private Path directory;
 
     static Stream<String> scripts() {
-        return Stream.concat(
-                Stream.of(InjectedBug.values()).map(InjectedBug::script),
-                Stream.of(Failpoints.SCRIPT, JvmFault.SCRIPT));
+        return Stream.of(
+                        Stream.of(InjectedBug.values()).map(InjectedBug::script),
+                        Stream.of(ArchiveRule.values()).map(ArchiveRule::script),
+                        Stream.of(Failpoints.SCRIPT, JvmFault.SCRIPT))
+                .flatMap(scripts -> scripts);
     }
 
     @ParameterizedTest

@@ -35,7 +35,7 @@ public record ResourceUsage(long cpuMillis, int threads, long residentBytes, lon
         return sum;
     }
 
-    static ResourceUsage of(long pid) throws IOException {
+    public static ResourceUsage of(long pid) throws IOException {
         Path process = Path.of("/proc", Long.toString(pid));
         String stat = Files.readString(process.resolve("stat"));
         List<String> fields = List.of(stat.substring(stat.lastIndexOf(')') + 2).split(" "));

@@ -42,6 +42,14 @@ public final class Checkout {
                         + " -DincludeScope=runtime -DoutputDirectory=\"$1\"");
     }
 
+    /** Returns the program of SeaweedFS, and installs it from conda-forge on first use. */
+    public static Path seaweedFs() {
+        return cached(
+                        "seaweedfs-4.18",
+                        "micromamba create --quiet --yes --prefix \"$1/root\" -c conda-forge seaweedfs=4.18")
+                .resolve("root/bin/weed");
+    }
+
     /** Returns the class path of an earlier release, and builds it from its commit if necessary. */
     public static String releaseClassPath(String commit) {
         Path release = cached(

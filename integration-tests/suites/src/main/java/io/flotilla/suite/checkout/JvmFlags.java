@@ -1,5 +1,7 @@
 package io.flotilla.suite.checkout;
 
+import java.util.List;
+
 /** Replaces the JVM flags of the brokers that this process starts. By default they are those of {@code flotilla dev}. */
 public final class JvmFlags {
     /** The system property with additional flags for Kafka's brokers, separated by spaces. */
@@ -9,6 +11,13 @@ public final class JvmFlags {
     private static final String C1_ONLY = "-XX:TieredStopAtLevel=1";
 
     private JvmFlags() {}
+
+    /** Adds flags for the brokers that start until the result is run. */
+    public static Runnable add(List<String> flags) {
+        String before = System.getProperty(FLOTILLA, "");
+        System.setProperty(FLOTILLA, before + " " + String.join(" ", flags));
+        return () -> System.setProperty(FLOTILLA, before);
+    }
 
     /** Selects the flags of {@code flotilla broker start}, which {@code deploy/flotilla} passes to a suite. */
     public static void useProduction() {
