@@ -22,30 +22,8 @@
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
-      <directory>${project.build.directory}/lib</directory>
-      <outputDirectory>lib</outputDirectory>
-      <excludes>
-        <exclude>flotilla-kafka-protocol-*</exclude>
-        <exclude>ratis-thirdparty-misc-*</exclude>
-        <exclude>rocksdbjni-*</exclude>
-        <exclude>snappy-java-*</exclude>
-        <exclude>zstd-jni-*</exclude>
-      </excludes>
-      <fileMode>0644</fileMode>
-      <directoryMode>0755</directoryMode>
-    </fileSet>
-    <fileSet>
       <directory>${project.build.directory}/archived</directory>
       <outputDirectory></outputDirectory>
-      <fileMode>0644</fileMode>
-      <directoryMode>0755</directoryMode>
-    </fileSet>
-    <fileSet>
-      <directory>${project.build.directory}/tools</directory>
-      <outputDirectory>tools</outputDirectory>
-      <excludes>
-        <exclude>kafka-clients-*</exclude>
-      </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>

@@ -5,7 +5,7 @@
     lib/         what a broker and the command line need
     tools/       chaos, bench, console and dev, and every class that injects a fault
     share/       help, man page, completion
-    archived/    the largest jars as the archive has them: not compressed, and without native code for other systems
+    archived/    both as the archive has them: not compressed, and without native code for other systems
 -->
 <project name="layout">
   <property name="out" value="${project.build.directory}"/>
@@ -113,32 +113,33 @@
     <echo file="${out}/layout.stamp" message="${dependencies}"/>
   </target>
 
-  <!-- These jars are not compressed: the archive compresses them better, and a start need not inflate them. -->
+  <!-- No jar is compressed: the archive compresses them better, and a start need not inflate them. -->
   <macrodef name="uncompressed">
     <attribute name="jar"/>
-    <attribute name="in" default="lib"/>
-    <attribute name="foreign" default=""/>
+    <attribute name="foreign"/>
     <sequential>
       <local name="name"/>
       <pathconvert property="name">
-        <fileset dir="${out}/@{in}" includes="@{jar}-*.jar"/>
+        <fileset dir="${out}/lib" includes="@{jar}-*.jar"/>
         <flattenmapper/>
       </pathconvert>
-      <mkdir dir="${out}/archived/@{in}"/>
-      <repack destfile="${out}/archived/@{in}/${name}" compress="false">
-        <zipfileset src="${out}/@{in}/${name}" filemode="644" excludes="@{foreign}"/>
+      <repack destfile="${out}/archived/lib/${name}" compress="false">
+        <zipfileset src="${out}/lib/${name}" filemode="644" excludes="@{foreign}"/>
       </repack>
     </sequential>
   </macrodef>
 
   <target name="archived">
-    <uncompressed jar="kafka-clients" in="tools"/>
-    <uncompressed jar="flotilla-kafka-protocol"/>
+    <mkdir dir="${out}/archived/lib"/>
+    <mkdir dir="${out}/archived/tools"/>
     <uncompressed jar="rocksdbjni" foreign="*.dll *.jnilib *-musl.so *linux32* *ppc64* *riscv* *s390*"/>
     <uncompressed jar="ratis-thirdparty-misc" foreign="**/*.dll **/*.jnilib **/*tcnative*.so"/>
     <uncompressed jar="snappy-java"
                   foreign="**/AIX/** **/FreeBSD/** **/Mac/** **/SunOS/** **/Windows/** **/android*/** **/arm*/** **/loong*/** **/ppc*/** **/riscv*/** **/s390*/** **/x86/**"/>
     <uncompressed jar="zstd-jni"
                   foreign="aix/** darwin/** freebsd/** win/** linux/arm/** linux/i386/** linux/loong*/** linux/mips*/** linux/ppc*/** linux/riscv*/** linux/s390*/**"/>
+    <java classname="io.flotilla.manuals.UncompressedJars" classpath="${out}/classes" fork="true" failonerror="true">
+      <arg value="${out}"/>
+    </java>
   </target>
 </project>

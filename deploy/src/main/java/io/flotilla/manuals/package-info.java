@@ -1,5 +1,5 @@
 /**
- * Generates the help text, the man page and the shell completion during the build. These classes are not shipped.
+ * Generates the help text, the man page and the shell completion during the build, and prepares the archive's jars. These classes are not shipped.
  */
 @NullMarked
 package io.flotilla.manuals;
