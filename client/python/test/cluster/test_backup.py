@@ -3,9 +3,9 @@
 from datetime import UTC, datetime
 
 import pytest
-
 from brokers import Brokers
 from conftest import await_all_in_service, await_condition
+
 from flotilla import FlotillaClient, LogException, PointSelector, ProducerRecord
 
 
@@ -36,7 +36,7 @@ def back_up_and_restore(client, url):
     await_condition("the copy", lambda: backup.describe().topics[0].name == "copy")
     assert backup.describe().topics[0].offset_count == 1
 
-    with pytest.raises(LogException, match="without topics"):
+    with pytest.raises(LogException, match="onto a new cluster"):
         backup.restore_cluster(PointSelector(url), dry_run=True)
     with pytest.raises(LogException, match="unknown-archive"):
         backup.adopt("unknown-archive")
