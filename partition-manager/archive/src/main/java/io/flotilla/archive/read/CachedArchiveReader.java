@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
 public final class CachedArchiveReader implements ArchiveReader {
     public static final int LOAD_THREADS = ObjectCache.LOADS_MAX;
 
-    private static final long READ_AHEAD_BYTES_MAX = 48 << 20;
+    private static final long READ_AHEAD_BYTES_MAX = 64 << 20;
     private static final int READ_AHEAD_SEGMENTS_MAX = 12;
     private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(30);
 
@@ -149,6 +149,10 @@ public final class CachedArchiveReader implements ArchiveReader {
                 }
             }
             offset = segment.get().endOffset();
+        }
+        if (log.isRemote(offset)) { // so that its blocks need not wait for a round trip
+            var unused =
+                    segmentAt(log.ranges(), offset, cache::readAhead).flatMap(next -> cache.readAhead(footerOf(next)));
         }
     }
 
