@@ -40,6 +40,7 @@ public final class ArchiveSuite extends Suite {
         CLASSES,
         WRITES,
         READS,
+        INTERFERENCE,
         LARGE,
         IDLE
     }
@@ -48,7 +49,7 @@ public final class ArchiveSuite extends Suite {
             names = "--parts",
             paramLabel = "PART,…",
             split = ",",
-            description = "${COMPLETION-CANDIDATES}; default all. The last four measure.")
+            description = "${COMPLETION-CANDIDATES}; default all. The last five measure.")
     private List<Part> parts = List.of(Part.values());
 
     @Option(
@@ -130,6 +131,13 @@ public final class ArchiveSuite extends Suite {
                 if (kind == TestStore.Kind.S3) {
                     measure("reads", kind, (store, directory, targets) -> new SpeedBenchmark(store, directory, targets)
                             .measureReads((SeaweedStore) store));
+                }
+            }
+            case INTERFERENCE -> {
+                if (kind == TestStore.Kind.S3) {
+                    measure("interference", kind, (store, directory, targets) -> new SpeedBenchmark(
+                                    store, directory, targets)
+                            .measureInterference((SeaweedStore) store));
                 }
             }
             case LARGE ->
@@ -219,8 +227,10 @@ public final class ArchiveSuite extends Suite {
         Path directory = work.newDirectory(name + "-" + seed);
         String label = name + " " + kind + " seed=" + seed;
         runs++;
+        // The store's disk is not to be counted.
+        Path objects = Files.createTempDirectory(name.equals("writes") ? Path.of("/dev/shm") : directory, "store-");
         try {
-            try (TestStore store = kind.start(directory.resolve("store"), seed)) {
+            try (TestStore store = kind.start(objects, seed)) {
                 System.out.println("RESULT " + label + " PASS " + run.on(store, directory, new ProgressLog(name)));
             }
             DirectoryTree.delete(directory);
@@ -230,6 +240,10 @@ public final class ArchiveSuite extends Suite {
                 failure.printStackTrace(System.out);
             }
             System.out.println("RESULT " + label + " FAIL " + failure.getMessage());
+        } finally {
+            if (!objects.startsWith(directory)) {
+                DirectoryTree.delete(objects);
+            }
         }
     }
 }

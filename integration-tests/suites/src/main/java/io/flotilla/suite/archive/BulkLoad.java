@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -61,18 +60,18 @@ final class BulkLoad {
         return Duration.ofNanos(System.nanoTime() - startNanos);
     }
 
-    /** Reads a partition from an offset, and returns the time that it took. It ends early once a condition no longer holds. */
+    /** Reads a partition from an offset, and returns the time that it took. */
     @CanIgnoreReturnValue
-    static Duration read(ProcessCluster cluster, String topic, long from, long records, BooleanSupplier wanted) {
+    static Duration read(String servers, String topic, long from, long records) {
         TopicPartition partition = new TopicPartition(topic, 0);
         try (var consumer = new KafkaConsumer<>(
-                Map.of("bootstrap.servers", cluster.bootstrapServers(), "auto.offset.reset", "none"),
+                Map.of("bootstrap.servers", servers, "auto.offset.reset", "none"),
                 new ByteArrayDeserializer(),
                 new ByteArrayDeserializer())) {
             consumer.assign(List.of(partition));
             consumer.seek(partition, from);
             long startNanos = System.nanoTime();
-            for (long left = records; left > 0 && wanted.getAsBoolean(); ) {
+            for (long left = records; left > 0; ) {
                 left -= consumer.poll(Duration.ofMillis(100)).count();
                 if (System.nanoTime() - startNanos > Backups.TIMEOUT.toNanos()) {
                     throw new IllegalStateException(

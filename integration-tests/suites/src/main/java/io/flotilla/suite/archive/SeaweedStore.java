@@ -6,6 +6,7 @@ import io.flotilla.cluster.Awaiting;
 import io.flotilla.cluster.BrokerLog;
 import io.flotilla.cluster.BrokerProcess;
 import io.flotilla.cluster.ProcessCluster;
+import io.flotilla.cluster.SystemCommand;
 import io.flotilla.suite.benchmark.ResourceUsage;
 import io.flotilla.suite.checkout.Checkout;
 import java.io.IOException;
@@ -13,14 +14,17 @@ import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** SeaweedFS on the loopback address, behind a {@link FaultyProxy}. */
 final class SeaweedStore implements TestStore {
@@ -31,7 +35,9 @@ final class SeaweedStore implements TestStore {
     private static final String BUCKET = "backups";
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
+    private final List<Integer> ports = new ArrayList<>();
     private final Path credentials;
+    private final int s3Port;
     private final BrokerProcess server;
     private final Thread killer;
     private final FaultyProxy proxy;
@@ -41,11 +47,11 @@ final class SeaweedStore implements TestStore {
         credentials = Files.writeString(
                 directory.resolve("credentials"),
                 "[default]\naws_access_key_id=" + ACCESS_KEY + "\naws_secret_access_key=" + SECRET_KEY + "\n");
-        int s3Port = ProcessCluster.freePort();
-        int filerPort = ProcessCluster.freePort();
+        s3Port = freePort();
+        int filerPort = freePort();
         proxy = new FaultyProxy(s3Port, seed);
         BrokerLog log = new BrokerLog(directory.resolve("seaweedfs.log"));
-        server = BrokerProcess.start(0, command(directory, s3Port, filerPort), log);
+        server = BrokerProcess.start(0, command(directory, filerPort), log);
         killer = new Thread(server::killIfRunning, "kill-seaweedfs");
         Runtime.getRuntime().addShutdownHook(killer);
         try {
@@ -61,7 +67,7 @@ final class SeaweedStore implements TestStore {
         }
     }
 
-    private static List<String> command(Path directory, int s3Port, int filerPort) throws IOException {
+    private List<String> command(Path directory, int filerPort) throws IOException {
         Path identities = Files.writeString(directory.resolve("s3.json"), """
                 {"identities": [{"name": "flotilla", "actions": ["Read", "Write", "List"],
                   "credentials": [{"accessKey": "%s", "secretKey": "%s"}]}]}
@@ -77,10 +83,8 @@ final class SeaweedStore implements TestStore {
                 "-volume.max=64",
                 "-filer",
                 "-filer.port=" + filerPort,
-                "-filer.localSocket=" + directory.resolve("filer.sock"),
                 "-s3",
                 "-s3.port=" + s3Port,
-                "-s3.localSocket=" + directory.resolve("s3.sock"),
                 "-s3.port.iceberg=0",
                 "-s3.config=" + identities));
         for (String port : List.of(
@@ -90,9 +94,15 @@ final class SeaweedStore implements TestStore {
                 "volume.port.grpc",
                 "filer.port.grpc",
                 "s3.port.grpc")) {
-            command.add("-" + port + "=" + ProcessCluster.freePort());
+            command.add("-" + port + "=" + freePort());
         }
         return command;
+    }
+
+    private int freePort() throws IOException {
+        int port = ProcessCluster.freePort();
+        ports.add(port);
+        return port;
     }
 
     private static int statusOf(String method, int port, String path) {
@@ -119,6 +129,23 @@ final class SeaweedStore implements TestStore {
     @Override
     public Map<String, String> settings() {
         return Map.of("archive.s3.endpoint", endpoint(), "archive.s3.credentials.file", credentials.toString());
+    }
+
+    @Override
+    public Map<String, String> directSettings() {
+        Map<String, String> settings = new HashMap<>(settings());
+        settings.put("archive.s3.endpoint", "http://" + HOST + ":" + s3Port);
+        return settings;
+    }
+
+    /** Leaves it only the processor time that nothing else wants. */
+    void lowerPriority() throws IOException {
+        try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(server.pid()), "task"))) {
+            SystemCommand.run(Stream.concat(
+                            Stream.of("renice", "-n", "19", "-p"),
+                            threads.map(thread -> String.valueOf(thread.getFileName())))
+                    .toArray(String[]::new));
+        }
     }
 
     private String endpoint() {
@@ -155,5 +182,13 @@ final class SeaweedStore implements TestStore {
         server.kill();
         Runtime.getRuntime().removeShutdownHook(killer);
         proxy.close();
+        for (int port : ports) { // it also listens on Unix sockets, whose files stay
+            try (DirectoryStream<Path> sockets =
+                    Files.newDirectoryStream(Path.of("/tmp"), "seaweedfs-*-" + port + ".sock")) {
+                for (Path socket : sockets) {
+                    Files.delete(socket);
+                }
+            }
+        }
     }
 }

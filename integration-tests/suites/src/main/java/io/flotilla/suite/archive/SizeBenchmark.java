@@ -76,7 +76,7 @@ final class SizeBenchmark {
             long startNanos = System.nanoTime();
             Backups.restore(restored, BackupAdmin.Selector.from(store.url()).inArchive(archive));
             BulkLoad.write(restored, TOPIC, 1);
-            BulkLoad.read(restored, TOPIC, 0, 1, () -> true);
+            BulkLoad.read(restored.bootstrapServers(), TOPIC, 0, 1);
             targets.atMost("restore_seconds", (System.nanoTime() - startNanos) / 1e9, 60);
         }
     }

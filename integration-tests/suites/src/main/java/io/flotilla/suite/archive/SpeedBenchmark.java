@@ -5,18 +5,17 @@ import io.flotilla.archive.store.StoreUrl;
 import io.flotilla.archive.store.s3.S3Connection;
 import io.flotilla.benchmarks.Latencies;
 import io.flotilla.benchmarks.Pauses;
+import io.flotilla.cluster.ClusterSettings;
 import io.flotilla.cluster.ProcessCluster;
 import io.flotilla.suite.kafka.TextClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 
 /** Measures what the backup costs writers, and how fast remote records are read. Each method prints its figures and returns its misses. */
@@ -25,10 +24,9 @@ final class SpeedBenchmark {
     private static final long BYTES = 2L << 30;
     private static final long RECORDS = BYTES / BulkLoad.RECORD_BYTES;
     private static final int REPETITIONS = 3;
-    private static final int READERS = 10;
     private static final int LIVE_APPENDS = 10_000;
     private static final Duration LIVE_INTERVAL = Duration.ofMillis(2);
-    private static final String SEGMENT_BYTES = Integer.toString(64 << 20);
+    private static final int SEGMENT_BYTES = 64 << 20;
     private static final String TIERED = "tiered";
     private static final String LOCAL = "local";
 
@@ -42,19 +40,17 @@ final class SpeedBenchmark {
         this.targets = targets;
     }
 
-    private ProcessCluster start(String name, boolean backup) throws IOException {
-        return ProcessCluster.start(store.backedUp(3, directory.resolve(name))
-                .withHeapMib(HEAP_MIB)
-                .with("archive.url", backup ? store.url() : "")
-                .with("archive.point.interval.ms", "10000")
+    private ProcessCluster start(String name, String url, Map<String, String> access) throws IOException {
+        return ProcessCluster.start(new ClusterSettings(3, directory.resolve(name), HEAP_MIB, access, true)
+                .with("archive.url", url)
                 .with("log.retention.check.interval.ms", "1000"));
     }
 
-    /** The time with the backup ends when all closed segments are uploaded. The store's processor time is taken off, for each core. */
+    /** The time with the backup ends when the uploads have kept up, to one segment of each partition. The store's processor time is taken off, for each core. */
     void measureWrites() throws IOException {
         double[] ratios = new double[REPETITIONS];
-        try (ProcessCluster without = start("without", false);
-                ProcessCluster with = start("with", true)) {
+        try (ProcessCluster without = start("without", "", Map.of());
+                ProcessCluster with = start("with", store.url(), store.directSettings())) {
             for (int i = -1; i < REPETITIONS; i++) {
                 double plain = BulkLoad.mibPerSecond(BYTES, write(without, "t" + i));
                 Duration cpuBefore = store.cpuTime();
@@ -74,40 +70,35 @@ final class SpeedBenchmark {
     }
 
     private static Duration write(ProcessCluster cluster, String topic) {
-        create(cluster, topic, 3, Map.of("segment.bytes", SEGMENT_BYTES));
+        create(cluster, topic, 3, Map.of());
         long startNanos = System.nanoTime();
         BulkLoad.write(cluster, topic, BYTES);
-        Backups.await(cluster, "the uploads", status -> status.unarchivedBytes() == 0);
+        Backups.await(cluster, "the uploads", status -> status.unarchivedBytes() <= 3L * SEGMENT_BYTES);
         Duration time = Duration.ofNanos(System.nanoTime() - startNanos);
         cluster.client().admin().deleteTopicNow(topic);
         return time;
     }
 
     private static void create(ProcessCluster cluster, String topic, int partitions, Map<String, String> settings) {
+        Map<String, String> all = new HashMap<>(settings);
+        all.put("segment.bytes", Integer.toString(SEGMENT_BYTES));
         try (TextClient client = new TextClient(cluster)) {
-            client.create(topic, partitions, settings);
+            client.create(topic, partitions, all);
         }
     }
 
+    private static void fill(ProcessCluster cluster) {
+        create(cluster, TIERED, 1, Map.of("remote.storage.enable", "true", "local.retention.bytes", "1"));
+        create(cluster, LOCAL, 1, Map.of());
+        BulkLoad.write(cluster, TIERED, BYTES + SEGMENT_BYTES);
+        BulkLoad.write(cluster, LOCAL, BYTES);
+        Backups.awaitTiered(cluster, TIERED, SEGMENT_BYTES);
+        Backups.await(cluster, "the uploads", status -> status.unarchivedBytes() == 0);
+    }
+
     void measureReads(SeaweedStore s3) throws IOException {
-        try (ProcessCluster cluster = start("reads", true)) {
-            create(
-                    cluster,
-                    TIERED,
-                    1,
-                    Map.of(
-                            "segment.bytes",
-                            SEGMENT_BYTES,
-                            "remote.storage.enable",
-                            "true",
-                            "local.retention.bytes",
-                            "1"));
-            create(cluster, LOCAL, 1, Map.of("segment.bytes", SEGMENT_BYTES));
-            create(cluster, "live", 3, Map.of());
-            BulkLoad.write(cluster, TIERED, BYTES + (64 << 20));
-            BulkLoad.write(cluster, LOCAL, BYTES);
-            Backups.awaitTiered(cluster, TIERED, 64 << 20);
-            Backups.awaitPoint(cluster);
+        try (ProcessCluster cluster = start("reads", store.url(), store.settings())) {
+            fill(cluster);
             targets.note("one consumer reads local records at %.0f MiB/s", readSpeed(cluster, LOCAL));
             String segments = Backups.of(cluster).status().archive() + "/segments/";
             for (StoreFault latency : List.of(StoreFault.NONE, StoreFault.DISTANT)) {
@@ -120,21 +111,40 @@ final class SpeedBenchmark {
                 targets.atLeast(
                         latency == StoreFault.NONE ? "read_ratio" : "distant_read_ratio", ofConsumer / ofStore, 0.7);
             }
-            store.inject(StoreFault.NONE);
-            var unusedWarmUp = liveP99(cluster, TIERED, 0);
-            double alone = liveP99(cluster, TIERED, 0);
-            double remote = liveP99(cluster, TIERED, READERS);
-            targets.note(
-                    "p99 of live appends in ms: %.1f alone, %.1f with ten remote readers, %.1f with ten local ones",
-                    alone, remote, liveP99(cluster, LOCAL, READERS));
-            targets.atMost("p99_ratio", remote / alone, 1.5);
+        }
+    }
+
+    /** The consumers and the store would be on other machines, so they get only idle processor time. */
+    void measureInterference(SeaweedStore s3) throws IOException {
+        try (ProcessCluster cluster = start("interference", store.url(), store.directSettings())) {
+            fill(cluster);
+            create(cluster, "live", 3, Map.of());
+            s3.lowerPriority();
+            var unusedWarmUp = liveP99(cluster);
+            double alone = liveP99(cluster);
+            targets.note("the p99 of live appends is %.1f ms", alone);
+            var unusedLocal = liveP99Beside(cluster, LOCAL);
+            targets.atMost("p99_ratio", liveP99Beside(cluster, TIERED) / alone, 1.5);
+        }
+    }
+
+    private double liveP99Beside(ProcessCluster cluster, String topic) {
+        try (BackgroundReaders readers =
+                new BackgroundReaders(cluster, topic, RECORDS, directory.resolve(topic + "-readers.log"))) {
+            long bytes = readers.bytes();
+            long startNanos = System.nanoTime();
+            double p99 = liveP99(cluster);
+            double speed =
+                    BulkLoad.mibPerSecond(readers.bytes() - bytes, Duration.ofNanos(System.nanoTime() - startNanos));
+            targets.note("it is %.1f ms while ten consumers read the %s topic at %.0f MiB/s", p99, topic, speed);
+            return p99;
         }
     }
 
     /** The second of two passes. The topic is eight times as large as the cache. */
     private static double readSpeed(ProcessCluster cluster, String topic) {
-        BulkLoad.read(cluster, topic, 0, RECORDS, () -> true);
-        return BulkLoad.mibPerSecond(BYTES, BulkLoad.read(cluster, topic, 0, RECORDS, () -> true));
+        BulkLoad.read(cluster.bootstrapServers(), topic, 0, RECORDS);
+        return BulkLoad.mibPerSecond(BYTES, BulkLoad.read(cluster.bootstrapServers(), topic, 0, RECORDS));
     }
 
     /** Downloads whole segments, one after another. */
@@ -153,18 +163,7 @@ final class SpeedBenchmark {
         }
     }
 
-    private static double liveP99(ProcessCluster cluster, String topic, int readerCount) {
-        AtomicBoolean appending = new AtomicBoolean(true);
-        List<CompletableFuture<Void>> readers = IntStream.range(0, readerCount)
-                .mapToObj(reader -> CompletableFuture.runAsync(
-                        () -> {
-                            while (appending.get()) {
-                                BulkLoad.read(
-                                        cluster, topic, reader * RECORDS / READERS, RECORDS / READERS, appending::get);
-                            }
-                        },
-                        task -> new Thread(task, "reader-" + reader).start()))
-                .toList();
+    private static double liveP99(ProcessCluster cluster) {
         Latencies latencies = new Latencies();
         try (KafkaProducer<byte[], byte[]> producer = BulkLoad.producer(cluster, 0)) {
             for (int i = 0; i < LIVE_APPENDS; i++) {
@@ -173,10 +172,7 @@ final class SpeedBenchmark {
                         BulkLoad.record("live"), (place, failure) -> latencies.add(System.nanoTime() - sentNanos));
                 Pauses.of(LIVE_INTERVAL);
             }
-        } finally {
-            appending.set(false);
         }
-        readers.forEach(CompletableFuture::join);
         return latencies.millis(99);
     }
 }

@@ -24,6 +24,11 @@ interface TestStore extends AutoCloseable {
     /** Returns the broker settings that give access to it, without {@code archive.url}. */
     Map<String, String> settings();
 
+    /** Like {@link #settings}, but without what injects faults and takes processor time. */
+    default Map<String, String> directSettings() {
+        return settings();
+    }
+
     /** Returns the faults that it has. */
     List<StoreFault> faults();
 
