@@ -9,16 +9,24 @@ import static io.flotilla.backup.ArchivedCluster.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.flotilla.cluster.SystemCommand;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -155,6 +163,48 @@ class TieredStorageTest {
             assertThat(ArchivedCluster.readToEnd(remote, FIRST)).isEqualTo(numbers(0, 1_000));
         }
         cluster.awaitRemoteUpTo("t", 900);
+    }
+
+    /** Opening a named pipe blocks, like a call to a store that hangs. */
+    @Test
+    void shouldAppendWhileQueriesByTimeHangAndReadOnlyTheSegmentThatTheyNeed() throws Exception {
+        cluster.run("topic create t -p 1 -r 3" + TIERED);
+        cluster.write("t", 0, 0, 1_000);
+        cluster.awaitRemoteUpTo("t", 900);
+        Path first = objects(store, "/0/0-").get(0);
+        Path aside = Files.move(first, store.resolveSibling("first"));
+        SystemCommand.run("mkfifo", first.toString());
+
+        assertThat(offsetOf(OffsetSpec.forTimestamp(5_000))).isEqualTo(500);
+        List<Admin> clients = Stream.generate(
+                        () -> Admin.create(Map.of("bootstrap.servers", cluster.cluster.bootstrapServers())))
+                .limit(20)
+                .toList();
+        try {
+            var queries = clients.stream()
+                    .map(client -> client.listOffsets(Map.of(FIRST, OffsetSpec.forTimestamp(10)))
+                            .partitionResult(FIRST))
+                    .toList();
+            await().atMost(PATIENCE).until(TieredStorageTest::threadsInTheStore, count -> count >= 8);
+
+            cluster.write("t", 0, 1_000, 1_100);
+
+            assertThat(offsetOf(OffsetSpec.latest())).isEqualTo(1_100);
+            assertThat(queries).noneMatch(KafkaFuture::isDone);
+        } finally {
+            clients.forEach(client -> client.close(Duration.ZERO));
+            try (FileChannel unused = FileChannel.open(first, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+                Files.move(aside, first, StandardCopyOption.ATOMIC_MOVE);
+            }
+        }
+        assertThat(offsetOf(OffsetSpec.forTimestamp(10))).isEqualTo(1);
+    }
+
+    private static long threadsInTheStore() {
+        return Thread.getAllStackTraces().values().stream()
+                .filter(stack -> Arrays.stream(stack)
+                        .anyMatch(frame -> frame.getClassName().endsWith(".TimeSearch")))
+                .count();
     }
 
     @Test
