@@ -1,6 +1,7 @@
 package io.flotilla.suite.archive;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.flotilla.archive.format.ArchiveKeys;
 import io.flotilla.benchmarks.Pauses;
 import io.flotilla.client.BackupAdmin;
 import io.flotilla.client.BrokerAddress;
@@ -108,7 +109,7 @@ final class DisasterScenario {
     /** Returns the points of the destroyed cluster. */
     private List<BackupAdmin.Point> verifiedPoints(ProcessCluster cluster) {
         BackupAdmin backup = Backups.of(cluster);
-        String own = cluster.client().admin().describeCluster().clusterId();
+        String own = ArchiveKeys.idOf(cluster.client().admin().describeCluster().clusterId());
         List<BackupAdmin.Point> points = backup.list(BackupAdmin.Selector.from(store.url())).stream()
                 .filter(point -> !point.archive().equals(own))
                 .toList();

@@ -116,7 +116,8 @@ final class Catalog {
         List<String> all = archives(selector.getArchive());
         List<String> others = all.stream()
                 .filter(archive -> !archive.equals(state.id())
-                        && !archive.equals(context.metadata().image().clusterId()))
+                        && !archive.equals(
+                                ArchiveKeys.idOf(context.metadata().image().clusterId())))
                 .toList();
         if (others.size() > 1) {
             throw invalid("the store has the archives of several clusters: " + String.join(", ", others)

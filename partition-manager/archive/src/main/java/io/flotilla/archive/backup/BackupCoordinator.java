@@ -117,9 +117,9 @@ public final class BackupCoordinator {
      * cluster was set back, by old copies of its disks or by a recovery. Its old archive is then left as it is.
      */
     private void startArchive() throws IOException {
-        String clusterId = leader.image().clusterId();
+        String firstId = ArchiveKeys.idOf(leader.image().clusterId());
         if (!leader.image().archive().isStarted()) {
-            start(clusterId);
+            start(firstId);
         }
         String id = leader.image().archive().id();
         context.objects().requireIdentity(id);
@@ -130,7 +130,7 @@ public final class BackupCoordinator {
                 .orElse(0);
         Waits.resultOf(leader.readBarrier());
         if (newest > leader.image().archive().round()) {
-            start(clusterId + "-" + HexFormat.of().toHexDigits((int) context.nonce()));
+            start(firstId + "-" + HexFormat.of().toHexDigits((int) context.nonce()));
             LOG.warn(
                     "the store has a later point than this cluster's metadata, so the backup continues in a new archive; when the"
                             + " old points are no longer needed, run 'flotilla backup adopt' old={} round={} new={}",

@@ -26,6 +26,11 @@ public record ArchiveKeys(String archive) {
      */
     public record SegmentKey(PartitionId partition, long endOffset, int incarnation, long version, long round) {}
 
+    /** Returns the id of a cluster's first archive. A cluster's id may begin with a hyphen, which a command line takes for an option. */
+    public static String idOf(String clusterId) {
+        return clusterId.startsWith("-") ? "_" + clusterId : clusterId;
+    }
+
     public static boolean isId(String text) {
         return ID.matcher(text).matches();
     }
