@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** How the backup is printed. The console shows the same fields. */
+/** How the backup is printed. */
 public final class BackupViews {
     private static final String NONE = "-";
 
