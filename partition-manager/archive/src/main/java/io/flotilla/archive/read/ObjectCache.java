@@ -26,7 +26,8 @@ import java.util.function.Predicate;
  *
  * <p>An entry that a reader has asked for is leased, so it is not evicted before that reader has had time to use it. If the leased
  * entries fill the cache, further loads wait in order. More readers than the cache can hold therefore take turns instead of evicting
- * each other's entries. Read-ahead uses only the space and the threads that readers leave.
+ * each other's entries. Read-ahead uses only the threads that readers leave, and keeps a quarter of the space free, so that a reader's
+ * load seldom evicts what was read ahead for another.
  *
  * <p>Threading: thread-safe; loads run on the executor, and callbacks outside the lock.
  */
@@ -137,7 +138,10 @@ final class ObjectCache {
     /** Returns an item if it is in memory, and otherwise has it loaded if that displaces no reader. */
     synchronized <T> Optional<T> readAhead(Item<T> item) {
         Entry entry = entries.get(item.key);
-        if (entry == null && waiting.isEmpty() && loads < READ_AHEAD_LOADS_MAX && makeSpace(item.bytes, false)) {
+        if (entry == null
+                && waiting.isEmpty()
+                && loads < READ_AHEAD_LOADS_MAX
+                && makeSpace(item.bytes + capacity / 4, false)) {
             entry = new Entry(item);
             entries.put(item.key, entry);
             start(entry);
@@ -179,7 +183,7 @@ final class ObjectCache {
 
     /** An item that is larger than the cache is loaded alone. */
     @GuardedBy("this")
-    private boolean makeSpace(int bytes, boolean forReader) {
+    private boolean makeSpace(long bytes, boolean forReader) {
         long now = nanoTime.getAsLong();
         evict(bytes, entry -> now - entry.untilNanos >= 0);
         if (forReader) {
@@ -189,7 +193,7 @@ final class ObjectCache {
     }
 
     @GuardedBy("this")
-    private void evict(int bytes, Predicate<Entry> evictable) {
+    private void evict(long bytes, Predicate<Entry> evictable) {
         for (Iterator<Entry> all = entries.values().iterator(); usedBytes + bytes > capacity && all.hasNext(); ) {
             Entry entry = all.next();
             if (entry.state == State.LOADED && evictable.test(entry)) {

@@ -132,4 +132,24 @@ class ObjectCacheTest {
         assertThat(refused).isEqualTo(9 * ObjectCache.WAITING_MAX - 4);
         assertThat(loads).hasSize(4);
     }
+
+    @Test
+    void shouldLoadEachBlockOnceForReadersThatAreFasterThanTheStore() {
+        ObjectCache larger = new ObjectCache(64 * BLOCK, loads::add, nanos::get, new Problems(nanos::get));
+        int[] positions = IntStream.range(0, 10).map(reader -> 10_000 * reader).toArray();
+
+        for (int step = 0; step < 2_000; step++) {
+            for (int reader = 0; reader < positions.length; reader++) {
+                int position = positions[reader];
+                if (larger.get(block(position), () -> {}).isPresent()) {
+                    larger.release(position);
+                    positions[reader]++;
+                }
+                IntStream.rangeClosed(1, 16).forEach(ahead -> larger.readAhead(block(position + ahead)));
+            }
+            loads.remove().run();
+        }
+
+        assertThat(loaded).doesNotHaveDuplicates();
+    }
 }
