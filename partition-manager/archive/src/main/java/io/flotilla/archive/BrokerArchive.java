@@ -50,9 +50,9 @@ public final class BrokerArchive implements AutoCloseable {
     private static final int UPLOAD_THREADS = 4;
     private static final int DOWNLOAD_THREADS = 8;
     private static final int SEARCH_THREADS = 8;
-    private static final int SEARCHES_QUEUED_MAX = 10_000;
+    static final int SEARCHES_QUEUED_MAX = 10_000;
     private static final int REQUEST_THREADS = 2;
-    private static final int REQUESTS_QUEUED_MAX = 16;
+    static final int REQUESTS_QUEUED_MAX = 16;
 
     private final ArchiveContext context;
     private final PartitionHost partitions;

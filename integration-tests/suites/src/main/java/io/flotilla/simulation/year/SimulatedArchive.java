@@ -68,6 +68,7 @@ final class SimulatedArchive {
                 Duration.ZERO,
                 POINT_RETENTION,
                 Long.MAX_VALUE,
+                Long.MAX_VALUE,
                 CACHE_BYTES);
         context = ArchiveContext.of(settings, self, cluster, clock);
         leader = new Leader(metadata);

@@ -67,7 +67,7 @@ public final class BrokerCaptures {
         }
         CaptureReport unfinished = CaptureReport.newBuilder()
                 .setRunning(true)
-                .setUploadedBytes(context.throttle().bytes())
+                .setUploadedBytes(context.uploadThrottle().bytes())
                 .build();
         return report.copy().completeOnTimeout(unfinished, POLL_MAX.toMillis(), TimeUnit.MILLISECONDS);
     }

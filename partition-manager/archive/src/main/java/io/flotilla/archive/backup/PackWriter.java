@@ -60,7 +60,7 @@ final class PackWriter {
             return;
         }
         try {
-            context.throttle().await(pack.position());
+            context.uploadThrottle().await(pack.position());
             context.stores().own().put(key, ObjectStore.Content.of(pack.flip()));
         } catch (IOException failed) {
             throw new PackLost(failed);

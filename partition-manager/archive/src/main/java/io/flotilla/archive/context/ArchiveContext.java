@@ -19,7 +19,7 @@ public record ArchiveContext(
         SteadyClock clock,
         Stores stores,
         ArchiveObjects objects,
-        UploadThrottle throttle,
+        Throttle uploadThrottle,
         Problems problems) {
     private static final SecureRandom NONCES = new SecureRandom();
 
@@ -34,7 +34,7 @@ public record ArchiveContext(
                 clock,
                 stores,
                 new ArchiveObjects(archive -> stores.of(metadata.image().archive(), archive)),
-                new UploadThrottle(settings.uploadBytesPerSecond()),
+                new Throttle(settings.uploadBytesPerSecond()),
                 new Problems(System::nanoTime));
     }
 

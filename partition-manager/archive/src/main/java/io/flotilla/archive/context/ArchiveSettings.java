@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param url empty if the broker uploads nothing; it can still read what a restore has left in another store
  * @param interval the time between two restore points
  * @param retention how long restore points are kept
+ * @param fetchBytesPerSecond the rate at which remote records are loaded for consumers, at most
  * @param cacheBytes the memory for remote records
  */
 public record ArchiveSettings(
@@ -19,6 +20,7 @@ public record ArchiveSettings(
         Duration interval,
         Duration retention,
         long uploadBytesPerSecond,
+        long fetchBytesPerSecond,
         long cacheBytes) {
     /** A backup is reported as old after this many intervals. */
     private static final int INTERVALS_MAX = 10;

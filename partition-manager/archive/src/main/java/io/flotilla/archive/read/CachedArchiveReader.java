@@ -2,6 +2,7 @@ package io.flotilla.archive.read;
 
 import io.flotilla.archive.context.ArchiveContext;
 import io.flotilla.archive.context.Problems;
+import io.flotilla.archive.context.Throttle;
 import io.flotilla.archive.v1.Block;
 import io.flotilla.archive.v1.Footer;
 import io.flotilla.protocol.error.ErrorCode;
@@ -35,6 +36,9 @@ public final class CachedArchiveReader implements ArchiveReader {
     /** Decoded footers and pages take about this much more memory than their compressed form. */
     private static final int DECODED_FACTOR = 16;
 
+    /** A response that shares the memory of a block is at least this part of it. */
+    private static final int SHARED_PARTS_MAX = 8;
+
     private record BlockKey(String segment, int position) {}
 
     private record Page(List<ArchivedRange> ranges) {}
@@ -43,6 +47,7 @@ public final class CachedArchiveReader implements ArchiveReader {
     private final ObjectCache cache;
     private final Executor searches;
     private final long readAheadBytes;
+    private final Throttle throttle;
 
     /**
      * @param loads has {@link #LOAD_THREADS} threads
@@ -52,6 +57,7 @@ public final class CachedArchiveReader implements ArchiveReader {
         this.context = context;
         this.cache = new ObjectCache(context.settings().cacheBytes(), loads, System::nanoTime, context.problems());
         this.searches = searches;
+        this.throttle = new Throttle(context.settings().fetchBytesPerSecond());
         this.readAheadBytes = Math.min(READ_AHEAD_BYTES_MAX, context.settings().cacheBytes() / 4);
     }
 
@@ -87,7 +93,7 @@ public final class CachedArchiveReader implements ArchiveReader {
                 .findFirst()
                 .orElseThrow();
         ObjectCache.Item<ByteBuffer> item = blockOf(segment.orElseThrow(), block);
-        Optional<BatchSlice> slice = demand.of(item).map(bytes -> copyOf(bytes, offset, maxBytes));
+        Optional<BatchSlice> slice = demand.of(item).map(bytes -> sliceOf(bytes, offset, maxBytes));
         if (slice.filter(found -> found.nextOffset() == block.getEndOffset()).isPresent()) {
             cache.release(item.key());
         }
@@ -103,8 +109,8 @@ public final class CachedArchiveReader implements ArchiveReader {
                 : Optional.of(range);
     }
 
-    /** Copies, so that a response that waits for a slow client does not keep a whole block in memory. */
-    private static BatchSlice copyOf(ByteBuffer block, long offset, int maxBytes) {
+    /** Copies a small part, so that a response that waits for a slow client does not keep a whole block in memory. */
+    private static BatchSlice sliceOf(ByteBuffer block, long offset, int maxBytes) {
         int from = 0;
         int to = 0;
         long nextOffset = offset;
@@ -119,8 +125,10 @@ public final class CachedArchiveReader implements ArchiveReader {
                 break;
             }
         }
+        ByteBuffer part = block.slice(from, to - from);
+        boolean small = part.remaining() < block.remaining() / SHARED_PARTS_MAX;
         return new BatchSlice(
-                ByteBuffer.allocate(to - from).put(block.slice(from, to - from)).flip(), nextOffset);
+                small ? ByteBuffer.allocate(to - from).put(part).flip() : part.asReadOnlyBuffer(), nextOffset);
     }
 
     /** A transaction that ended before the offset must be left out, or a consumer would drop its producer's later records. */
@@ -158,10 +166,10 @@ public final class CachedArchiveReader implements ArchiveReader {
 
     private ObjectCache.Item<ByteBuffer> blockOf(ArchivedRange segment, Block block) {
         return new ObjectCache.Item<>(
-                new BlockKey(segment.key(), block.getPosition()),
-                block.getLength(),
-                ByteBuffer.class,
-                () -> context.objects().block(segment, block));
+                new BlockKey(segment.key(), block.getPosition()), block.getLength(), ByteBuffer.class, () -> {
+                    throttle.await(block.getLength());
+                    return context.objects().block(segment, block);
+                });
     }
 
     private ObjectCache.Item<Footer> footerOf(ArchivedRange segment) {

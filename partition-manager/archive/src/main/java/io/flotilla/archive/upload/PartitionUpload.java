@@ -84,7 +84,7 @@ final class PartitionUpload {
     private ArchivedRange upload(ReplicaCapture files, SegmentDescription segment) throws IOException {
         try (LogSlice file = files.open(segment)) {
             SegmentObject object =
-                    SegmentObject.verify(file::read, segment, replica.abortedIn(segment), context.throttle());
+                    SegmentObject.verify(file::read, segment, replica.abortedIn(segment), context.uploadThrottle());
             ArchivedRange range = object.rangeAt(keyOf(segment.baseOffset(), segment.endOffset()));
             context.stores().own().put(range.key(), object);
             requireSame(range.key(), context.objects().footer(range).equals(object.footer()));

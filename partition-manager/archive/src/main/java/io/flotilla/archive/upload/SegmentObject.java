@@ -1,6 +1,6 @@
 package io.flotilla.archive.upload;
 
-import io.flotilla.archive.context.UploadThrottle;
+import io.flotilla.archive.context.Throttle;
 import io.flotilla.archive.format.Envelope;
 import io.flotilla.archive.format.VerifiedBatches;
 import io.flotilla.archive.store.ObjectStore;
@@ -48,7 +48,7 @@ final class SegmentObject implements ObjectStore.Content {
             VerifiedBatches.Source file,
             SegmentDescription segment,
             List<AbortedTransaction> aborted,
-            UploadThrottle throttle)
+            Throttle throttle)
             throws IOException {
         ByteBuffer buffer = ByteBuffer.allocate(Math.min(VerifiedBatches.BLOCK_BYTES, segment.bytes()));
         Footer.Builder footer = Footer.newBuilder();

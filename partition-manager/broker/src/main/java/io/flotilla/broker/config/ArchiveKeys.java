@@ -49,6 +49,12 @@ final class ArchiveKeys {
             Long.MAX_VALUE,
             "268435456",
             "The rate at which the broker uploads to the object store, at most.");
+    private static final ConfigKey FETCH_RATE = integer(
+            "remote.log.manager.fetch.max.bytes.per.second",
+            1 << 20,
+            Long.MAX_VALUE,
+            Long.toString(Long.MAX_VALUE),
+            "The rate at which the broker loads remote records for consumers, at most.");
     private static final ConfigKey CACHE = integer(
             "archive.cache.bytes",
             CACHE_BYTES_MIN,
@@ -76,7 +82,17 @@ final class ArchiveKeys {
             "The time limit of a call to S3 with its retries, in milliseconds. Each MiB adds a second.");
 
     static final List<ConfigKey> ALL = List.of(
-            URL, INTERVAL, RETENTION, UPLOAD_RATE, CACHE, ENDPOINT, REGION, CREDENTIALS, CREDENTIALS_FILE, TIMEOUT);
+            URL,
+            INTERVAL,
+            RETENTION,
+            UPLOAD_RATE,
+            FETCH_RATE,
+            CACHE,
+            ENDPOINT,
+            REGION,
+            CREDENTIALS,
+            CREDENTIALS_FILE,
+            TIMEOUT);
 
     private ArchiveKeys() {}
 
@@ -103,6 +119,7 @@ final class ArchiveKeys {
                 Duration.ofMillis(settings.number(INTERVAL)),
                 Duration.ofMillis(settings.number(RETENTION)),
                 settings.number(UPLOAD_RATE),
+                settings.number(FETCH_RATE),
                 settings.isSet(CACHE) ? settings.number(CACHE) : Math.max(CACHE_BYTES_MIN, cacheBytes));
     }
 

@@ -6,14 +6,14 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Limits the rate at which a broker reads files for uploads. Threading: thread-safe. */
-public final class UploadThrottle {
+/** Limits the rate of a broker's transfers in one direction. Threading: thread-safe. */
+public final class Throttle {
     private final AtomicLong bytes = new AtomicLong();
 
     @GuardedBy("this")
     private final Throttler throttler;
 
-    public UploadThrottle(long bytesPerSecond) {
+    public Throttle(long bytesPerSecond) {
         throttler = new Throttler(bytesPerSecond, System.nanoTime());
     }
 
