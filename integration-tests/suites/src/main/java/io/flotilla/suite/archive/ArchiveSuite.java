@@ -124,9 +124,12 @@ public final class ArchiveSuite extends Suite {
                             (store, directory, log) -> loadedClasses(store, directory));
                 }
             }
-            case WRITES ->
+            case WRITES -> { // each with a store of its own, since the objects of both do not fit into memory
                 measure("writes", kind, (store, directory, targets) -> new SpeedBenchmark(store, directory, targets)
                         .measureWrites());
+                measure("writes", kind, (store, directory, targets) -> new SpeedBenchmark(store, directory, targets)
+                        .measureLargeBatches());
+            }
             case READS -> {
                 if (kind == TestStore.Kind.S3) {
                     measure("reads", kind, (store, directory, targets) -> new SpeedBenchmark(store, directory, targets)

@@ -3,6 +3,7 @@ package io.flotilla.suite.archive;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.flotilla.cluster.ProcessCluster;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -19,6 +20,11 @@ import org.jspecify.annotations.Nullable;
 final class BulkLoad {
     static final int RECORD_BYTES = 1_024;
 
+    static final Map<String, Object> LARGE_BATCHES = Map.of("batch.size", 512 << 10);
+
+    /** As in Kafka's performance tool. */
+    private static final int RECEIVE_BUFFER_BYTES = 2 << 20;
+
     private static final byte[] VALUE = new byte[RECORD_BYTES];
 
     static {
@@ -27,29 +33,23 @@ final class BulkLoad {
 
     private BulkLoad() {}
 
-    static KafkaProducer<byte[], byte[]> producer(ProcessCluster cluster, int lingerMillis) {
-        return new KafkaProducer<>(
-                Map.of(
-                        "bootstrap.servers",
-                        cluster.bootstrapServers(),
-                        "batch.size",
-                        512 << 10,
-                        "linger.ms",
-                        lingerMillis),
-                new ByteArraySerializer(),
-                new ByteArraySerializer());
+    static KafkaProducer<byte[], byte[]> producer(ProcessCluster cluster, Map<String, Object> settings) {
+        Map<String, Object> all = new HashMap<>(settings);
+        all.put("bootstrap.servers", cluster.bootstrapServers());
+        return new KafkaProducer<>(all, new ByteArraySerializer(), new ByteArraySerializer());
     }
 
     static ProducerRecord<byte[], byte[]> record(String topic) {
         return new ProducerRecord<>(topic, VALUE);
     }
 
-    /** Returns the time that it took. */
-    @CanIgnoreReturnValue
-    static Duration write(ProcessCluster cluster, String topic, long bytes) {
+    static void write(ProcessCluster cluster, String topic, long bytes) {
+        write(cluster, topic, bytes, LARGE_BATCHES);
+    }
+
+    static void write(ProcessCluster cluster, String topic, long bytes, Map<String, Object> settings) {
         AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
-        long startNanos = System.nanoTime();
-        try (KafkaProducer<byte[], byte[]> producer = producer(cluster, 5)) {
+        try (KafkaProducer<byte[], byte[]> producer = producer(cluster, settings)) {
             for (long sent = 0; sent < bytes; sent += RECORD_BYTES) {
                 var unused = producer.send(record(topic), (place, failed) -> failure.compareAndSet(null, failed));
             }
@@ -57,7 +57,6 @@ final class BulkLoad {
         if (failure.get() != null) {
             throw new IllegalStateException("a record was not acknowledged", failure.get());
         }
-        return Duration.ofNanos(System.nanoTime() - startNanos);
     }
 
     /** Reads a partition from an offset, and returns the time that it took. */
@@ -65,7 +64,13 @@ final class BulkLoad {
     static Duration read(String servers, String topic, long from, long records) {
         TopicPartition partition = new TopicPartition(topic, 0);
         try (var consumer = new KafkaConsumer<>(
-                Map.of("bootstrap.servers", servers, "auto.offset.reset", "none"),
+                Map.of(
+                        "bootstrap.servers",
+                        servers,
+                        "auto.offset.reset",
+                        "none",
+                        "receive.buffer.bytes",
+                        RECEIVE_BUFFER_BYTES),
                 new ByteArrayDeserializer(),
                 new ByteArrayDeserializer())) {
             consumer.assign(List.of(partition));
