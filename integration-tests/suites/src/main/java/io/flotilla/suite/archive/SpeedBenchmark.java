@@ -7,6 +7,7 @@ import io.flotilla.benchmarks.Latencies;
 import io.flotilla.benchmarks.Pauses;
 import io.flotilla.cluster.ClusterSettings;
 import io.flotilla.cluster.ProcessCluster;
+import io.flotilla.suite.benchmark.ResourceUsage;
 import io.flotilla.suite.kafka.TextClient;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -72,14 +73,12 @@ final class SpeedBenchmark {
             throws IOException {
         double[] ratios = new double[REPETITIONS];
         for (int i = -1; i < REPETITIONS; i++) {
-            double plain = BulkLoad.mibPerSecond(BYTES, write(without, producer));
+            double plain = BulkLoad.mibPerSecond(BYTES, write(without, "without", producer));
             Duration cpuBefore = store.cpuTime();
-            Duration time = write(with, producer);
-            Duration ofStore = forEachCore(store.cpuTime().minus(cpuBefore));
-            double backedUp = BulkLoad.mibPerSecond(BYTES, time.minus(ofStore));
-            targets.note(
-                    "writes in MiB/s: %.0f without the backup, %.0f with it, %.0f without the store's CPU",
-                    plain, BulkLoad.mibPerSecond(BYTES, time), backedUp);
+            Duration time = write(with, "with", producer);
+            Duration ofStore = store.cpuTime().minus(cpuBefore);
+            double backedUp = BulkLoad.mibPerSecond(BYTES, time.minus(forEachCore(ofStore)));
+            targets.note("the store used %d ms of CPU; without it, %.0f MiB/s", ofStore.toMillis(), backedUp);
             ratios[Math.max(0, i)] = backedUp / plain;
         }
         Arrays.sort(ratios);
@@ -87,12 +86,20 @@ final class SpeedBenchmark {
     }
 
     /** The time ends when the uploads have kept up, to one segment of each partition. */
-    private static Duration write(ProcessCluster cluster, Map<String, Object> producer) {
+    private Duration write(ProcessCluster cluster, String name, Map<String, Object> producer) throws IOException {
         create(cluster, LOCAL, 3, Map.of());
+        ResourceUsage before = ResourceUsage.of(cluster);
         long startNanos = System.nanoTime();
         BulkLoad.write(cluster, LOCAL, BYTES, producer);
+        Duration acknowledged = Duration.ofNanos(System.nanoTime() - startNanos);
         Backups.await(cluster, "the uploads", status -> status.unarchivedBytes() <= 3L * SEGMENT_BYTES);
         Duration time = Duration.ofNanos(System.nanoTime() - startNanos);
+        targets.note(
+                "%s the backup: %.0f MiB/s, the last %d ms for uploads, %d ms of the brokers' CPU",
+                name,
+                BulkLoad.mibPerSecond(BYTES, time),
+                time.minus(acknowledged).toMillis(),
+                ResourceUsage.of(cluster).since(before).cpuMillis());
         cluster.client().admin().deleteTopicNow(LOCAL);
         return time;
     }
