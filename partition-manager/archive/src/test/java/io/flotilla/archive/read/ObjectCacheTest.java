@@ -134,22 +134,16 @@ class ObjectCacheTest {
     }
 
     @Test
-    void shouldLoadEachBlockOnceForReadersThatAreFasterThanTheStore() {
-        ObjectCache larger = new ObjectCache(64 * BLOCK, loads::add, nanos::get, new Problems(nanos::get));
-        int[] positions = IntStream.range(0, 10).map(reader -> 10_000 * reader).toArray();
+    void shouldKeepWhatWasReadAheadWhenAnotherReaderLoadsABlock() {
+        IntStream.range(0, 40).forEach(number -> cache.readAhead(block(number)));
+        runLoads();
+        List<Integer> readAhead = List.copyOf(loaded);
 
-        for (int step = 0; step < 2_000; step++) {
-            for (int reader = 0; reader < positions.length; reader++) {
-                int position = positions[reader];
-                if (larger.get(block(position), () -> {}).isPresent()) {
-                    larger.release(position);
-                    positions[reader]++;
-                }
-                IntStream.rangeClosed(1, 16).forEach(ahead -> larger.readAhead(block(position + ahead)));
-            }
-            loads.remove().run();
-        }
+        assertThat(cache.get(block(100), () -> {})).isEmpty();
+        runLoads();
 
-        assertThat(loaded).doesNotHaveDuplicates();
+        assertThat(cache.get(block(100), () -> {})).contains(100);
+        assertThat(readAhead).isNotEmpty().allSatisfy(number -> assertThat(cache.get(block(number), () -> {}))
+                .contains(number));
     }
 }
