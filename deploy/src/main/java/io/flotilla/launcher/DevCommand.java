@@ -46,7 +46,8 @@ import picocli.CommandLine.Spec;
             "",
             "A topic is created when a Kafka client first uses it (auto.create.topics.enable=true)."
                     + " Ctrl-C shuts the cluster down gracefully and exits with 0. A restart with the same data"
-                    + " directory keeps all data."
+                    + " directory keeps all data. A backup keeps the restore points of an hour in the data directory;"
+                    + " '--set archive.url=' turns it off."
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -61,8 +62,14 @@ final class DevCommand implements Callable<Integer>, Task {
     private static final int DEFAULT_BROKERS = 1;
     private static final int CONSOLE_PORT_OFFSET = 4;
 
-    /** Users who experiment with Kafka's tools expect a topic to be created on first use. */
-    private static final Map<String, String> SETTINGS = Map.of("auto.create.topics.enable", "true");
+    private static final String ARCHIVE_URL = "archive.url";
+
+    /**
+     * Users who experiment with Kafka's tools expect a topic to be created on first use. Restore points expire after
+     * an hour, because they keep deleted records on the same disk.
+     */
+    private static final Map<String, String> SETTINGS =
+            Map.of("auto.create.topics.enable", "true", "archive.point.retention.ms", "3600000");
 
     /** Settings that follow from the other options. */
     private static final Set<String> CHOSEN =
@@ -152,6 +159,9 @@ final class DevCommand implements Callable<Integer>, Task {
             }
         }
         Map<String, String> merged = new HashMap<>(SETTINGS);
+        if (!overrides.containsKey(ARCHIVE_URL)) {
+            directory.objectStore().ifPresent(store -> merged.put(ARCHIVE_URL, "file:" + store));
+        }
         merged.putAll(overrides);
         EmbeddedSettings settings = new EmbeddedSettings(count, directory.path(), port, merged);
         if (!overrides.isEmpty()) {

@@ -8,12 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Properties;
 
 /**
  * The data directory of a development cluster. Its file {@value #FILE} records the number of brokers as a default for
- * the next start. That file can be deleted: all durable state is in the brokers' own directories.
+ * the next start. That file can be deleted: all durable state is in the brokers' own directories and the object store.
  */
 final class DevDirectory {
     private static final String FILE = "dev.properties";
@@ -46,6 +47,18 @@ final class DevDirectory {
 
     Path path() {
         return path;
+    }
+
+    /**
+     * Returns the directory of the backup, which is created for a new cluster. An existing cluster without one gets
+     * none, since its feature level may be too low.
+     */
+    Optional<Path> objectStore() throws IOException {
+        Path store = path.resolve("archive");
+        if (!hasData(path)) {
+            Files.createDirectories(store);
+        }
+        return Optional.of(store).filter(Files::isDirectory);
     }
 
     /** Returns the recorded number of brokers; empty for a new directory. */

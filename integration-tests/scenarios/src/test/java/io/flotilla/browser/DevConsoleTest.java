@@ -250,6 +250,24 @@ final class DevConsoleTest {
     }
 
     @Test
+    void shouldShowTheBackupAndTheArchivedBytes() {
+        flotilla("topic create tiered -p 1 -r 3 --set remote.storage.enable=true --set segment.bytes=65536");
+        try (Producer producer = client.producer()) {
+            for (int record = 0; record < 2; record++) {
+                producer.send(ProducerRecord.of("tiered", null, new byte[40_000]))
+                        .join();
+            }
+        }
+        Browser.patiently()
+                .until(() -> client.admin().backup().storage("tiered").get(0).archivedBytes() > 0);
+
+        browser.show("topic", "name", "tiered");
+        browser.awaitText("of one replica; 39.1 KiB archived");
+        browser.show("overview");
+        browser.awaitText("The newest restore point is");
+    }
+
+    @Test
     void shouldShowABrokersListenersAndSettings() throws IOException {
         browser.show("broker", "id", "1", "tab", "listeners");
         browser.awaitText("KAFKA", dev.printed("kafka").split(",", -1)[0]);
