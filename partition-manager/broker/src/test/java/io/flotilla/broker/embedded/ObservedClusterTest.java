@@ -14,6 +14,7 @@ import io.flotilla.protocol.v1.CommitOffsetsRequest;
 import io.flotilla.protocol.v1.OffsetToCommit;
 import io.flotilla.protocol.v1.TopicPartition;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -42,12 +43,14 @@ class ObservedClusterTest {
     @Test
     void shouldTellEveryMetricOfTheCatalogueAndNoOther() throws Exception {
         double begun = System.currentTimeMillis() / 1_000.0;
-        try (EmbeddedCluster cluster = EmbeddedCluster.start(new EmbeddedSettings(1, directory, 0));
+        Map<String, String> backup =
+                Map.of("archive.url", "file:" + Files.createDirectory(directory.resolve("archive")));
+        try (EmbeddedCluster cluster = EmbeddedCluster.start(new EmbeddedSettings(1, directory, 0, backup));
                 WireClient client = new WireClient(cluster.brokers().get(0))) {
             useEverything(client);
-            await().atMost(PATIENCE).until(() -> Page.of(cluster.brokers().get(0), "/metrics")
-                    .body()
-                    .contains("flotilla_group_lag_records{"));
+            await().atMost(PATIENCE).untilAsserted(() -> assertThat(
+                            Page.of(cluster.brokers().get(0), "/metrics").body())
+                    .contains("flotilla_group_lag_records{", "flotilla_backup_age_seconds"));
 
             String scraped = Page.of(cluster.brokers().get(0), "/metrics").body();
 
