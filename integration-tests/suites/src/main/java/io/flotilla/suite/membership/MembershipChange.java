@@ -194,6 +194,9 @@ enum MembershipChange {
     private static final Duration GONE_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration KILL_TIMEOUT = Duration.ofMinutes(1);
 
+    /** A broker describes the cluster from its own copy of the metadata, which may lag behind the leader's. */
+    private static final Duration METADATA_LAG_MAX = Duration.ofSeconds(5);
+
     private final int brokers;
     private final int startedAtFirst;
 
@@ -236,9 +239,10 @@ enum MembershipChange {
     }
 
     static void requireBrokers(Operator operator, List<Integer> expected) {
-        if (!operator.registered().equals(expected)) {
-            throw new IllegalStateException(
-                    "the registered brokers are " + operator.registered() + ", expected " + expected);
-        }
+        Awaiting.until(
+                METADATA_LAG_MAX,
+                "the registered brokers to be " + expected,
+                () -> operator.registered().equals(expected),
+                () -> operator.registered().toString());
     }
 }
