@@ -54,8 +54,13 @@ final class DocumentedQueriesTest {
         queries.addAll(panels);
         Map<Integer, Map<String, String>> security = BrokerCertificates.issue(directory.resolve("tls"), 3);
 
+        Map<String, String> settings = Map.of(
+                "scrub.interval.ms",
+                "1000",
+                "archive.url",
+                "file:" + Files.createDirectory(directory.resolve("archive")));
         try (EmbeddedCluster cluster = EmbeddedCluster.start(
-                        new EmbeddedSettings(3, directory.resolve("data"), 0, Map.of("scrub.interval.ms", "1000")),
+                        new EmbeddedSettings(3, directory.resolve("data"), 0, settings),
                         broker -> security.getOrDefault(broker, Map.of()));
                 FlotillaClient client = FlotillaClient.connect(cluster.bootstrap());
                 Prometheus prometheus = Prometheus.start(
