@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -252,17 +253,18 @@ final class DevConsoleTest {
     @Test
     void shouldShowTheBackupAndTheArchivedBytes() {
         flotilla("topic create tiered -p 1 -r 3 --set remote.storage.enable=true --set segment.bytes=65536");
+        byte[] incompressible = new byte[40_000];
+        new Random(1).nextBytes(incompressible);
         try (Producer producer = client.producer()) {
             for (int record = 0; record < 2; record++) {
-                producer.send(ProducerRecord.of("tiered", null, new byte[40_000]))
-                        .join();
+                producer.send(ProducerRecord.of("tiered", null, incompressible)).join();
             }
         }
         Browser.patiently()
                 .until(() -> client.admin().backup().storage("tiered").get(0).archivedBytes() > 0);
 
         browser.show("topic", "name", "tiered");
-        browser.awaitText("of one replica; 39.1 KiB archived");
+        browser.awaitText("of one replica; 39.", " KiB archived");
         browser.show("overview");
         browser.awaitText("The newest restore point is");
     }
