@@ -84,9 +84,11 @@ final class Inventory {
      */
     void apply(TopicPartition partition, List<ConsumerRecord> records) throws SQLException {
         try {
+            // Before the lock: this statement is sent in parts, and no timeout ends a session that stalls between them.
+            List<Change> changes = parse(records);
             long next = nextOffset(partition, " for update").orElse(0);
-            List<ConsumerRecord> news =
-                    records.stream().filter(record -> record.offset() >= next).toList();
+            List<Change> news =
+                    changes.stream().filter(change -> change.offset() >= next).toList();
             if (!news.isEmpty()) {
                 change(news);
                 advance(partition, news.get(news.size() - 1).offset() + 1);
@@ -98,8 +100,7 @@ final class Inventory {
         }
     }
 
-    private void change(List<ConsumerRecord> records) throws SQLException {
-        List<Change> changes = parse(records);
+    private void change(List<Change> changes) throws SQLException {
         try (PreparedStatement upsert = connection.prepareStatement(UPSERT);
                 PreparedStatement delete = connection.prepareStatement(DELETE)) {
             for (Change change : changes) {
@@ -118,6 +119,7 @@ final class Inventory {
 
     /** One change: {@code c} and {@code u} set a row, and {@code d} deletes it. */
     private record Change(
+            long offset,
             String op,
             long id,
             @Nullable String name,
@@ -130,14 +132,14 @@ final class Inventory {
             parse.setArray(1, connection.createArrayOf("text", texts));
             try (ResultSet row = parse.executeQuery()) {
                 while (row.next()) {
+                    ConsumerRecord record = records.get(changes.size());
                     String op = String.valueOf(row.getString(1));
                     Long id = row.getObject(2, Long.class);
                     if (id == null || !List.of("c", "u", "d").contains(op)) {
-                        ConsumerRecord record = records.get(changes.size());
                         throw new SQLException(record.partition() + "@" + record.offset() + " is not a change: op " + op
                                 + ", id " + id + "; op is one of c, u, d");
                     }
-                    changes.add(new Change(op, id, row.getString(3), row.getObject(4, Long.class)));
+                    changes.add(new Change(record.offset(), op, id, row.getString(3), row.getObject(4, Long.class)));
                 }
             }
         }
