@@ -16,7 +16,7 @@ from google.protobuf import timestamp_pb2 as google_dot_protobuf_dot_timestamp__
 from flotilla._rpc import status_pb2 as google_dot_rpc_dot_status__pb2
 
 
-DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n\"flotilla/v1/producer_service.proto\x12\x0b\x66lotilla.v1\x1a\x18\x66lotilla/v1/common.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x17google/rpc/status.proto\"\x15\n\x13InitProducerRequest\"C\n\x14InitProducerResponse\x12\x13\n\x0bproducer_id\x18\x01 \x01(\x03\x12\x16\n\x0eproducer_epoch\x18\x02 \x01(\x05\"\xa8\x01\n\rAppendRequest\x12.\n\tpartition\x18\x01 \x01(\x0b\x32\x1b.flotilla.v1.TopicPartition\x12*\n\x07records\x18\x02 \x01(\x0b\x32\x17.flotilla.v1.RecordListH\x00\x12\x16\n\x0crecord_batch\x18\x03 \x01(\x0cH\x00\x12\x18\n\x10transactional_id\x18\x04 \x01(\tB\t\n\x07payload\"5\n\x0e\x41ppendResponse\x12#\n\x03\x61\x63k\x18\x01 \x01(\x0b\x32\x16.flotilla.v1.AppendAck\"\xdc\x01\n\x13\x41ppendStreamRequest\x12\'\n\x04open\x18\x01 \x01(\x0b\x32\x17.flotilla.v1.AppendOpenH\x00\x12)\n\x05\x62\x61tch\x18\x02 \x01(\x0b\x32\x18.flotilla.v1.AppendBatchH\x00\x12)\n\x05\x63lose\x18\x03 \x01(\x0b\x32\x18.flotilla.v1.AppendCloseH\x00\x12-\n\x07\x62\x61tches\x18\x05 \x01(\x0b\x32\x1a.flotilla.v1.AppendBatchesH\x00\x12\x0c\n\x04lane\x18\x04 \x01(\x05\x42\t\n\x07request\"\r\n\x0b\x41ppendClose\"<\n\nAppendOpen\x12.\n\tpartition\x18\x01 \x01(\x0b\x32\x1b.flotilla.v1.TopicPartition\"\x8e\x01\n\x0b\x41ppendBatch\x12\x16\n\x0e\x63orrelation_id\x18\x01 \x01(\x03\x12*\n\x07records\x18\x02 \x01(\x0b\x32\x17.flotilla.v1.RecordListH\x00\x12\x16\n\x0crecord_batch\x18\x03 \x01(\x0cH\x00\x12\x18\n\x10transactional_id\x18\x04 \x01(\tB\t\n\x07payload\"8\n\rAppendBatches\x12\'\n\x07\x62\x61tches\x18\x01 \x03(\x0b\x32\x16.flotilla.v1.LaneBatch\"B\n\tLaneBatch\x12\x0c\n\x04lane\x18\x01 \x01(\x05\x12\'\n\x05\x62\x61tch\x18\x02 \x01(\x0b\x32\x18.flotilla.v1.AppendBatch\"\x80\x02\n\x14\x41ppendStreamResponse\x12+\n\x06opened\x18\x01 \x01(\x0b\x32\x19.flotilla.v1.AppendOpenedH\x00\x12%\n\x03\x61\x63k\x18\x02 \x01(\x0b\x32\x16.flotilla.v1.AppendAckH\x00\x12+\n\x06reject\x18\x03 \x01(\x0b\x32\x19.flotilla.v1.AppendRejectH\x00\x12&\n\x07go_away\x18\x04 \x01(\x0b\x32\x13.flotilla.v1.GoAwayH\x00\x12%\n\x03\x65nd\x18\x05 \x01(\x0b\x32\x16.flotilla.v1.AppendEndH\x00\x12\x0c\n\x04lane\x18\x06 \x01(\x05\x42\n\n\x08response\"?\n\tAppendEnd\x12\'\n\x06status\x18\x01 \x01(\x0b\x32\x12.google.rpc.StatusH\x00\x88\x01\x01\x42\t\n\x07_status\"o\n\x0c\x41ppendOpened\x12\x14\n\x0cleader_epoch\x18\x01 \x01(\x05\x12\x17\n\x0fmax_batch_bytes\x18\x02 \x01(\x05\x12\x1b\n\x13max_in_flight_bytes\x18\x03 \x01(\x03\x12\x13\n\x0bmax_batches\x18\x04 \x01(\x05\"\x99\x02\n\tAppendAck\x12\x16\n\x0e\x63orrelation_id\x18\x01 \x01(\x03\x12\x13\n\x0b\x62\x61se_offset\x18\x02 \x01(\x03\x12\x13\n\x0blast_offset\x18\x03 \x01(\x03\x12\x11\n\tduplicate\x18\x04 \x01(\x08\x12\x14\n\x0cleader_epoch\x18\x05 \x01(\x05\x12\x30\n\ndurability\x18\x06 \x01(\x0e\x32\x1c.flotilla.v1.DurabilityLevel\x12/\n\x0b\x61ppend_time\x18\x07 \x01(\x0b\x32\x1a.google.protobuf.Timestamp\x12#\n\x16log_append_time_millis\x18\x08 \x01(\x03H\x00\x88\x01\x01\x42\x19\n\x17_log_append_time_millis\"J\n\x0c\x41ppendReject\x12\x16\n\x0e\x63orrelation_id\x18\x01 \x01(\x03\x12\"\n\x06status\x18\x02 \x01(\x0b\x32\x12.google.rpc.Status2\x82\x02\n\x0fProducerService\x12S\n\x0cInitProducer\x12 .flotilla.v1.InitProducerRequest\x1a!.flotilla.v1.InitProducerResponse\x12\x41\n\x06\x41ppend\x12\x1a.flotilla.v1.AppendRequest\x1a\x1b.flotilla.v1.AppendResponse\x12W\n\x0c\x41ppendStream\x12 .flotilla.v1.AppendStreamRequest\x1a!.flotilla.v1.AppendStreamResponse(\x01\x30\x01\x42\x1b\n\x17io.flotilla.protocol.v1P\x01\x62\x06proto3')
+DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n\"flotilla/v1/producer_service.proto\x12\x0b\x66lotilla.v1\x1a\x18\x66lotilla/v1/common.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x17google/rpc/status.proto\"\x15\n\x13InitProducerRequest\"C\n\x14InitProducerResponse\x12\x13\n\x0bproducer_id\x18\x01 \x01(\x03\x12\x16\n\x0eproducer_epoch\x18\x02 \x01(\x05\"\xde\x01\n\rAppendRequest\x12.\n\tpartition\x18\x01 \x01(\x0b\x32\x1b.flotilla.v1.TopicPartition\x12*\n\x07records\x18\x02 \x01(\x0b\x32\x17.flotilla.v1.RecordListH\x00\x12\x16\n\x0crecord_batch\x18\x03 \x01(\x0cH\x00\x12\x34\n\x0b\x63onditional\x18\x05 \x01(\x0b\x32\x1d.flotilla.v1.ConditionalBatchH\x00\x12\x18\n\x10transactional_id\x18\x04 \x01(\tB\t\n\x07payload\"~\n\x10\x43onditionalBatch\x12\x1b\n\x13\x65xpected_end_offset\x18\x01 \x01(\x03\x12*\n\x07records\x18\x02 \x01(\x0b\x32\x17.flotilla.v1.RecordListH\x00\x12\x16\n\x0crecord_batch\x18\x03 \x01(\x0cH\x00\x42\t\n\x07payload\"5\n\x0e\x41ppendResponse\x12#\n\x03\x61\x63k\x18\x01 \x01(\x0b\x32\x16.flotilla.v1.AppendAck\"\xdc\x01\n\x13\x41ppendStreamRequest\x12\'\n\x04open\x18\x01 \x01(\x0b\x32\x17.flotilla.v1.AppendOpenH\x00\x12)\n\x05\x62\x61tch\x18\x02 \x01(\x0b\x32\x18.flotilla.v1.AppendBatchH\x00\x12)\n\x05\x63lose\x18\x03 \x01(\x0b\x32\x18.flotilla.v1.AppendCloseH\x00\x12-\n\x07\x62\x61tches\x18\x05 \x01(\x0b\x32\x1a.flotilla.v1.AppendBatchesH\x00\x12\x0c\n\x04lane\x18\x04 \x01(\x05\x42\t\n\x07request\"\r\n\x0b\x41ppendClose\"<\n\nAppendOpen\x12.\n\tpartition\x18\x01 \x01(\x0b\x32\x1b.flotilla.v1.TopicPartition\"\xc4\x01\n\x0b\x41ppendBatch\x12\x16\n\x0e\x63orrelation_id\x18\x01 \x01(\x03\x12*\n\x07records\x18\x02 \x01(\x0b\x32\x17.flotilla.v1.RecordListH\x00\x12\x16\n\x0crecord_batch\x18\x03 \x01(\x0cH\x00\x12\x34\n\x0b\x63onditional\x18\x05 \x01(\x0b\x32\x1d.flotilla.v1.ConditionalBatchH\x00\x12\x18\n\x10transactional_id\x18\x04 \x01(\tB\t\n\x07payload\"8\n\rAppendBatches\x12\'\n\x07\x62\x61tches\x18\x01 \x03(\x0b\x32\x16.flotilla.v1.LaneBatch\"B\n\tLaneBatch\x12\x0c\n\x04lane\x18\x01 \x01(\x05\x12\'\n\x05\x62\x61tch\x18\x02 \x01(\x0b\x32\x18.flotilla.v1.AppendBatch\"\x80\x02\n\x14\x41ppendStreamResponse\x12+\n\x06opened\x18\x01 \x01(\x0b\x32\x19.flotilla.v1.AppendOpenedH\x00\x12%\n\x03\x61\x63k\x18\x02 \x01(\x0b\x32\x16.flotilla.v1.AppendAckH\x00\x12+\n\x06reject\x18\x03 \x01(\x0b\x32\x19.flotilla.v1.AppendRejectH\x00\x12&\n\x07go_away\x18\x04 \x01(\x0b\x32\x13.flotilla.v1.GoAwayH\x00\x12%\n\x03\x65nd\x18\x05 \x01(\x0b\x32\x16.flotilla.v1.AppendEndH\x00\x12\x0c\n\x04lane\x18\x06 \x01(\x05\x42\n\n\x08response\"?\n\tAppendEnd\x12\'\n\x06status\x18\x01 \x01(\x0b\x32\x12.google.rpc.StatusH\x00\x88\x01\x01\x42\t\n\x07_status\"o\n\x0c\x41ppendOpened\x12\x14\n\x0cleader_epoch\x18\x01 \x01(\x05\x12\x17\n\x0fmax_batch_bytes\x18\x02 \x01(\x05\x12\x1b\n\x13max_in_flight_bytes\x18\x03 \x01(\x03\x12\x13\n\x0bmax_batches\x18\x04 \x01(\x05\"\x99\x02\n\tAppendAck\x12\x16\n\x0e\x63orrelation_id\x18\x01 \x01(\x03\x12\x13\n\x0b\x62\x61se_offset\x18\x02 \x01(\x03\x12\x13\n\x0blast_offset\x18\x03 \x01(\x03\x12\x11\n\tduplicate\x18\x04 \x01(\x08\x12\x14\n\x0cleader_epoch\x18\x05 \x01(\x05\x12\x30\n\ndurability\x18\x06 \x01(\x0e\x32\x1c.flotilla.v1.DurabilityLevel\x12/\n\x0b\x61ppend_time\x18\x07 \x01(\x0b\x32\x1a.google.protobuf.Timestamp\x12#\n\x16log_append_time_millis\x18\x08 \x01(\x03H\x00\x88\x01\x01\x42\x19\n\x17_log_append_time_millis\"J\n\x0c\x41ppendReject\x12\x16\n\x0e\x63orrelation_id\x18\x01 \x01(\x03\x12\"\n\x06status\x18\x02 \x01(\x0b\x32\x12.google.rpc.Status2\x82\x02\n\x0fProducerService\x12S\n\x0cInitProducer\x12 .flotilla.v1.InitProducerRequest\x1a!.flotilla.v1.InitProducerResponse\x12\x41\n\x06\x41ppend\x12\x1a.flotilla.v1.AppendRequest\x1a\x1b.flotilla.v1.AppendResponse\x12W\n\x0c\x41ppendStream\x12 .flotilla.v1.AppendStreamRequest\x1a!.flotilla.v1.AppendStreamResponse(\x01\x30\x01\x42\x1b\n\x17io.flotilla.protocol.v1P\x01\x62\x06proto3')
 
 _builder.BuildMessageAndEnumDescriptors(DESCRIPTOR, globals())
 _builder.BuildTopDescriptorsAndMessages(DESCRIPTOR, 'flotilla.v1.producer_service_pb2', globals())
@@ -29,31 +29,33 @@ if _descriptor._USE_C_DESCRIPTORS == False:
   _INITPRODUCERRESPONSE._serialized_start=158
   _INITPRODUCERRESPONSE._serialized_end=225
   _APPENDREQUEST._serialized_start=228
-  _APPENDREQUEST._serialized_end=396
-  _APPENDRESPONSE._serialized_start=398
-  _APPENDRESPONSE._serialized_end=451
-  _APPENDSTREAMREQUEST._serialized_start=454
-  _APPENDSTREAMREQUEST._serialized_end=674
-  _APPENDCLOSE._serialized_start=676
-  _APPENDCLOSE._serialized_end=689
-  _APPENDOPEN._serialized_start=691
-  _APPENDOPEN._serialized_end=751
-  _APPENDBATCH._serialized_start=754
-  _APPENDBATCH._serialized_end=896
-  _APPENDBATCHES._serialized_start=898
-  _APPENDBATCHES._serialized_end=954
-  _LANEBATCH._serialized_start=956
-  _LANEBATCH._serialized_end=1022
-  _APPENDSTREAMRESPONSE._serialized_start=1025
-  _APPENDSTREAMRESPONSE._serialized_end=1281
-  _APPENDEND._serialized_start=1283
-  _APPENDEND._serialized_end=1346
-  _APPENDOPENED._serialized_start=1348
-  _APPENDOPENED._serialized_end=1459
-  _APPENDACK._serialized_start=1462
-  _APPENDACK._serialized_end=1743
-  _APPENDREJECT._serialized_start=1745
-  _APPENDREJECT._serialized_end=1819
-  _PRODUCERSERVICE._serialized_start=1822
-  _PRODUCERSERVICE._serialized_end=2080
+  _APPENDREQUEST._serialized_end=450
+  _CONDITIONALBATCH._serialized_start=452
+  _CONDITIONALBATCH._serialized_end=578
+  _APPENDRESPONSE._serialized_start=580
+  _APPENDRESPONSE._serialized_end=633
+  _APPENDSTREAMREQUEST._serialized_start=636
+  _APPENDSTREAMREQUEST._serialized_end=856
+  _APPENDCLOSE._serialized_start=858
+  _APPENDCLOSE._serialized_end=871
+  _APPENDOPEN._serialized_start=873
+  _APPENDOPEN._serialized_end=933
+  _APPENDBATCH._serialized_start=936
+  _APPENDBATCH._serialized_end=1132
+  _APPENDBATCHES._serialized_start=1134
+  _APPENDBATCHES._serialized_end=1190
+  _LANEBATCH._serialized_start=1192
+  _LANEBATCH._serialized_end=1258
+  _APPENDSTREAMRESPONSE._serialized_start=1261
+  _APPENDSTREAMRESPONSE._serialized_end=1517
+  _APPENDEND._serialized_start=1519
+  _APPENDEND._serialized_end=1582
+  _APPENDOPENED._serialized_start=1584
+  _APPENDOPENED._serialized_end=1695
+  _APPENDACK._serialized_start=1698
+  _APPENDACK._serialized_end=1979
+  _APPENDREJECT._serialized_start=1981
+  _APPENDREJECT._serialized_end=2055
+  _PRODUCERSERVICE._serialized_start=2058
+  _PRODUCERSERVICE._serialized_end=2316
 # @@protoc_insertion_point(module_scope)

@@ -29,16 +29,18 @@ class AppendAck(_message.Message):
     def __init__(self, correlation_id: _Optional[int] = ..., base_offset: _Optional[int] = ..., last_offset: _Optional[int] = ..., duplicate: bool = ..., leader_epoch: _Optional[int] = ..., durability: _Optional[_Union[_common_pb2.DurabilityLevel, str]] = ..., append_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., log_append_time_millis: _Optional[int] = ...) -> None: ...
 
 class AppendBatch(_message.Message):
-    __slots__ = ["correlation_id", "record_batch", "records", "transactional_id"]
+    __slots__ = ["conditional", "correlation_id", "record_batch", "records", "transactional_id"]
+    CONDITIONAL_FIELD_NUMBER: _ClassVar[int]
     CORRELATION_ID_FIELD_NUMBER: _ClassVar[int]
     RECORDS_FIELD_NUMBER: _ClassVar[int]
     RECORD_BATCH_FIELD_NUMBER: _ClassVar[int]
     TRANSACTIONAL_ID_FIELD_NUMBER: _ClassVar[int]
+    conditional: ConditionalBatch
     correlation_id: int
     record_batch: bytes
     records: _common_pb2.RecordList
     transactional_id: str
-    def __init__(self, correlation_id: _Optional[int] = ..., records: _Optional[_Union[_common_pb2.RecordList, _Mapping]] = ..., record_batch: _Optional[bytes] = ..., transactional_id: _Optional[str] = ...) -> None: ...
+    def __init__(self, correlation_id: _Optional[int] = ..., records: _Optional[_Union[_common_pb2.RecordList, _Mapping]] = ..., record_batch: _Optional[bytes] = ..., conditional: _Optional[_Union[ConditionalBatch, _Mapping]] = ..., transactional_id: _Optional[str] = ...) -> None: ...
 
 class AppendBatches(_message.Message):
     __slots__ = ["batches"]
@@ -83,16 +85,18 @@ class AppendReject(_message.Message):
     def __init__(self, correlation_id: _Optional[int] = ..., status: _Optional[_Union[_status_pb2.Status, _Mapping]] = ...) -> None: ...
 
 class AppendRequest(_message.Message):
-    __slots__ = ["partition", "record_batch", "records", "transactional_id"]
+    __slots__ = ["conditional", "partition", "record_batch", "records", "transactional_id"]
+    CONDITIONAL_FIELD_NUMBER: _ClassVar[int]
     PARTITION_FIELD_NUMBER: _ClassVar[int]
     RECORDS_FIELD_NUMBER: _ClassVar[int]
     RECORD_BATCH_FIELD_NUMBER: _ClassVar[int]
     TRANSACTIONAL_ID_FIELD_NUMBER: _ClassVar[int]
+    conditional: ConditionalBatch
     partition: _common_pb2.TopicPartition
     record_batch: bytes
     records: _common_pb2.RecordList
     transactional_id: str
-    def __init__(self, partition: _Optional[_Union[_common_pb2.TopicPartition, _Mapping]] = ..., records: _Optional[_Union[_common_pb2.RecordList, _Mapping]] = ..., record_batch: _Optional[bytes] = ..., transactional_id: _Optional[str] = ...) -> None: ...
+    def __init__(self, partition: _Optional[_Union[_common_pb2.TopicPartition, _Mapping]] = ..., records: _Optional[_Union[_common_pb2.RecordList, _Mapping]] = ..., record_batch: _Optional[bytes] = ..., conditional: _Optional[_Union[ConditionalBatch, _Mapping]] = ..., transactional_id: _Optional[str] = ...) -> None: ...
 
 class AppendResponse(_message.Message):
     __slots__ = ["ack"]
@@ -129,6 +133,16 @@ class AppendStreamResponse(_message.Message):
     opened: AppendOpened
     reject: AppendReject
     def __init__(self, opened: _Optional[_Union[AppendOpened, _Mapping]] = ..., ack: _Optional[_Union[AppendAck, _Mapping]] = ..., reject: _Optional[_Union[AppendReject, _Mapping]] = ..., go_away: _Optional[_Union[_common_pb2.GoAway, _Mapping]] = ..., end: _Optional[_Union[AppendEnd, _Mapping]] = ..., lane: _Optional[int] = ...) -> None: ...
+
+class ConditionalBatch(_message.Message):
+    __slots__ = ["expected_end_offset", "record_batch", "records"]
+    EXPECTED_END_OFFSET_FIELD_NUMBER: _ClassVar[int]
+    RECORDS_FIELD_NUMBER: _ClassVar[int]
+    RECORD_BATCH_FIELD_NUMBER: _ClassVar[int]
+    expected_end_offset: int
+    record_batch: bytes
+    records: _common_pb2.RecordList
+    def __init__(self, expected_end_offset: _Optional[int] = ..., records: _Optional[_Union[_common_pb2.RecordList, _Mapping]] = ..., record_batch: _Optional[bytes] = ...) -> None: ...
 
 class InitProducerRequest(_message.Message):
     __slots__ = []

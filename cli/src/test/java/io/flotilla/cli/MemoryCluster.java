@@ -17,6 +17,8 @@ import io.flotilla.client.ConsumerSettings;
 import io.flotilla.client.DeletedTopic;
 import io.flotilla.client.GroupConsumer;
 import io.flotilla.client.GroupSettings;
+import io.flotilla.client.MirrorAdmin;
+import io.flotilla.client.MirrorWriter;
 import io.flotilla.client.NewTopic;
 import io.flotilla.client.OperationDescription;
 import io.flotilla.client.OperationJob;
@@ -135,6 +137,21 @@ public final class MemoryCluster implements ClusterClient, Admin {
     @Override
     public TransactionAdmin transactions() {
         return transactions;
+    }
+
+    @Override
+    public long appendAt(TopicPartition partition, long expectedEndOffset, List<ProducerRecord> records) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public MirrorAdmin mirrors() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public MirrorWriter mirrorWriter() {
+        throw new UnsupportedOperationException();
     }
 
     @Override

@@ -102,9 +102,15 @@ public record Topic(
         return replicationFactor / 2 + 1;
     }
 
+    /** Returns the id of the topic that this one mirrors, as 32 hexadecimal digits. */
+    public Optional<String> mirrorSource() {
+        return Optional.ofNullable(config().get(TopicConfig.MIRROR_SOURCE.key()));
+    }
+
+    /** Returns the retention in force. A mirror topic has none, since it follows the log start offsets of its source. */
     public RetentionSettings retention() {
         long bytes = Math.max(RetentionSettings.UNLIMITED, number(TopicConfig.RETENTION_BYTES));
-        return hasDeletePolicy()
+        return hasDeletePolicy() && mirrorSource().isEmpty()
                 ? new RetentionSettings(number(TopicConfig.RETENTION_MS), bytes)
                 : new RetentionSettings(RetentionSettings.UNLIMITED, RetentionSettings.UNLIMITED);
     }

@@ -19,6 +19,7 @@ import static io.flotilla.raftlog.feature.Feature.TOPICS;
 import io.flotilla.metadata.setting.TextValues;
 import io.flotilla.metadata.setting.TopicSetting;
 import io.flotilla.metadata.setting.TopicSetting.Listing;
+import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.partition.PartitionSettings;
 import io.flotilla.raftlog.partition.rules.RetentionSettings;
 import java.util.LinkedHashMap;
@@ -164,6 +165,16 @@ public final class TopicConfig {
                     "remote.log.delete.on.disable", BOOLEAN.any(), false)
             .withFeature(ARCHIVE)
             .withDescription("Must be `true` to turn `remote.storage.enable` off, which deletes the remote records."));
+
+    public static final TopicSetting MIRROR_SOURCE = declare(setting(
+                    "mirror.source.topic.id",
+                    TEXT.matching("[0-9a-f]{32}", "32 hexadecimal digits"),
+                    "",
+                    Feature.MIRROR_TOPICS)
+            .withListing(Listing.NONE)
+            .withDescription(
+                    "Set by `flotilla mirror run` on a [mirror topic](mirror.md#mirror-topics), and removed by `flotilla mirror promote`."
+                            + " Kafka's clients neither see nor change it."));
 
     // The remaining settings have no effect. Kafka applications set them routinely.
     public static final TopicSetting MIN_INSYNC_REPLICAS =

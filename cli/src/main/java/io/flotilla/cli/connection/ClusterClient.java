@@ -11,9 +11,14 @@ import io.flotilla.client.ConsumerSettings;
 import io.flotilla.client.FlotillaClient;
 import io.flotilla.client.GroupConsumer;
 import io.flotilla.client.GroupSettings;
+import io.flotilla.client.MirrorAdmin;
+import io.flotilla.client.MirrorWriter;
 import io.flotilla.client.Producer;
+import io.flotilla.client.ProducerRecord;
 import io.flotilla.client.ProducerSettings;
+import io.flotilla.client.TopicPartition;
 import io.flotilla.client.TransactionAdmin;
+import java.util.List;
 
 /** The part of a connected client that commands use. Tests replace it with an in-memory cluster. */
 public interface ClusterClient extends AutoCloseable {
@@ -23,6 +28,13 @@ public interface ClusterClient extends AutoCloseable {
     AccessAdmin access();
 
     TransactionAdmin transactions();
+
+    MirrorAdmin mirrors();
+
+    MirrorWriter mirrorWriter();
+
+    /** As {@link FlotillaClient#appendAt}. */
+    long appendAt(TopicPartition partition, long expectedEndOffset, List<ProducerRecord> records);
 
     /** The caller closes the producer. */
     Producer producer(ProducerSettings settings);
@@ -67,6 +79,21 @@ public interface ClusterClient extends AutoCloseable {
             @Override
             public TransactionAdmin transactions() {
                 return client.transactions();
+            }
+
+            @Override
+            public MirrorAdmin mirrors() {
+                return client.mirrors();
+            }
+
+            @Override
+            public MirrorWriter mirrorWriter() {
+                return client.mirrorWriter();
+            }
+
+            @Override
+            public long appendAt(TopicPartition partition, long expectedEndOffset, List<ProducerRecord> records) {
+                return client.appendAt(partition, expectedEndOffset, records);
             }
 
             @Override

@@ -61,6 +61,7 @@ public enum ExitCode {
             // A replication factor that is too high would be valid on a larger cluster, so it is not a usage error.
             case TOPIC_ALREADY_EXISTS,
                     CONFLICT,
+                    END_OFFSET_MISMATCH,
                     INVALID_REPLICATION_FACTOR,
                     OUT_OF_ORDER_SEQUENCE,
                     PRODUCER_FENCED,

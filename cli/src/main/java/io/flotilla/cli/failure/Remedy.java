@@ -66,10 +66,13 @@ final class Remedy {
                         : "use a command line of the brokers' version: `flotilla cluster show`";
             case UNKNOWN_BROKER -> "`flotilla broker list` shows the brokers";
             case UNKNOWN_OPERATION -> "`flotilla operation list` shows the operations";
+            case END_OFFSET_MISMATCH -> "read the records that were appended meanwhile, and try again";
             case CONFLICT ->
-                refused.details().containsKey("archive")
-                        ? "`flotilla backup status` and `flotilla backup list` show the state of the backup"
-                        : "`flotilla operation list` and `flotilla broker list` show what is under way";
+                refused.details().containsKey("mirror_source_topic_id")
+                        ? "`flotilla mirror status` lists the mirror topics"
+                        : refused.details().containsKey("archive")
+                                ? "`flotilla backup status` and `flotilla backup list` show the state of the backup"
+                                : "`flotilla operation list` and `flotilla broker list` show what is under way";
             case UNKNOWN_GROUP -> "`flotilla group list` shows the groups; one begins with its first member or commit";
             case UNKNOWN_MEMBER, FENCED_MEMBER_EPOCH ->
                 "run again: another member continues from the last committed offset meanwhile";

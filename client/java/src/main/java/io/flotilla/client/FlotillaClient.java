@@ -9,6 +9,7 @@ import io.flotilla.client.typed.TypedGroupConsumer;
 import io.flotilla.client.typed.TypedProducer;
 import io.flotilla.client.typed.TypedRecordHandler;
 import io.flotilla.client.typed.UnreadableRecords;
+import java.util.List;
 
 /**
  * The entry point to a cluster. It owns the broker connections and the metadata cache, which all its producers,
@@ -80,6 +81,21 @@ public final class FlotillaClient implements AutoCloseable {
         return runtime.transactionalProducer(transactionSettings);
     }
 
+    /**
+     * Appends records atomically, but only if the partition ends at the expected offset, which the first record then gets. Of
+     * several writers that expect the same offset, at most one succeeds. The call blocks, and is retried until {@link
+     * ClientSettings#requestTimeout()}; the retry of an append that succeeded succeeds too.
+     *
+     * @param records for this partition or for none in particular; together they must fit the topic's {@code max.message.bytes}
+     * @return the new end offset
+     * @throws io.flotilla.protocol.error.EndOffsetMismatch if the partition ends elsewhere
+     * @throws io.flotilla.protocol.error.LogException TIMEOUT if the outcome is unknown, so that only reading the partition can show
+     *     it; UNSUPPORTED_VERSION below feature level 6; or an error of {@link Producer#send}
+     */
+    public long appendAt(TopicPartition partition, long expectedEndOffset, List<ProducerRecord> records) {
+        return runtime.conditional().appendAt(partition, expectedEndOffset, records);
+    }
+
     /** Creates a consumer with {@link ConsumerSettings#DEFAULT}. The caller closes it. */
     public Consumer consumer() {
         return consumer(ConsumerSettings.DEFAULT);
@@ -139,6 +155,16 @@ public final class FlotillaClient implements AutoCloseable {
     /** Returns the admin client for transactions, which is closed with this client. */
     public TransactionAdmin transactions() {
         return runtime.transactions();
+    }
+
+    /** Returns the admin client for mirror topics, which is closed with this client. */
+    public MirrorAdmin mirrors() {
+        return runtime.mirrors();
+    }
+
+    /** Returns the writer of mirror topics, which is closed with this client. */
+    public MirrorWriter mirrorWriter() {
+        return runtime.mirrors();
     }
 
     /** Returns the admin client for users, ACLs and quotas, which is closed with this client. */

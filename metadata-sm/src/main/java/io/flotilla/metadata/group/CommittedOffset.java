@@ -15,11 +15,19 @@ import java.util.OptionalLong;
 public record CommittedOffset(
         long offset, int leaderEpoch, String metadata, long atMillis, OptionalLong retentionMillis) {
     public static final int UNKNOWN_EPOCH = -1;
+
+    /** In place of the epoch, marks an offset that a mirror has copied. The epochs of its source mean nothing here. */
+    public static final int COPIED = Integer.MIN_VALUE;
+
     public static final long BROKER_RETENTION = -1;
 
     /** Creates an offset that expires with its group. */
     public CommittedOffset(long offset, int leaderEpoch, String metadata, long atMillis) {
         this(offset, leaderEpoch, metadata, atMillis, OptionalLong.empty());
+    }
+
+    public boolean isCopied() {
+        return leaderEpoch == COPIED;
     }
 
     /** Returns whether it says where to continue reading. */

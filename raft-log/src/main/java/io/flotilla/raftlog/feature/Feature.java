@@ -75,7 +75,11 @@ public enum Feature {
     /** Groups store the settings of Kafka's streams groups, which have no effect. */
     STREAMS_GROUP_SETTINGS(6),
     /** Partitions record their segments in an object store, and the metadata has the rounds of the backup. */
-    ARCHIVE(6);
+    ARCHIVE(6),
+    /** An append can name the end offset that it expects. */
+    CONDITIONAL_APPEND(6),
+    /** A topic can have the offsets of a topic in another cluster, with gaps between them. */
+    MIRROR_TOPICS(6);
 
     private final int level;
 

@@ -108,7 +108,8 @@ public interface Partition {
      * flight.
      *
      * <p>The future fails with {@code NotLeader} or with a {@code Refused} of code LEADER_NOT_READY, OVERLOADED,
-     * OUT_OF_ORDER_SEQUENCE, PRODUCER_FENCED, UNKNOWN_PRODUCER, TIMEOUT (outcome unknown) or STORAGE_FAILURE.
+     * OUT_OF_ORDER_SEQUENCE, PRODUCER_FENCED, UNKNOWN_PRODUCER, TIMEOUT (outcome unknown) or STORAGE_FAILURE. That of a conditional
+     * batch can also fail with {@code EndOffsetMismatch}.
      */
     CompletableFuture<AppendResult> append(ValidBatch batch);
 
@@ -132,6 +133,14 @@ public interface Partition {
      * @return the new log start offset
      */
     CompletableFuture<Long> advanceLogStart(long offset);
+
+    /**
+     * Deletes all records, and makes the log start and end at a later offset. The future fails as that of a conditional
+     * {@link #append} does.
+     *
+     * @param offset above {@code expectedEndOffset}, by at most {@code SkipOffsets.OFFSETS_MAX}
+     */
+    CompletableFuture<?> skipTo(long expectedEndOffset, long offset);
 
     /**
      * Reads whole batches, beginning with the one that holds {@code offset}. For a remote record the result is empty until it

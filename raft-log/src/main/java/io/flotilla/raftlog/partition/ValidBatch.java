@@ -1,7 +1,10 @@
 package io.flotilla.raftlog.partition;
 
+import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.record.BatchRules;
 import io.flotilla.protocol.record.BatchValidator;
+import io.flotilla.protocol.record.MirrorBatchValidator;
 import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.protocol.record.TransactionMarker;
 import io.flotilla.raftlog.partition.rules.BatchInfo;
@@ -20,14 +23,17 @@ public final class ValidBatch {
     private final boolean anySequence;
     private final Optional<InstantSource> logAppendClock;
     private final long transaction;
+    private final long expectedEndOffset;
 
     private ValidBatch(
             RecordBatch batch,
             AppendChain chain,
             boolean anySequence,
             Optional<InstantSource> logAppendClock,
-            long transaction) {
+            long transaction,
+            long expectedEndOffset) {
         this.transaction = transaction;
+        this.expectedEndOffset = expectedEndOffset;
         this.batch = batch;
         this.chain = chain;
         this.anySequence = anySequence;
@@ -53,22 +59,31 @@ public final class ValidBatch {
                 new AppendChain(),
                 false,
                 Optional.empty(),
-                BatchInfo.NO_TRANSACTION);
+                BatchInfo.NO_TRANSACTION,
+                BatchInfo.ANY_END);
+    }
+
+    /** Validates a batch as {@link MirrorBatchValidator} does. It is appended only at its own base offset. */
+    public static ValidBatch mirrored(ByteBuffer batch) {
+        RecordBatch valid = MirrorBatchValidator.validate(batch, PartitionSettings.BATCH_BYTES_LIMIT);
+        return new ValidBatch(
+                valid, new AppendChain(), false, Optional.empty(), BatchInfo.NO_TRANSACTION, valid.baseOffset());
     }
 
     /** Returns the marker of the transaction with this number, at a wall-clock time in milliseconds since the epoch. */
     public static ValidBatch marker(TransactionMarker marker, long number, long timestampMillis) {
-        return new ValidBatch(marker.toBatch(timestampMillis), new AppendChain(), false, Optional.empty(), number);
+        return new ValidBatch(
+                marker.toBatch(timestampMillis), new AppendChain(), false, Optional.empty(), number, BatchInfo.ANY_END);
     }
 
     /** Returns the same transactional batch, as a part of its producer's transaction with this number. */
     public ValidBatch inTransaction(long number) {
-        return new ValidBatch(batch, chain, anySequence, logAppendClock, number);
+        return new ValidBatch(batch, chain, anySequence, logAppendClock, number, expectedEndOffset);
     }
 
     /** Returns the same batch as the next one of a chain. Without this call a batch depends on no other. */
     public ValidBatch in(AppendChain earlier) {
-        return new ValidBatch(batch, earlier, anySequence, logAppendClock, transaction);
+        return new ValidBatch(batch, earlier, anySequence, logAppendClock, transaction, expectedEndOffset);
     }
 
     /**
@@ -76,12 +91,35 @@ public final class ValidBatch {
      * caller must know that the producer has no earlier batch to send: that one could not be stored afterward.
      */
     public ValidBatch atAnySequence() {
-        return new ValidBatch(batch, chain, true, logAppendClock, transaction);
+        return new ValidBatch(batch, chain, true, logAppendClock, transaction, expectedEndOffset);
     }
 
     /** Returns the same batch, whose records all get this wall clock's time when the leader proposes it. */
     public ValidBatch withLogAppendTime(InstantSource clock) {
-        return new ValidBatch(batch, chain, anySequence, Optional.of(clock), transaction);
+        return new ValidBatch(batch, chain, anySequence, Optional.of(clock), transaction, expectedEndOffset);
+    }
+
+    /**
+     * Returns the same batch, which is appended only if the log ends at this offset.
+     *
+     * @throws Refused INVALID_REQUEST for a negative offset or a transactional batch
+     */
+    public ValidBatch expecting(long endOffset) {
+        if (endOffset < 0) {
+            throw new Refused(
+                    ErrorCode.INVALID_REQUEST, "the expected end offset " + endOffset + " is negative; give 0 or more");
+        }
+        if (batch.isTransactional()) {
+            throw new Refused(
+                    ErrorCode.INVALID_REQUEST,
+                    "a conditional append cannot be part of a transaction; send it without one");
+        }
+        return new ValidBatch(batch, chain, anySequence, logAppendClock, transaction, endOffset);
+    }
+
+    /** Returns the offset of {@link #expecting}, or {@link BatchInfo#ANY_END}. */
+    public long expectedEndOffset() {
+        return expectedEndOffset;
     }
 
     public long transaction() {

@@ -177,6 +177,13 @@ public final class SegmentedLog implements AutoCloseable {
         publishWritten(view.startOffset());
     }
 
+    /** Like {@link #publish} and {@link #advanceStart} to the new end, in one step, so that no reader sees the batches. */
+    public void publishAndTrim() throws IOException {
+        writer.finish();
+        writer.roll();
+        publishWritten(writer.end().endOffset());
+    }
+
     private void publishWritten(long startOffset) {
         synchronized (viewLock) {
             view = view.with(writer.takeNewSegments(), writer.end()).from(startOffset);

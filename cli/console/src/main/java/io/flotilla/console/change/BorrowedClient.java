@@ -7,9 +7,14 @@ import io.flotilla.client.Consumer;
 import io.flotilla.client.ConsumerSettings;
 import io.flotilla.client.GroupConsumer;
 import io.flotilla.client.GroupSettings;
+import io.flotilla.client.MirrorAdmin;
+import io.flotilla.client.MirrorWriter;
 import io.flotilla.client.Producer;
+import io.flotilla.client.ProducerRecord;
 import io.flotilla.client.ProducerSettings;
+import io.flotilla.client.TopicPartition;
 import io.flotilla.client.TransactionAdmin;
+import java.util.List;
 
 /** A session's client for one command, which would close it. */
 record BorrowedClient(ClusterClient owned) implements ClusterClient {
@@ -26,6 +31,21 @@ record BorrowedClient(ClusterClient owned) implements ClusterClient {
     @Override
     public TransactionAdmin transactions() {
         return owned.transactions();
+    }
+
+    @Override
+    public MirrorAdmin mirrors() {
+        return owned.mirrors();
+    }
+
+    @Override
+    public MirrorWriter mirrorWriter() {
+        return owned.mirrorWriter();
+    }
+
+    @Override
+    public long appendAt(TopicPartition partition, long expectedEndOffset, List<ProducerRecord> records) {
+        return owned.appendAt(partition, expectedEndOffset, records);
     }
 
     @Override

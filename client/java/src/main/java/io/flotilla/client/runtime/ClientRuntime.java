@@ -22,6 +22,8 @@ import io.flotilla.client.group.FlotillaGroupAdmin;
 import io.flotilla.client.group.FlotillaGroupConsumer;
 import io.flotilla.client.metadata.MetadataCache;
 import io.flotilla.client.metadata.OffsetFetcher;
+import io.flotilla.client.mirror.FlotillaMirrors;
+import io.flotilla.client.producer.ConditionalAppender;
 import io.flotilla.client.producer.FlotillaProducer;
 import io.flotilla.client.transaction.FlotillaTransactionAdmin;
 import io.flotilla.client.transaction.FlotillaTransactionalProducer;
@@ -53,6 +55,8 @@ public final class ClientRuntime implements AutoCloseable {
     private final CoordinatorCalls coordinatorCalls;
     private final Admin admin;
     private final AccessAdmin access;
+    private final ConditionalAppender conditional;
+    private final FlotillaMirrors mirrors;
     private final Set<FlotillaProducer> producers = ConcurrentHashMap.newKeySet();
     private final Set<FlotillaConsumer> consumers = ConcurrentHashMap.newKeySet();
     private final Set<FlotillaGroupConsumer> groupConsumers = ConcurrentHashMap.newKeySet();
@@ -68,14 +72,12 @@ public final class ClientRuntime implements AutoCloseable {
         this.offsets = new OffsetFetcher(settings, calls, metadata, loop);
         this.coordinatorLocator = new CoordinatorLocator(calls.brokers());
         this.coordinatorCalls = new CoordinatorCalls(settings, calls, coordinatorLocator, loop);
+        LeaderCalls leaders = new LeaderCalls(settings, calls, metadata, loop);
         this.admin = new FlotillaAdmin(
-                settings,
-                calls,
-                metadata,
-                offsets,
-                new LeaderCalls(settings, calls, metadata, loop),
-                new FlotillaGroupAdmin(settings, coordinatorCalls));
+                settings, calls, metadata, offsets, leaders, new FlotillaGroupAdmin(settings, coordinatorCalls));
         this.access = new FlotillaAccessAdmin(settings, calls);
+        this.conditional = new ConditionalAppender(calls, leaders, settings.requestTimeout(), Clock.systemUTC());
+        this.mirrors = new FlotillaMirrors(settings.requestTimeout(), admin, calls, leaders, coordinatorCalls);
     }
 
     public Producer producer(ProducerSettings producerSettings) {
@@ -154,6 +156,15 @@ public final class ClientRuntime implements AutoCloseable {
 
     public AccessAdmin access() {
         return access;
+    }
+
+    public ConditionalAppender conditional() {
+        requireOpen();
+        return conditional;
+    }
+
+    public FlotillaMirrors mirrors() {
+        return mirrors;
     }
 
     private void requireOpen() {

@@ -6,6 +6,7 @@ import com.google.rpc.ErrorInfo;
 import io.flotilla.client.BrokerAddress;
 import io.flotilla.protocol.address.HostPort;
 import io.flotilla.protocol.dial.OtherServer;
+import io.flotilla.protocol.error.EndOffsetMismatch;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.NotLeader;
@@ -142,6 +143,13 @@ public record Failure(LogException cause, Optional<LeaderHint> leaderHint) {
             @Nullable Long end = number(details, "high_watermark");
             if (offset != null && start != null && end != null) {
                 return new OffsetOutOfRange(offset, start, end);
+            }
+        }
+        if (code == ErrorCode.END_OFFSET_MISMATCH) {
+            @Nullable Long expected = number(details, "expected_end_offset");
+            @Nullable Long end = number(details, "end_offset");
+            if (expected != null && end != null) {
+                return new EndOffsetMismatch(expected, end);
             }
         }
         return new Refused(code, message, details);

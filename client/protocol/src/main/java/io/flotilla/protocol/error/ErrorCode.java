@@ -31,6 +31,7 @@ public enum ErrorCode {
     STORAGE_FAILURE(24, 56, true),
     UNSUPPORTED_VERSION(25, 35, false),
     DISK_FULL(26, 56, true),
+    END_OFFSET_MISMATCH(27, 42, false),
     UNKNOWN_BROKER(40, 102, false),
     UNKNOWN_OPERATION(41, 42, false),
     CONFLICT(42, 42, false),

@@ -4,7 +4,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A failure the caller can act on. Anything else is a bug and is left to surface as itself. */
-public abstract sealed class LogException extends RuntimeException permits NotLeader, OffsetOutOfRange, Refused {
+public abstract sealed class LogException extends RuntimeException
+        permits EndOffsetMismatch, NotLeader, OffsetOutOfRange, Refused {
     private static final long serialVersionUID = 1L;
 
     private final ErrorCode code;

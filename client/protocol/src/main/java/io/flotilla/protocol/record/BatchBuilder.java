@@ -28,6 +28,7 @@ public final class BatchBuilder {
     private byte[] bytes;
     private int size = RecordBatch.HEADER_BYTES;
     private int recordCount;
+    private int lastOffsetDelta;
     private long baseTimestamp = RecordBatch.NO_TIMESTAMP;
     private long maxTimestamp = RecordBatch.NO_TIMESTAMP;
     private boolean built;
@@ -63,11 +64,21 @@ public final class BatchBuilder {
                     "timestamp_millis",
                     timestampMillis);
         }
+        return tryAppend(recordCount, timestampMillis, key, value, headers);
+    }
+
+    /** As above, with any timestamp, and any offset delta above that of the previous record. */
+    boolean tryAppend(
+            int offsetDelta,
+            long timestampMillis,
+            byte @Nullable [] key,
+            byte @Nullable [] value,
+            List<RecordHeader> headers) {
         long timestampDelta = recordCount == 0 ? 0 : timestampMillis - baseTimestamp;
-        if (timestampDelta < 0 && timestampMillis > baseTimestamp) {
-            return false; // from no timestamp to the largest one: the delta overflows
+        if (recordCount > 0 && (timestampDelta < 0) != (timestampMillis < baseTimestamp)) {
+            return false; // the delta overflows
         }
-        long bodyBytes = bodyBytes(timestampDelta, key, value, headers);
+        long bodyBytes = bodyBytes(offsetDelta, timestampDelta, key, value, headers);
         long sizeAfter = size + Varint.sizeOf(bodyBytes) + bodyBytes;
         if (sizeAfter > maxBytes) {
             if (recordCount == 0) {
@@ -79,7 +90,7 @@ public final class BatchBuilder {
         writeVarint(bodyBytes);
         bytes[size++] = 0; // attributes
         writeVarint(timestampDelta);
-        writeVarint(recordCount);
+        writeVarint(offsetDelta);
         writeSized(key);
         writeSized(value);
         writeVarint(headers.size());
@@ -89,6 +100,7 @@ public final class BatchBuilder {
         }
         baseTimestamp = recordCount == 0 ? timestampMillis : baseTimestamp;
         maxTimestamp = Math.max(maxTimestamp, timestampMillis);
+        lastOffsetDelta = offsetDelta;
         recordCount++;
         return true;
     }
@@ -148,7 +160,7 @@ public final class BatchBuilder {
                 .put(RecordBatch.MAGIC_AT, RecordBatch.MAGIC)
                 .putShort(RecordBatch.ATTRIBUTES_AT, (short)
                         (used.id() | (transactional ? RecordBatch.TRANSACTIONAL_BIT : 0)))
-                .putInt(RecordBatch.LAST_OFFSET_DELTA_AT, recordCount - 1)
+                .putInt(RecordBatch.LAST_OFFSET_DELTA_AT, lastOffsetDelta)
                 .putLong(RecordBatch.BASE_TIMESTAMP_AT, baseTimestamp)
                 .putLong(RecordBatch.MAX_TIMESTAMP_AT, maxTimestamp)
                 .putLong(RecordBatch.PRODUCER_ID_AT, producerId)
@@ -176,10 +188,14 @@ public final class BatchBuilder {
     }
 
     /** Bytes of a record after its length field. */
-    private long bodyBytes(
-            long timestampDelta, byte @Nullable [] key, byte @Nullable [] value, List<RecordHeader> headers) {
+    private static long bodyBytes(
+            int offsetDelta,
+            long timestampDelta,
+            byte @Nullable [] key,
+            byte @Nullable [] value,
+            List<RecordHeader> headers) {
         long sum =
-                1L + Varint.sizeOf(timestampDelta) + Varint.sizeOf(recordCount) + sizedBytes(key) + sizedBytes(value);
+                1L + Varint.sizeOf(timestampDelta) + Varint.sizeOf(offsetDelta) + sizedBytes(key) + sizedBytes(value);
         sum += Varint.sizeOf(headers.size());
         for (RecordHeader header : headers) {
             int keyBytes = utf8Bytes(header.key());

@@ -69,6 +69,7 @@ class ErrorCodeTest {
                         Map.entry(ErrorCode.UNKNOWN_BROKER, Errors.BROKER_ID_NOT_REGISTERED),
                         Map.entry(ErrorCode.UNKNOWN_OPERATION, Errors.INVALID_REQUEST),
                         Map.entry(ErrorCode.CONFLICT, Errors.INVALID_REQUEST),
+                        Map.entry(ErrorCode.END_OFFSET_MISMATCH, Errors.INVALID_REQUEST),
                         Map.entry(ErrorCode.UNKNOWN_GROUP, Errors.GROUP_ID_NOT_FOUND),
                         Map.entry(ErrorCode.UNKNOWN_MEMBER, Errors.UNKNOWN_MEMBER_ID),
                         Map.entry(ErrorCode.FENCED_MEMBER_EPOCH, Errors.FENCED_MEMBER_EPOCH),

@@ -68,6 +68,7 @@ final class CompactedLogModel {
                                     MILLIS,
                                     batch,
                                     false,
+                                    false,
                                     part * partBytes,
                                     partBytes)));
         } else if (action < 15) {

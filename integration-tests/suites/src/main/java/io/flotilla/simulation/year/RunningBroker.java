@@ -105,6 +105,7 @@ final class RunningBroker {
                 id -> Optional.of(partitions.partition(id)),
                 (id, round) ->
                         partitions.archivable(id).orElseThrow().cut(round, LogPosition.NONE.index(), Runnable::run),
+                id -> false,
                 time.wallClock());
         this.transactions = new TransactionCoordinator(
                 local,

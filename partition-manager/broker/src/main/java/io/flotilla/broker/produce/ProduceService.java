@@ -1,6 +1,7 @@
 package io.flotilla.broker.produce;
 
 import io.flotilla.broker.disk.QuorumSpace;
+import io.flotilla.broker.replica.MirrorTopics;
 import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.broker.replica.ReplicaLookup;
 import io.flotilla.manager.ClusterMetadata;
@@ -24,6 +25,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -99,16 +101,25 @@ public final class ProduceService {
             AppendChain chain,
             Mode mode,
             Optional<TransactionVerifier.Sender> sender) {
+        return append(name, leading, batch, chain, mode, sender, OptionalLong.empty());
+    }
+
+    /** As above; with an expected end offset, the batch is appended only there. */
+    public CompletableFuture<AppendResult> append(
+            PartitionName name,
+            Partition leading,
+            ByteBuffer batch,
+            AppendChain chain,
+            Mode mode,
+            Optional<TransactionVerifier.Sender> sender,
+            OptionalLong expectedEndOffset) {
         try {
-            Optional<Refused> refused = refusal.get()
-                    .or(() -> QuorumSpace.refusal(metadata.image(), leading.id()))
-                    .or(() -> refusalWhileRestoring(name, leading))
-                    .or(chain::refusal);
+            Optional<Refused> refused = refusalOf(name, leading).or(chain::refusal);
             if (refused.isPresent()) {
                 return CompletableFuture.failedFuture(refused.get());
             }
             BatchRules rules = rulesOf(name, leading, mode, sender.isPresent());
-            ValidBatch checked = ValidBatch.check(batch, rules).in(chain);
+            ValidBatch checked = withCondition(ValidBatch.check(batch, rules).in(chain), expectedEndOffset);
             ValidBatch timed = rules.timestamps().replaced() ? checked.withLogAppendTime(clock) : checked;
             ValidBatch valid = mode == Mode.KAFKA_ANY_SEQUENCE ? timed.atAnySequence() : timed;
             return growth.holding(
@@ -119,6 +130,26 @@ public final class ProduceService {
         } catch (RuntimeException failure) { // the caller relies on the future, also for bugs
             return CompletableFuture.failedFuture(failure);
         }
+    }
+
+    private ValidBatch withCondition(ValidBatch batch, OptionalLong expectedEndOffset) {
+        if (expectedEndOffset.isEmpty()) {
+            return batch;
+        }
+        int level = metadata.image().featureLevel();
+        if (!Feature.CONDITIONAL_APPEND.isEnabledAt(level)) {
+            throw new Refused(
+                    ErrorCode.UNSUPPORTED_VERSION,
+                    "a conditional append needs " + Feature.CONDITIONAL_APPEND.requirementAt(level));
+        }
+        return batch.expecting(expectedEndOffset.getAsLong());
+    }
+
+    /** Returns why a partition accepts no batch at the moment, if it does not. */
+    Optional<Refused> refusalOf(PartitionName name, Partition leading) {
+        return refusal.get()
+                .or(() -> QuorumSpace.refusal(metadata.image(), leading.id()))
+                .or(() -> refusalWhileRestoring(name, leading));
     }
 
     /** A restored partition has a single replica at first. */
@@ -134,6 +165,7 @@ public final class ProduceService {
     private BatchRules rulesOf(PartitionName name, Partition leading, Mode mode, boolean transactional) {
         MetadataImage image = metadata.image();
         Topic topic = name.topicIn(image);
+        MirrorTopics.requireWritable(topic);
         int bytesMax = Math.min(leading.settings().batchBytesMax(), topic.batchBytesMax());
         if (!image.supports(Feature.KAFKA_BATCH_RULES)) {
             return BatchRules.strict(bytesMax, topic.isCompacted());

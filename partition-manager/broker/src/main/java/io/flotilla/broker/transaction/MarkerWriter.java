@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Appends markers to the partitions that this broker leads. Threading: thread-safe. */
 public final class MarkerWriter {
@@ -23,6 +24,7 @@ public final class MarkerWriter {
 
     private final Function<PartitionId, Optional<Partition>> replicas;
     private final BiFunction<PartitionId, Long, CompletableFuture<?>> backup;
+    private final Predicate<PartitionId> isMirror;
     private final InstantSource clock;
 
     /** The markers that a partition has not applied yet, so that repeated calls do not fill its queue. */
@@ -35,7 +37,9 @@ public final class MarkerWriter {
     public MarkerWriter(
             Function<PartitionId, Optional<Partition>> replicas,
             BiFunction<PartitionId, Long, CompletableFuture<?>> backup,
+            Predicate<PartitionId> isMirror,
             InstantSource clock) {
+        this.isMirror = isMirror;
         this.replicas = replicas;
         this.backup = backup;
         this.clock = clock;
@@ -57,6 +61,13 @@ public final class MarkerWriter {
                 replicas.apply(marker.partition()).filter(own -> own.incarnation() == marker.incarnation());
         if (replica.isEmpty()) {
             return CompletableFuture.completedFuture(false);
+        }
+        // A transaction can add a mirror topic, but cannot write to it. Its marker would take an offset of the source.
+        if (isMirror.test(marker.partition())
+                && replica.get()
+                        .openTransactionOf(marker.content().producerId())
+                        .isEmpty()) {
+            return CompletableFuture.completedFuture(replica.get().leadership().ready());
         }
         CompletableFuture<Boolean> written = new CompletableFuture<>();
         CompletableFuture<Boolean> earlier = inFlight.putIfAbsent(marker, written);

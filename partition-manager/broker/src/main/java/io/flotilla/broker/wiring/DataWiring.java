@@ -5,8 +5,10 @@ import io.flotilla.broker.fetch.FetchService;
 import io.flotilla.broker.fetch.OffsetFinder;
 import io.flotilla.broker.grpc.data.BatchAppender;
 import io.flotilla.broker.grpc.data.ConsumerEndpoint;
+import io.flotilla.broker.grpc.data.MirrorEndpoint;
 import io.flotilla.broker.grpc.data.Payloads;
 import io.flotilla.broker.grpc.data.ProducerEndpoint;
+import io.flotilla.broker.grpc.group.OffsetCopier;
 import io.flotilla.broker.kafka.Handlers;
 import io.flotilla.broker.kafka.admin.AutoTopicCreator;
 import io.flotilla.broker.kafka.data.DeleteRecordsHandler;
@@ -23,7 +25,9 @@ import io.flotilla.broker.kafka.data.ReplicaReportCache;
 import io.flotilla.broker.kafka.data.ReplicaSelector;
 import io.flotilla.broker.kafka.data.TopicCreator;
 import io.flotilla.broker.metrics.ClientMetrics;
+import io.flotilla.broker.mirror.MirrorReports;
 import io.flotilla.broker.produce.ByteBudget;
+import io.flotilla.broker.produce.MirrorAppender;
 import io.flotilla.broker.produce.ProduceService;
 import io.flotilla.broker.produce.ProducerIds;
 import io.flotilla.broker.replica.ReplicaLookup;
@@ -49,6 +53,7 @@ final class DataWiring {
     private final ListeningBroker broker;
     private final JoinedBroker joined;
     private final ClientMetrics metrics;
+    private final BatchAppender appender;
     final DataServices services;
 
     DataWiring(ListeningBroker broker, JoinedBroker joined, TransactionRouter transactions) {
@@ -64,12 +69,21 @@ final class DataWiring {
                 new ProducerIds(joined.metadata),
                 new FetchService(replicas, metrics, broker.threads.timer(), requests, waitingMax),
                 new OffsetFinder(replicas, requests));
+        appender = new BatchAppender(services.produce(), broker.appendBudget, new Payloads(Clock.systemUTC()), metrics);
+    }
+
+    BindableService mirrorService(OffsetCopier offsets) {
+        return new MirrorEndpoint(
+                appender,
+                new MirrorAppender(services.produce(), services.replicas()),
+                new MirrorReports(joined.metadata::image, System::nanoTime),
+                offsets::copy,
+                broker.errors,
+                broker.threads.requests());
     }
 
     List<BindableService> grpcServices() {
         BrokerConfig.Limits limits = broker.config.limits();
-        BatchAppender appender =
-                new BatchAppender(services.produce(), broker.appendBudget, new Payloads(Clock.systemUTC()), metrics);
         return List.of(
                 new ProducerEndpoint(
                         appender,

@@ -5,6 +5,7 @@ import io.flotilla.broker.group.CoordinatorLookup;
 import io.flotilla.broker.group.GroupCoordinator;
 import io.flotilla.broker.group.GroupLag;
 import io.flotilla.broker.grpc.group.GroupEndpoint;
+import io.flotilla.broker.grpc.group.OffsetCopier;
 import io.flotilla.broker.kafka.Handlers;
 import io.flotilla.broker.kafka.group.FindCoordinatorHandler;
 import io.flotilla.broker.kafka.group.admin.ConsumerGroupDescribeHandler;
@@ -64,6 +65,10 @@ final class GroupWiring {
     BindableService grpcService() {
         return new GroupEndpoint(
                 groups, lag, Clock.systemUTC(), broker.errors, broker.streams, broker.threads.requests());
+    }
+
+    OffsetCopier offsetCopier() {
+        return new OffsetCopier(groups, broker.errors);
     }
 
     /** Returns the handler of OffsetCommit, which transactions use too. */

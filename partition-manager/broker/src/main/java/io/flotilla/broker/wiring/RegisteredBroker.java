@@ -173,6 +173,7 @@ public final class RegisteredBroker implements Stage {
         services.addAll(admin.grpcServices(data.services.replicas()));
         services.add(archive.grpcService());
         services.add(groups.grpcService());
+        services.add(data.mirrorService(groups.offsetCopier()));
         services.add(transactions.grpcService());
 
         if (broker.kafka.isPresent()) {

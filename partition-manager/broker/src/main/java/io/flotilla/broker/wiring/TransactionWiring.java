@@ -15,6 +15,7 @@ import io.flotilla.broker.transaction.MarkerWriter;
 import io.flotilla.broker.transaction.TransactionCoordinator;
 import io.flotilla.broker.transaction.TransactionPeers;
 import io.flotilla.broker.transaction.TransactionRouter;
+import io.flotilla.metadata.Topic;
 import io.flotilla.raftlog.background.BackgroundTask;
 import io.grpc.BindableService;
 import java.time.Clock;
@@ -30,7 +31,15 @@ final class TransactionWiring {
         this.joined = joined;
         int self = broker.config.nodeId();
         TransactionPeers peers = new RemoteTransactions(broker.peerClient, joined.metadata::image);
-        MarkerWriter writer = new MarkerWriter(joined.partitions::find, archive::beforeMarker, Clock.systemUTC());
+        MarkerWriter writer = new MarkerWriter(
+                joined.partitions::find,
+                archive::beforeMarker,
+                id -> joined.metadata
+                        .image()
+                        .topic(id.topicId())
+                        .flatMap(Topic::mirrorSource)
+                        .isPresent(),
+                Clock.systemUTC());
         TransactionCoordinator coordinator = new TransactionCoordinator(
                 joined.role.groups(),
                 broker.config.transactions(),

@@ -2,6 +2,7 @@ package io.flotilla.raftlog.partition.entry;
 
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.record.RecordBatch;
+import io.flotilla.raftlog.partition.rules.BatchInfo;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -18,7 +19,8 @@ import java.util.List;
  * <tr><td>48</td><td></td>
  *     <td>for each batch its size in bytes (4) and the batch, a RecordBatch v2 with its own CRC; in version 3
  *     the highest bit of the size is set if an unknown producer may begin with the batch at any sequence number; a
- *           transactional batch or marker has the number of its transaction in place of its base offset</td></tr>
+ *           transactional batch or marker has the number of its transaction in place of its base offset; in version 4
+ *     the second highest bit of the size is set if the batch has the end offset that it expects there</td></tr>
  * </table>
  *
  * @param countsTime whether time tracking is enabled from this entry on
@@ -27,6 +29,7 @@ import java.util.List;
  * @param batches views of the entry's bytes
  * @param anySequence the indexes of the batches with which an unknown producer may begin at any sequence number
  * @param transactions for each batch the number of its transaction, or 0; empty if no batch is transactional
+ * @param expectedEnds for each batch the end offset that it expects, or {@link BatchInfo#ANY_END}; empty if none is conditional
  */
 public record AppendEntry(
         boolean countsTime,
@@ -34,13 +37,17 @@ public record AppendEntry(
         long proposedAtMillis,
         List<RecordBatch> batches,
         BitSet anySequence,
-        List<Long> transactions)
+        List<Long> transactions,
+        List<Long> expectedEnds)
         implements PartitionEntry {
     static final int ANY_SEQUENCE_BIT = Integer.MIN_VALUE;
+    static final int CONDITIONAL_BIT = 1 << 30;
     /** Returns views of the batches in the body, which starts at the buffer's position. */
     static AppendEntry decode(EntryHeader header, ByteBuffer body, boolean checksCrcs) throws IOException {
         boolean hasBits = header.version() >= EntryHeader.ANY_SEQUENCE;
         BitSet anySequence = new BitSet(0);
+        boolean hasConditions = header.version() >= EntryHeader.CONDITIONAL;
+        List<Long> expectedEnds = new ArrayList<>(0);
         boolean transactional = false;
         List<RecordBatch> batches = new ArrayList<>();
         try {
@@ -50,6 +57,8 @@ public record AppendEntry(
                     anySequence.set(batches.size());
                     size &= ~ANY_SEQUENCE_BIT;
                 }
+                boolean conditional = hasConditions && (size & CONDITIONAL_BIT) != 0;
+                size = conditional ? size & ~CONDITIONAL_BIT : size;
                 if (size < RecordBatch.HEADER_BYTES || size > body.remaining()) {
                     throw new IOException("entry has a batch of " + size + " bytes in the last " + body.remaining());
                 }
@@ -62,6 +71,9 @@ public record AppendEntry(
                     batch.checkCrc();
                 }
                 batches.add(batch);
+                if (hasConditions) {
+                    expectedEnds.add(conditional ? batch.baseOffset() : BatchInfo.ANY_END);
+                }
                 transactional |= batch.isTransactional();
                 body.position(body.position() + size);
             }
@@ -78,7 +90,8 @@ public record AppendEntry(
                 header.proposedAtMillis(),
                 batches,
                 anySequence,
-                transactional ? batches.stream().map(AppendEntry::transactionIn).toList() : List.of());
+                transactional ? batches.stream().map(AppendEntry::transactionIn).toList() : List.of(),
+                expectedEnds);
     }
 
     /** Returns the transaction of a batch as an entry carries it, or 0. */
@@ -89,6 +102,11 @@ public record AppendEntry(
     /** Returns the transaction of the batch with this index, or 0. */
     public long transactionAt(int index) {
         return transactions.isEmpty() ? 0 : transactions.get(index);
+    }
+
+    /** Returns the end offset that the batch with this index expects, or {@link BatchInfo#ANY_END}. */
+    public long expectedEndAt(int index) {
+        return expectedEnds.isEmpty() ? BatchInfo.ANY_END : expectedEnds.get(index);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.flotilla.raftlog.partition.entry;
 import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.feature.Feature;
 import io.flotilla.raftlog.partition.entry.EntryHeader.Kind;
+import io.flotilla.raftlog.partition.rules.BatchInfo;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -46,32 +47,52 @@ public final class EntryFormat {
      */
     public ByteBuffer append(
             int featureLevel, long proposedAtMillis, List<ByteBuffer> batches, IntPredicate anySequence) {
-        return append(featureLevel, proposedAtMillis, batches, anySequence, index -> 0);
+        return append(featureLevel, proposedAtMillis, batches, anySequence, index -> 0, index -> BatchInfo.ANY_END);
     }
 
-    /** As above; {@code transactions} returns the number of a batch's transaction by its index, or 0. */
+    /**
+     * As above.
+     *
+     * @param transactions returns the number of a batch's transaction by its index, or 0
+     * @param expectedEnds returns the end offset that a batch expects, or {@link BatchInfo#ANY_END}; the caller checks
+     *     {@link Feature#CONDITIONAL_APPEND}, and that such a batch is not transactional
+     */
     public ByteBuffer append(
             int featureLevel,
             long proposedAtMillis,
             List<ByteBuffer> batches,
             IntPredicate anySequence,
-            IntToLongFunction transactions) {
+            IntToLongFunction transactions,
+            IntToLongFunction expectedEnds) {
         int bodyBytes = 0;
-        for (ByteBuffer batch : batches) {
-            bodyBytes = Math.addExact(bodyBytes, BATCH_OVERHEAD_BYTES + batch.remaining());
+        boolean hasConditions = false;
+        for (int i = 0; i < batches.size(); i++) {
+            bodyBytes = Math.addExact(
+                    bodyBytes, BATCH_OVERHEAD_BYTES + batches.get(i).remaining());
+            hasConditions |= expectedEnds.applyAsLong(i) != BatchInfo.ANY_END;
         }
         boolean hasBits = Feature.ANY_FIRST_SEQUENCE.isEnabledAt(featureLevel);
         byte version = hasBits
                 ? EntryHeader.ANY_SEQUENCE
                 : Feature.PRODUCER_EXPIRY.isEnabledAt(featureLevel) ? EntryHeader.COUNTING_TIME : EntryHeader.FIRST;
         ByteBuffer entry = new EntryHeader(
-                        version, Kind.APPEND, topicId, partition, proposedAtMillis, batches.size(), bodyBytes)
+                        hasConditions ? EntryHeader.CONDITIONAL : version,
+                        Kind.APPEND,
+                        topicId,
+                        partition,
+                        proposedAtMillis,
+                        batches.size(),
+                        bodyBytes)
                 .encode();
         for (int i = 0; i < batches.size(); i++) {
             ByteBuffer batch = batches.get(i);
             int bit = hasBits && anySequence.test(i) ? AppendEntry.ANY_SEQUENCE_BIT : 0;
-            entry.putInt(batch.remaining() | bit).put(batch.duplicate());
-            if (transactions.applyAsLong(i) != 0) {
+            boolean conditional = expectedEnds.applyAsLong(i) != BatchInfo.ANY_END;
+            entry.putInt(batch.remaining() | bit | (conditional ? AppendEntry.CONDITIONAL_BIT : 0))
+                    .put(batch.duplicate());
+            if (conditional) {
+                entry.putLong(entry.position() - batch.remaining(), expectedEnds.applyAsLong(i));
+            } else if (transactions.applyAsLong(i) != 0) {
                 entry.putLong(entry.position() - batch.remaining(), transactions.applyAsLong(i));
             }
         }
@@ -86,29 +107,35 @@ public final class EntryFormat {
         List<ByteBuffer> batches =
                 entry.batches().stream().map(RecordBatch::buffer).toList();
         return append(
-                newest.level(), entry.proposedAtMillis(), batches, entry.anySequence()::get, entry::transactionAt);
+                newest.level(),
+                entry.proposedAtMillis(),
+                batches,
+                entry.anySequence()::get,
+                entry::transactionAt,
+                entry::expectedEndAt);
     }
 
     /**
      * Encodes the {@link BatchPart} that starts at a position of a batch.
      *
      * @param anySequence ignored without {@link Feature#ANY_FIRST_SEQUENCE}
+     * @param conditional whether the batch expects the log to end at its base offset
      */
     public ByteBuffer batchPart(
             int featureLevel,
             long proposedAtMillis,
             RecordBatch batch,
             boolean anySequence,
+            boolean conditional,
             int position,
             int bytesMax) {
         ByteBuffer bytes = batch.buffer().slice(position, Math.min(bytesMax, batch.sizeInBytes() - position));
         boolean hasBit = Feature.ANY_FIRST_SEQUENCE.isEnabledAt(featureLevel);
-        BatchPart part = new BatchPart(proposedAtMillis, batch.crc(), position, bytes, hasBit, hasBit && anySequence);
+        BatchPart part = new BatchPart(
+                proposedAtMillis, batch.crc(), position, bytes, hasBit, hasBit && anySequence, conditional);
+        byte version = hasBit ? EntryHeader.ANY_SEQUENCE : EntryHeader.FIRST;
         return withChecksum(
-                hasBit ? EntryHeader.ANY_SEQUENCE : EntryHeader.FIRST,
-                Kind.BATCH_PART,
-                proposedAtMillis,
-                part.fields());
+                conditional ? EntryHeader.CONDITIONAL : version, Kind.BATCH_PART, proposedAtMillis, part.fields());
     }
 
     /** Encodes an {@link AdvanceLogStart}. */
@@ -139,6 +166,10 @@ public final class EntryFormat {
 
     public ByteBuffer addArchived(AddArchived entry) {
         return withChecksum(Kind.ADD_ARCHIVED, entry.proposedAtMillis(), entry.fields());
+    }
+
+    public ByteBuffer skipOffsets(SkipOffsets entry) {
+        return withChecksum(Kind.SKIP_OFFSETS, entry.proposedAtMillis(), entry.fields());
     }
 
     public ByteBuffer advanceLocalStart(AdvanceLocalStart entry) {
@@ -191,6 +222,7 @@ public final class EntryFormat {
             case COMPACT -> Compact.decode(header, header.fieldsIn(bytes));
             case ADD_ARCHIVED -> AddArchived.decode(header, header.fieldsIn(bytes));
             case ADVANCE_LOCAL_START -> AdvanceLocalStart.decode(header, header.fieldsIn(bytes));
+            case SKIP_OFFSETS -> SkipOffsets.decode(header, header.fieldsIn(bytes));
             case BATCH_PART -> BatchPart.decode(header, header.fieldsIn(bytes));
         };
     }

@@ -9,15 +9,15 @@ import java.util.UUID;
  * The first bytes of every entry in a partition's Raft log.
  *
  * <table>
- * <caption>Entry, version 1 to 3; integers big-endian</caption>
+ * <caption>Entry, version 1 to 4; integers big-endian</caption>
  * <tr><th>At</th><th>Bytes</th><th>Field</th></tr>
  * <tr><td>0</td><td>4</td><td>magic, "FLPE"</td></tr>
  * <tr><td>4</td><td>1</td><td>version; 2 from feature level 2 on, for kind 1: from the first such entry on
  *     their times count, see {@code PartitionRules.enableTimeTracking}; 3 from feature level 5 on, for kinds 1 and
- *     5, whose classes give its meaning</td></tr>
+ *     5, and 4 from feature level 6 on for those with a conditional batch; their classes give the meaning</td></tr>
  * <tr><td>5</td><td>1</td><td>kind, 1: {@link AppendEntry}, 2: {@link AdvanceLogStart}; from feature level 3 on
  *     3: {@link RollSegment}, 4: {@link Compact}, 5: {@link BatchPart}; from feature level 5 on 6:
- *     {@link ChangeSegmentSize}; from feature level 6 on 7: {@link AddArchived}, 8: {@link AdvanceLocalStart}</td></tr>
+ *     {@link ChangeSegmentSize}; from feature level 6 on 7: {@link AddArchived}, 8: {@link AdvanceLocalStart}, 9: {@link SkipOffsets}</td></tr>
  * <tr><td>6</td><td>2</td><td>bytes of this header, 48</td></tr>
  * <tr><td>8</td><td>16</td><td>topic id</td></tr>
  * <tr><td>24</td><td>4</td><td>partition</td></tr>
@@ -39,6 +39,9 @@ record EntryHeader(
     /** The version that can let an unknown producer begin at any sequence number. */
     static final byte ANY_SEQUENCE = 3;
 
+    /** The version that has a batch with an expected end offset. */
+    static final byte CONDITIONAL = 4;
+
     static final int BYTES = 48;
 
     private static final int MAGIC = 0x464C5045;
@@ -53,7 +56,8 @@ record EntryHeader(
         BATCH_PART(5),
         RESIZE_SEGMENTS(6),
         ADD_ARCHIVED(7),
-        ADVANCE_LOCAL_START(8);
+        ADVANCE_LOCAL_START(8),
+        SKIP_OFFSETS(9);
 
         private final byte number;
 
@@ -67,7 +71,7 @@ record EntryHeader(
                     return kind;
                 }
             }
-            throw new IOException("entry of kind " + number + "; this release knows kinds 1 to 8: run a newer one");
+            throw new IOException("entry of kind " + number + "; this release knows kinds 1 to 9: run a newer one");
         }
     }
 
@@ -94,9 +98,9 @@ record EntryHeader(
         byte version = entry.get();
         byte kind = entry.get();
         short headerBytes = entry.getShort();
-        if (version < FIRST || version > ANY_SEQUENCE || headerBytes != BYTES) {
+        if (version < FIRST || version > CONDITIONAL || headerBytes != BYTES) {
             throw new IOException("entry of version " + version + " and " + headerBytes
-                    + " header bytes; this release knows versions 1 to 3, 48 bytes: run a newer one");
+                    + " header bytes; this release knows versions 1 to 4, 48 bytes: run a newer one");
         }
         int expectedCrc = Crc32c.of(entry, 0, CRC_AT);
         if (entry.getInt(CRC_AT) != expectedCrc) {

@@ -11,7 +11,8 @@ public sealed interface PartitionEntry
                 BatchPart,
                 ChangeSegmentSize,
                 AddArchived,
-                AdvanceLocalStart {
+                AdvanceLocalStart,
+                SkipOffsets {
     /** The proposer's cluster time, in milliseconds since the epoch. */
     long proposedAtMillis();
 
@@ -34,5 +35,7 @@ public sealed interface PartitionEntry
         R addArchived(AddArchived entry);
 
         R advanceLocalStart(AdvanceLocalStart entry) throws IOException;
+
+        R skipOffsets(SkipOffsets entry) throws IOException;
     }
 }

@@ -8,12 +8,14 @@ import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.archive.ArchivedRange;
 import io.flotilla.raftlog.clock.SteadyClock;
 import io.flotilla.raftlog.feature.Feature;
+import io.flotilla.raftlog.partition.AppendResult;
 import io.flotilla.raftlog.partition.PartitionId;
 import io.flotilla.raftlog.partition.ProposalErrors;
 import io.flotilla.raftlog.partition.StorageSettings;
 import io.flotilla.raftlog.partition.entry.AddArchived;
 import io.flotilla.raftlog.partition.entry.AdvanceLocalStart;
 import io.flotilla.raftlog.partition.entry.EntryFormat;
+import io.flotilla.raftlog.partition.entry.SkipOffsets;
 import io.flotilla.raftlog.partition.rules.CompactionDue;
 import io.flotilla.raftlog.partition.state.AppendOutcomes;
 import java.nio.ByteBuffer;
@@ -61,7 +63,7 @@ final class EntryProposer {
     CompletableFuture<AppendOutcomes> append(List<ProposedBatch> batches) {
         ProposedBatch first = batches.get(0);
         CompletableFuture<AppendOutcomes> outcomes = needsParts(first.bytes(), storage)
-                ? proposeParts(first.withTransactionNumber(), first.anySequence(), 0)
+                ? proposeParts(first, first.asInParts(), 0)
                 : propose(entryOf(batches), AppendOutcomes.class);
         return outcomes.thenApply(reply -> reply.inWallTime(clock));
     }
@@ -73,17 +75,24 @@ final class EntryProposer {
                 clock.millis(),
                 bytes,
                 index -> batches.get(index).anySequence(),
-                index -> batches.get(index).transaction());
+                index -> batches.get(index).transaction(),
+                index -> batches.get(index).expectedEndOffset());
     }
 
     /** Proposes the parts from a position on, each after the previous one has been applied. */
-    private CompletableFuture<AppendOutcomes> proposeParts(RecordBatch batch, boolean anySequence, int position) {
+    private CompletableFuture<AppendOutcomes> proposeParts(ProposedBatch proposed, RecordBatch batch, int position) {
         int partBytesMax = storage.entryBytesMax() - EntryFormat.PART_OVERHEAD_BYTES;
-        ByteBuffer part =
-                entries.batchPart(featureLevel.getAsInt(), clock.millis(), batch, anySequence, position, partBytesMax);
+        ByteBuffer part = entries.batchPart(
+                featureLevel.getAsInt(),
+                clock.millis(),
+                batch,
+                proposed.anySequence(),
+                proposed.isConditional(),
+                position,
+                partBytesMax);
         return propose(part, AppendOutcomes.class).thenCompose(reply -> {
             if (position + partBytesMax < batch.sizeInBytes()) {
-                return proposeParts(batch, anySequence, position + partBytesMax);
+                return proposeParts(proposed, batch, position + partBytesMax);
             }
             return reply.ofBatches().isEmpty()
                     ? CompletableFuture.failedFuture(partsDropped())
@@ -108,15 +117,28 @@ final class EntryProposer {
         if (offset < 0 || offset > end) {
             return CompletableFuture.failedFuture(new OffsetOutOfRange(offset, applied.startOffset(), end));
         }
-        CompletableFuture<Long> result = new CompletableFuture<>();
-        var unused = propose(entries.advanceLogStart(clock.millis(), offset), Long.class)
-                .whenComplete((reply, failure) -> {
-                    if (reply != null) {
-                        result.complete(reply);
-                    } else {
-                        result.completeExceptionally(ProposalErrors.asLogException(failure));
-                    }
-                });
+        return withLogExceptions(propose(entries.advanceLogStart(clock.millis(), offset), Long.class));
+    }
+
+    /** As {@code Partition.skipTo}. */
+    CompletableFuture<AppendResult> skipTo(long expectedEndOffset, long offset) {
+        Optional<LogException> refused = group.refusal();
+        if (refused.isPresent()) {
+            return CompletableFuture.failedFuture(refused.get());
+        }
+        ByteBuffer entry = entries.skipOffsets(new SkipOffsets(clock.millis(), expectedEndOffset, offset));
+        return withLogExceptions(propose(entry, AppendOutcomes.class)).thenApply(outcomes -> outcomes.resultOf(0));
+    }
+
+    private static <A> CompletableFuture<A> withLogExceptions(CompletableFuture<A> proposal) {
+        CompletableFuture<A> result = new CompletableFuture<>();
+        var unused = proposal.whenComplete((reply, failure) -> {
+            if (reply != null) {
+                result.complete(reply);
+            } else {
+                result.completeExceptionally(ProposalErrors.asLogException(failure));
+            }
+        });
         return result;
     }
 

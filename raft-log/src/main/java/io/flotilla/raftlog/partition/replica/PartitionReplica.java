@@ -310,6 +310,11 @@ final class PartitionReplica implements Partition, PartitionStateMachine.Owner, 
         return proposer.advanceLogStart(offset, applied);
     }
 
+    @Override
+    public CompletableFuture<?> skipTo(long expectedEndOffset, long offset) {
+        return proposer.skipTo(expectedEndOffset, offset);
+    }
+
     /** Returns the proposer of entries, for the background loops. */
     EntryProposer proposer() {
         return proposer;

@@ -16,11 +16,21 @@ import java.util.Optional;
  * @param anySequence see {@link ValidBatch#atAnySequence}
  * @param logAppendClock see {@link ValidBatch#withLogAppendTime}
  * @param transaction see {@link ValidBatch#inTransaction}
+ * @param expectedEndOffset see {@link ValidBatch#expectedEndOffset}
  */
-record ProposedBatch(ByteBuffer bytes, boolean anySequence, Optional<InstantSource> logAppendClock, long transaction) {
+record ProposedBatch(
+        ByteBuffer bytes,
+        boolean anySequence,
+        Optional<InstantSource> logAppendClock,
+        long transaction,
+        long expectedEndOffset) {
     static ProposedBatch of(ValidBatch valid) {
         return new ProposedBatch(
-                valid.batch().buffer(), valid.anySequence(), valid.logAppendClock(), valid.transaction());
+                valid.batch().buffer(),
+                valid.anySequence(),
+                valid.logAppendClock(),
+                valid.transaction(),
+                valid.expectedEndOffset());
     }
 
     /** Sets the log append time, if the batch needs one. Called in the order of the log, so that these times ascend. */
@@ -30,17 +40,21 @@ record ProposedBatch(ByteBuffer bytes, boolean anySequence, Optional<InstantSour
         }
         RecordBatch copy =
                 RecordBatch.at(bytes, 0).withLogAppendTime(logAppendClock.get().millis());
-        return new ProposedBatch(copy.buffer(), anySequence, logAppendClock, transaction);
+        return new ProposedBatch(copy.buffer(), anySequence, logAppendClock, transaction, expectedEndOffset);
     }
 
-    /** Returns the batch as the parts of an entry carry it; see {@link AppendEntry#transactionIn}. */
-    RecordBatch withTransactionNumber() {
+    boolean isConditional() {
+        return expectedEndOffset != BatchInfo.ANY_END;
+    }
+
+    /** Returns the batch as the parts of an entry carry it; see {@link AppendEntry}. */
+    RecordBatch asInParts() {
         return RecordBatch.at(
-                transaction == BatchInfo.NO_TRANSACTION
+                transaction == BatchInfo.NO_TRANSACTION && !isConditional()
                         ? bytes
                         : ByteBuffer.allocate(bytes.remaining())
                                 .put(bytes.duplicate())
-                                .putLong(0, transaction),
+                                .putLong(0, isConditional() ? expectedEndOffset : transaction),
                 0);
     }
 

@@ -13,6 +13,8 @@ public sealed interface AppendOutcome {
         R duplicate(Duplicate duplicate);
 
         R refused(Refusal refusal);
+
+        R mismatch(Mismatch mismatch);
     }
 
     /** The batch is appended at these offsets. */
@@ -28,6 +30,14 @@ public sealed interface AppendOutcome {
         @Override
         public <R> R match(Cases<R> cases) {
             return cases.duplicate(this);
+        }
+    }
+
+    /** The batch is rejected, because the log does not end where it expects. */
+    record Mismatch(long expectedEndOffset, long endOffset) implements AppendOutcome {
+        @Override
+        public <R> R match(Cases<R> cases) {
+            return cases.mismatch(this);
         }
     }
 

@@ -10,6 +10,8 @@ package io.flotilla.raftlog.partition.rules;
  * @param maxTimestamp as in {@link BatchMetadata}
  * @param anySequence whether the batch may have any sequence number, not only 0, if its producer is unknown
  * @param transaction the number of its transaction, 1 or more, or {@link #NO_TRANSACTION}
+ * @param expectedEndOffset the only offset at which it may be appended, or {@link #ANY_END}
+ * @param isGap whether it has offsets and no records
  */
 public record BatchInfo(
         long producerId,
@@ -18,9 +20,33 @@ public record BatchInfo(
         int offsetCount,
         long maxTimestamp,
         boolean anySequence,
-        long transaction) {
+        long transaction,
+        long expectedEndOffset,
+        boolean isGap) {
     public static final long NO_PRODUCER = -1;
+    public static final long ANY_END = -1;
     public static final long NO_TRANSACTION = 0;
+
+    /** Describes a batch with records and without a condition. */
+    public BatchInfo(
+            long producerId,
+            short producerEpoch,
+            int baseSequence,
+            int offsetCount,
+            long maxTimestamp,
+            boolean anySequence,
+            long transaction) {
+        this(
+                producerId,
+                producerEpoch,
+                baseSequence,
+                offsetCount,
+                maxTimestamp,
+                anySequence,
+                transaction,
+                ANY_END,
+                false);
+    }
 
     /** Describes a batch outside of any transaction. */
     public BatchInfo(

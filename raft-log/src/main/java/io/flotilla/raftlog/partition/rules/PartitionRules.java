@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /**
  * The rules of a partition's log: offsets are contiguous and assigned in log order, a batch of an idempotent producer
- * is appended once, the log start offset never decreases, and the first offset of each leader epoch is known.
+ * is appended once, a conditional batch only at the offset that it expects, the log start offset never decreases, and the first offset of each leader epoch is known.
  *
  * <p>Threading: confined to the thread that applies the log.
  */
@@ -141,6 +141,9 @@ public final class PartitionRules {
                 return rejection.get();
             }
         }
+        if (batch.expectedEndOffset() != BatchInfo.ANY_END && batch.expectedEndOffset() != logEndOffset) {
+            return new AppendOutcome.Mismatch(batch.expectedEndOffset(), logEndOffset);
+        }
         long baseOffset = assignOffsets(batch.offsetCount(), leaderEpoch, appendTimeMillis);
         transactions.append(batch, baseOffset, appendTimeMillis);
         if (batch.hasProducer()) {
@@ -169,7 +172,21 @@ public final class PartitionRules {
         return new AppendOutcome.Accepted(offset, offset);
     }
 
-    private long assignOffsets(int count, int leaderEpoch, long appendTimeMillis) {
+    /**
+     * Makes the log start and end at a later offset, if it ends at the expected one.
+     *
+     * @param offset above {@code expectedEndOffset}
+     */
+    public AppendOutcome skipTo(long expectedEndOffset, long offset, int leaderEpoch, long atMillis) {
+        if (expectedEndOffset != logEndOffset) {
+            return new AppendOutcome.Mismatch(expectedEndOffset, logEndOffset);
+        }
+        long baseOffset = assignOffsets(offset - logEndOffset, leaderEpoch, atMillis);
+        long unused = advanceLogStart(offset, atMillis);
+        return new AppendOutcome.Accepted(baseOffset, offset - 1);
+    }
+
+    private long assignOffsets(long count, int leaderEpoch, long appendTimeMillis) {
         long baseOffset = logEndOffset;
         logEndOffset = Math.addExact(logEndOffset, count);
         epochs = epochs.with(leaderEpoch, baseOffset);

@@ -5,8 +5,8 @@ package io.flotilla.raftlog.partition.rules;
  *
  * @param lastMarker the offset of the latest marker, -1 if there was none
  * @param lastAbort the offset of the latest abort marker, -1 if there was none
- * @param recordsEnd the log has only markers and aborted or undecided records from this offset on; {@link #AT_LOG_END} if its
- *     last batch is not transactional
+ * @param recordsEnd the log has only markers, gaps and aborted or undecided records from this offset on; {@link #AT_LOG_END} if its
+ *     last batch has records and is not transactional
  */
 public record TransactionOffsets(long lastMarker, long lastAbort, long recordsEnd) {
     public static final long AT_LOG_END = Long.MAX_VALUE;

@@ -109,7 +109,8 @@ public final class TransactionTable {
 
     void append(BatchInfo batch, long baseOffset, long atMillis) {
         if (!batch.isTransactional()) {
-            offsets = offsets.withRecordsEnd(TransactionOffsets.AT_LOG_END);
+            offsets = offsets.withRecordsEnd(
+                    batch.isGap() ? Math.min(offsets.recordsEnd(), baseOffset) : TransactionOffsets.AT_LOG_END);
             return;
         }
         long endOffset = baseOffset + batch.offsetCount();

@@ -1,5 +1,6 @@
 package io.flotilla.raftlog.partition.state;
 
+import io.flotilla.protocol.error.EndOffsetMismatch;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.raftlog.clock.SteadyClock;
@@ -41,7 +42,7 @@ public record AppendOutcomes(List<AppendOutcome> ofBatches, int leaderEpoch, lon
      * Returns the location of a batch.
      *
      * @param batch its index in the entry, from 0
-     * @throws Refused if it was not appended
+     * @throws io.flotilla.protocol.error.LogException if it was not appended
      */
     public AppendResult resultOf(int batch) {
         return ofBatches.get(batch).match(new AppendOutcome.Cases<>() {
@@ -67,6 +68,11 @@ public record AppendOutcomes(List<AppendOutcome> ofBatches, int leaderEpoch, lon
             @Override
             public AppendResult refused(AppendOutcome.Refusal refusal) {
                 throw toError(refusal.code(), refusal.expected(), refusal.actual());
+            }
+
+            @Override
+            public AppendResult mismatch(AppendOutcome.Mismatch mismatch) {
+                throw new EndOffsetMismatch(mismatch.expectedEndOffset(), mismatch.endOffset());
             }
         });
     }

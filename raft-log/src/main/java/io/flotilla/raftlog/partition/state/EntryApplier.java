@@ -16,6 +16,7 @@ import io.flotilla.raftlog.partition.entry.Compact;
 import io.flotilla.raftlog.partition.entry.PartialBatch;
 import io.flotilla.raftlog.partition.entry.PartitionEntry;
 import io.flotilla.raftlog.partition.entry.RollSegment;
+import io.flotilla.raftlog.partition.entry.SkipOffsets;
 import io.flotilla.raftlog.partition.rules.AppendOutcome;
 import io.flotilla.raftlog.partition.rules.BatchInfo;
 import io.flotilla.raftlog.partition.rules.BatchMetadata;
@@ -28,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
+import java.util.function.IntToLongFunction;
 
 /**
  * Applies each kind of entry to one open replica.
@@ -112,17 +114,32 @@ final class EntryApplier implements PartitionEntry.Cases<Object> {
         if (entry.countsTime()) {
             rules.enableTimeTracking(entry.proposedAtMillis());
         }
-        return appendAll(entry.batches(), entry.proposedAtMillis(), entry.keepsTimestamps(), entry.anySequence()::get);
+        return appendAll(
+                entry.batches(),
+                entry.proposedAtMillis(),
+                entry.keepsTimestamps(),
+                entry.anySequence()::get,
+                entry::expectedEndAt);
     }
 
     private AppendOutcomes appendAll(
-            List<RecordBatch> batches, long atMillis, boolean keepsTimestamps, IntPredicate anySequence)
+            List<RecordBatch> batches,
+            long atMillis,
+            boolean keepsTimestamps,
+            IntPredicate anySequence,
+            IntToLongFunction expectedEnds)
             throws IOException {
         List<AppendOutcome> outcomes = new ArrayList<>(batches.size());
         List<RecordBatch> accepted = new ArrayList<>(batches.size());
         for (RecordBatch batch : batches) {
-            AppendOutcome appendOutcome =
-                    applyTo(rules, batch, leaderEpoch, atMillis, keepsTimestamps, anySequence.test(outcomes.size()));
+            AppendOutcome appendOutcome = applyTo(
+                    rules,
+                    batch,
+                    leaderEpoch,
+                    atMillis,
+                    keepsTimestamps,
+                    anySequence.test(outcomes.size()),
+                    expectedEnds.applyAsLong(outcomes.size()));
             if (appendOutcome instanceof AppendOutcome.Accepted at) {
                 transactions.appended(batch, at.baseOffset(), rules.transactions());
                 accepted.add(batch);
@@ -149,14 +166,15 @@ final class EntryApplier implements PartitionEntry.Cases<Object> {
             int leaderEpoch,
             long atMillis,
             boolean keepsTimestamps,
-            boolean anySequence) {
+            boolean anySequence,
+            long expectedEnd) {
         return batch.isControl()
                 ? rules.applyMarker(
                         TransactionMarker.of(batch), AppendEntry.transactionIn(batch), leaderEpoch, atMillis)
-                : rules.apply(infoOf(batch, keepsTimestamps, anySequence), leaderEpoch, atMillis);
+                : rules.apply(infoOf(batch, keepsTimestamps, anySequence, expectedEnd), leaderEpoch, atMillis);
     }
 
-    private static BatchInfo infoOf(RecordBatch batch, boolean keepsTimestamps, boolean anySequence) {
+    private static BatchInfo infoOf(RecordBatch batch, boolean keepsTimestamps, boolean anySequence, long expectedEnd) {
         return new BatchInfo(
                 batch.producerId(),
                 batch.producerEpoch(),
@@ -164,7 +182,9 @@ final class EntryApplier implements PartitionEntry.Cases<Object> {
                 batch.lastOffsetDelta() + 1,
                 keepsTimestamps ? batch.maxTimestamp() : BatchMetadata.NO_TIMESTAMP,
                 anySequence,
-                AppendEntry.transactionIn(batch));
+                AppendEntry.transactionIn(batch),
+                expectedEnd,
+                batch.recordCount() == 0);
     }
 
     @Override
@@ -176,7 +196,8 @@ final class EntryApplier implements PartitionEntry.Cases<Object> {
                         List.of(whole.get()),
                         entry.proposedAtMillis(),
                         entry.keepsTimestamps(),
-                        index -> entry.anySequence())
+                        index -> entry.anySequence(),
+                        index -> entry.expectedEndOf(whole.get()))
                 : AppendOutcomes.NONE;
     }
 
@@ -186,6 +207,22 @@ final class EntryApplier implements PartitionEntry.Cases<Object> {
         archive = archive.from(logStartOffset);
         advanceLocalStart();
         return logStartOffset;
+    }
+
+    @Override
+    public AppendOutcomes skipOffsets(SkipOffsets entry) throws IOException {
+        rules.enableTimeTracking(entry.proposedAtMillis());
+        AppendOutcome outcome =
+                rules.skipTo(entry.expectedEndOffset(), entry.offset(), leaderEpoch, entry.proposedAtMillis());
+        if (outcome instanceof AppendOutcome.Accepted) {
+            for (RecordBatch gap : entry.gaps(leaderEpoch)) {
+                log.append(gap, leaderEpoch);
+            }
+            archive = archive.from(entry.offset());
+            owner.archived(archive);
+            log.publishAndTrim();
+        }
+        return new AppendOutcomes(List.of(outcome), leaderEpoch, entry.proposedAtMillis());
     }
 
     @Override

@@ -16,8 +16,9 @@ import java.util.List;
  * <tr><th>Bytes</th><th>Field</th></tr>
  * <tr><td>8, 4, 4, 8, 8, 4</td><td>the components of the {@link Extent}</td></tr>
  * <tr><td>4</td><td>the size at which its segment rolls</td></tr>
- * <tr><td>1, 1, 8</td><td>whether the entry counts time, flags (1: it keeps timestamps, 2: it has transactions), and its time</td></tr>
+ * <tr><td>1, 1, 8</td><td>whether the entry counts time, flags (1: it keeps timestamps, 2: it has transactions, 4: it has conditions), and its time</td></tr>
  *   <tr><td>4, 8 each</td><td>with flag 2: the number of batches, and the transaction of each</td></tr>
+ * <tr><td>4, 8 each</td><td>with flag 4: the number of batches, and the end offset that each expects</td></tr>
  * <tr><td>the rest</td><td>the bits of the batches that may begin at any sequence number</td></tr>
  * </table>
  */
@@ -25,13 +26,19 @@ record EntryPointer(Extent extent, int segmentBytesMax, AppendEntry fields) {
     private static final int FIXED_BYTES = 36 + 4 + 10;
     private static final int KEEPS_TIMESTAMPS = 1;
     private static final int HAS_TRANSACTIONS = 2;
+    private static final int HAS_CONDITIONS = 4;
 
     ByteBuffer encode() {
         byte[] bits = fields.anySequence().toByteArray();
         List<Long> transactions = fields.transactions();
-        int flags = (fields.keepsTimestamps() ? KEEPS_TIMESTAMPS : 0) | (transactions.isEmpty() ? 0 : HAS_TRANSACTIONS);
-        ByteBuffer out = ByteBuffer.allocate(
-                        FIXED_BYTES + Integer.BYTES + transactions.size() * Long.BYTES + bits.length)
+        List<Long> expectedEnds = fields.expectedEnds();
+        int flags = (fields.keepsTimestamps() ? KEEPS_TIMESTAMPS : 0)
+                | (transactions.isEmpty() ? 0 : HAS_TRANSACTIONS)
+                | (expectedEnds.isEmpty() ? 0 : HAS_CONDITIONS);
+        ByteBuffer out = ByteBuffer.allocate(FIXED_BYTES
+                        + 2 * Integer.BYTES
+                        + (transactions.size() + expectedEnds.size()) * Long.BYTES
+                        + bits.length)
                 .putLong(extent.segmentBase())
                 .putInt(extent.position())
                 .putInt(extent.bytes())
@@ -42,11 +49,24 @@ record EntryPointer(Extent extent, int segmentBytesMax, AppendEntry fields) {
                 .put((byte) (fields.countsTime() ? 1 : 0))
                 .put((byte) flags)
                 .putLong(fields.proposedAtMillis());
-        if (!transactions.isEmpty()) {
-            out.putInt(transactions.size());
-            transactions.forEach(out::putLong);
-        }
+        putUnlessEmpty(out, transactions);
+        putUnlessEmpty(out, expectedEnds);
         return out.put(bits).flip();
+    }
+
+    private static void putUnlessEmpty(ByteBuffer out, List<Long> values) {
+        if (!values.isEmpty()) {
+            out.putInt(values.size());
+            values.forEach(out::putLong);
+        }
+    }
+
+    private static List<Long> listIn(ByteBuffer in, boolean present) {
+        List<Long> values = new ArrayList<>();
+        for (int left = present ? in.getInt() : 0; left > 0; left--) {
+            values.add(in.getLong());
+        }
+        return values;
     }
 
     static EntryPointer decode(ByteBuffer pointer) {
@@ -56,10 +76,8 @@ record EntryPointer(Extent extent, int segmentBytesMax, AppendEntry fields) {
         boolean countsTime = in.get() != 0;
         int flags = in.get();
         long proposedAtMillis = in.getLong();
-        List<Long> transactions = new ArrayList<>();
-        for (int left = (flags & HAS_TRANSACTIONS) == 0 ? 0 : in.getInt(); left > 0; left--) {
-            transactions.add(in.getLong());
-        }
+        List<Long> transactions = listIn(in, (flags & HAS_TRANSACTIONS) != 0);
+        List<Long> expectedEnds = listIn(in, (flags & HAS_CONDITIONS) != 0);
         return new EntryPointer(
                 extent,
                 segmentBytesMax,
@@ -69,7 +87,8 @@ record EntryPointer(Extent extent, int segmentBytesMax, AppendEntry fields) {
                         proposedAtMillis,
                         List.of(),
                         BitSet.valueOf(in),
-                        transactions));
+                        transactions,
+                        expectedEnds));
     }
 
     AppendEntry with(List<RecordBatch> batches) {
@@ -79,6 +98,7 @@ record EntryPointer(Extent extent, int segmentBytesMax, AppendEntry fields) {
                 fields.proposedAtMillis(),
                 batches,
                 fields.anySequence(),
-                fields.transactions());
+                fields.transactions(),
+                fields.expectedEnds());
     }
 }

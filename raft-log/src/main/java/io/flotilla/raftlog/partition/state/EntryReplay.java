@@ -12,6 +12,7 @@ import io.flotilla.raftlog.partition.entry.EntryFormat;
 import io.flotilla.raftlog.partition.entry.PartialBatch;
 import io.flotilla.raftlog.partition.entry.PartitionEntry;
 import io.flotilla.raftlog.partition.entry.RollSegment;
+import io.flotilla.raftlog.partition.entry.SkipOffsets;
 import io.flotilla.raftlog.partition.rules.AppendOutcome;
 import io.flotilla.raftlog.partition.rules.PartitionRules;
 import io.flotilla.raftlog.raft.GroupId;
@@ -83,7 +84,8 @@ public final class EntryReplay implements PartitionEntry.Cases<List<RecordBatch>
                     entry.batches().get(i),
                     entry.proposedAtMillis(),
                     entry.keepsTimestamps(),
-                    entry.anySequence().get(i)));
+                    entry.anySequence().get(i),
+                    entry.expectedEndAt(i)));
         }
         return accepted;
     }
@@ -93,12 +95,19 @@ public final class EntryReplay implements PartitionEntry.Cases<List<RecordBatch>
         rules.enableTimeTracking(entry.proposedAtMillis());
         return partialBatch
                 .add(entry)
-                .map(whole -> place(whole, entry.proposedAtMillis(), entry.keepsTimestamps(), entry.anySequence()))
+                .map(whole -> place(
+                        whole,
+                        entry.proposedAtMillis(),
+                        entry.keepsTimestamps(),
+                        entry.anySequence(),
+                        entry.expectedEndOf(whole)))
                 .orElse(List.of());
     }
 
-    private List<RecordBatch> place(RecordBatch batch, long atMillis, boolean keepsTimestamps, boolean anySequence) {
-        AppendOutcome outcome = EntryApplier.applyTo(rules, batch, leaderEpoch, atMillis, keepsTimestamps, anySequence);
+    private List<RecordBatch> place(
+            RecordBatch batch, long atMillis, boolean keepsTimestamps, boolean anySequence, long expectedEnd) {
+        AppendOutcome outcome =
+                EntryApplier.applyTo(rules, batch, leaderEpoch, atMillis, keepsTimestamps, anySequence, expectedEnd);
         if (!(outcome instanceof AppendOutcome.Accepted at)) {
             return List.of();
         }
@@ -112,6 +121,17 @@ public final class EntryReplay implements PartitionEntry.Cases<List<RecordBatch>
     public List<RecordBatch> advanceLogStart(AdvanceLogStart entry) {
         var unused = rules.advanceLogStart(entry.offset(), entry.proposedAtMillis());
         return List.of();
+    }
+
+    @Override
+    public List<RecordBatch> skipOffsets(SkipOffsets entry) {
+        rules.enableTimeTracking(entry.proposedAtMillis());
+        List<RecordBatch> gaps = new ArrayList<>();
+        if (rules.skipTo(entry.expectedEndOffset(), entry.offset(), leaderEpoch, entry.proposedAtMillis())
+                instanceof AppendOutcome.Accepted) {
+            entry.gaps(leaderEpoch).forEach(gaps::add);
+        }
+        return gaps;
     }
 
     @Override

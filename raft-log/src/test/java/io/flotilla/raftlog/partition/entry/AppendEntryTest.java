@@ -75,7 +75,8 @@ class AppendEntryTest {
     @ParameterizedTest
     @CsvSource({"4, 1, false", "5, 3, true"})
     void shouldMarkAPartForAnySequenceFromLevelFiveOn(int level, byte version, boolean marked) throws IOException {
-        ByteBuffer entry = FORMAT.batchPart(level, 1_234, RecordBatch.at(TestBatches.of(1_000, "a"), 0), true, 30, 20);
+        ByteBuffer entry =
+                FORMAT.batchPart(level, 1_234, RecordBatch.at(TestBatches.of(1_000, "a"), 0), true, false, 30, 20);
 
         BatchPart decoded = (BatchPart) FORMAT.decode(entry);
 

@@ -61,7 +61,7 @@ class BatchCoalescerTest {
     }
 
     private static ProposedBatch plain(ByteBuffer batch) {
-        return new ProposedBatch(batch, false, Optional.empty(), 0);
+        return new ProposedBatch(batch, false, Optional.empty(), 0, -1);
     }
 
     /** A stand-in for a batch; the coalescer does not look inside. */
@@ -112,7 +112,7 @@ class BatchCoalescerTest {
         InstantSource clock = () -> Instant.ofEpochMilli(millis.get());
         var unused = append(batch(1));
         CompletableFuture<AppendResult> result = batchCoalescer.append(
-                new ProposedBatch(TestBatches.of(1_000, "a"), false, Optional.of(clock), 0), new AppendChain());
+                new ProposedBatch(TestBatches.of(1_000, "a"), false, Optional.of(clock), 0, -1), new AppendChain());
 
         millis.set(6_000);
         proposals.get(0).accept();

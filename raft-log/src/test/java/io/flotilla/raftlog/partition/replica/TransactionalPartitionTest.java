@@ -172,10 +172,10 @@ class TransactionalPartitionTest {
 
     @Test
     void shouldKeepTheTransactionOfABatchThatComesInParts() throws IOException {
-        RecordBatch batch = new ProposedBatch(batch(0, 0, 3, true), false, Optional.empty(), 7).withTransactionNumber();
+        RecordBatch batch = new ProposedBatch(batch(0, 0, 3, true), false, Optional.empty(), 7, -1).asInParts();
 
-        apply(ID.entries().batchPart(5, 0, batch, false, 0, RecordBatch.HEADER_BYTES));
-        apply(ID.entries().batchPart(5, 0, batch, false, RecordBatch.HEADER_BYTES, 1 << 20));
+        apply(ID.entries().batchPart(5, 0, batch, false, false, 0, RecordBatch.HEADER_BYTES));
+        apply(ID.entries().batchPart(5, 0, batch, false, false, RecordBatch.HEADER_BYTES, 1 << 20));
 
         assertThat(replica.openTransactionOf(0)).map(OpenTransaction::number).contains(7L);
     }
@@ -199,7 +199,8 @@ class TransactionalPartitionTest {
     }
 
     private AppendOutcomes append(ByteBuffer batch, long number) throws IOException {
-        return (AppendOutcomes) apply(ID.entries().append(5, 0, List.of(batch), each -> false, each -> number));
+        return (AppendOutcomes)
+                apply(ID.entries().append(5, 0, List.of(batch), each -> false, each -> number, each -> -1));
     }
 
     private void write(Writer writer, int key) throws IOException {

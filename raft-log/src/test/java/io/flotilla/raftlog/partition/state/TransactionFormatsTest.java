@@ -45,8 +45,8 @@ class TransactionFormatsTest {
         List<ByteBuffer> batches = List.of(
                 TestBatches.of(1, "plain"),
                 new TransactionMarker(1, (short) 0, true, 1).toBatch(1).buffer());
-        AppendEntry entry =
-                (AppendEntry) format.decode(format.append(5, 3, batches, index -> index == 1, index -> 42L * index));
+        AppendEntry entry = (AppendEntry)
+                format.decode(format.append(5, 3, batches, index -> index == 1, index -> 42L * index, index -> -1));
 
         EntryPointer pointer =
                 EntryPointer.decode(new EntryPointer(new Extent(0, 0, 150, 0, 2, 9), 1 << 20, entry).encode());

@@ -7,6 +7,7 @@ import io.flotilla.broker.grpc.wire.UnaryResponder;
 import io.flotilla.broker.grpc.wire.WireTimes;
 import io.flotilla.broker.peer.heartbeat.MetadataContact;
 import io.flotilla.broker.peer.replica.ReplicaSurvey;
+import io.flotilla.broker.replica.MirrorTopics;
 import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.broker.replica.ReplicaLookup;
 import io.flotilla.manager.ClusterMetadata;
@@ -150,10 +151,15 @@ public final class TopicEndpoint extends TopicServiceImplBase {
                 name -> CallAuthorizer.current()
                         .audited(
                                 AuditLog.trimOf(name.topic(), name.partition(), request.getOffset()),
-                                replicas.leading(name).advanceLogStart(request.getOffset())),
+                                trim(name, request.getOffset())),
                 start -> TrimPartitionResponse.newBuilder()
                         .setLogStartOffset(start)
                         .build());
+    }
+
+    private CompletableFuture<Long> trim(PartitionName name, long offset) {
+        MirrorTopics.requireWritable(replicas.topicOf(name));
+        return replicas.leading(name).advanceLogStart(offset);
     }
 
     @Override

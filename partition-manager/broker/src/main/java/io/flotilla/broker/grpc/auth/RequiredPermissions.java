@@ -27,6 +27,7 @@ import io.flotilla.protocol.v1.CheckPermissionRequest;
 import io.flotilla.protocol.v1.ClusterServiceGrpc;
 import io.flotilla.protocol.v1.ConsumerServiceGrpc;
 import io.flotilla.protocol.v1.GroupServiceGrpc;
+import io.flotilla.protocol.v1.MirrorServiceGrpc;
 import io.flotilla.protocol.v1.OffsetToReset;
 import io.flotilla.protocol.v1.OperationServiceGrpc;
 import io.flotilla.protocol.v1.PartitionServiceGrpc;
@@ -56,6 +57,7 @@ public final class RequiredPermissions {
         addTransactions(permissionTable);
         addCluster(permissionTable);
         addBackup(permissionTable);
+        addMirrors(permissionTable);
         addAccess(permissionTable);
         return permissionTable;
     }
@@ -104,6 +106,30 @@ public final class RequiredPermissions {
                         ProducerServiceGrpc.getAppendStreamMethod(),
                         ConsumerServiceGrpc.getReadStreamMethod(),
                         ConsumerServiceGrpc.getListOffsetsMethod());
+    }
+
+    /** Whoever may change a topic's settings could also promote it, and then write to it. */
+    private static void addMirrors(PermissionTable permissionTable) {
+        permissionTable
+                .checkedByMethod(MirrorServiceGrpc.getListMirrorsMethod())
+                .of(MirrorServiceGrpc.getReportMirrorMethod(), onCluster(Operation.CREATE))
+                .of(MirrorServiceGrpc.getGetMirrorTailMethod(), onTopic(READ, request -> request.getPartition()
+                        .getTopic()))
+                .of(MirrorServiceGrpc.getAppendMirroredMethod(), (authorizer, request) -> {
+                    authorizer.require(WRITE, topicOf(request.getPartition()));
+                    authorizer.require(ALTER_CONFIGS, topicOf(request.getPartition()));
+                    authorizer.requireWithinQuota(QuotaKey.PRODUCER_BYTE_RATE);
+                    authorizer.charge(QuotaKey.PRODUCER_BYTE_RATE, request.getSerializedSize());
+                })
+                .of(MirrorServiceGrpc.getAdvanceMirrorStartMethod(), (authorizer, request) -> {
+                    authorizer.require(DELETE, topicOf(request.getPartition()));
+                    authorizer.require(ALTER_CONFIGS, topicOf(request.getPartition()));
+                })
+                .of(MirrorServiceGrpc.getCopyGroupOffsetsMethod(), (authorizer, request) -> {
+                    authorizer.require(READ, Resource.group(request.getGroup()));
+                    request.getOffsetsList()
+                            .forEach(offset -> authorizer.require(READ, topicOf(offset.getPartition())));
+                });
     }
 
     private static void reads(CallAuthorizer authorizer, TopicPartition partition) {

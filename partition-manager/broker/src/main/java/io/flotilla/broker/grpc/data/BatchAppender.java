@@ -10,12 +10,15 @@ import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.v1.AppendBatch;
 import io.flotilla.protocol.v1.AppendRequest;
+import io.flotilla.protocol.v1.ConditionalBatch;
 import io.flotilla.raftlog.partition.AppendChain;
 import io.flotilla.raftlog.partition.AppendResult;
 import io.flotilla.raftlog.partition.Partition;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * Appends the batches that gRPC clients send, charges them to the byte budget until they complete, and records metrics.
@@ -49,7 +52,27 @@ public final class BatchAppender {
         long beganNanos = System.nanoTime();
         Partition leading = service.leading(name);
         ByteBuffer batch = payloads.batchOf(request, leading.settings().batchBytesMax());
-        int bytes = batch.remaining();
+        return withinBudget(
+                name,
+                beganNanos,
+                batch.remaining(),
+                () -> service.append(
+                        name,
+                        leading,
+                        batch,
+                        new AppendChain(),
+                        ProduceService.Mode.STRICT,
+                        senderOf(request.getTransactionalId()),
+                        conditionOf(request.hasConditional(), request.getConditional())));
+    }
+
+    /**
+     * Runs the append of a unary call, which must report every failure through its future.
+     *
+     * @throws LogException OVERLOADED while the budget is exhausted
+     */
+    CompletableFuture<AppendResult> withinBudget(
+            PartitionName name, long beganNanos, int bytes, Supplier<CompletableFuture<AppendResult>> append) {
         if (bytes > budget.bytesMax()) {
             throw new Refused(
                     ErrorCode.RECORD_TOO_LARGE,
@@ -65,18 +88,7 @@ public final class BatchAppender {
             throw overloaded;
         }
         // A copy, so that a disconnecting client cancels only its response, not the append or the accounting.
-        return counted(
-                        name,
-                        service.append(
-                                name,
-                                leading,
-                                batch,
-                                new AppendChain(),
-                                ProduceService.Mode.STRICT,
-                                senderOf(request.getTransactionalId())),
-                        beganNanos,
-                        bytes)
-                .copy();
+        return counted(name, append.get(), beganNanos, bytes).copy();
     }
 
     /**
@@ -102,11 +114,16 @@ public final class BatchAppender {
                     batch,
                     chain,
                     ProduceService.Mode.STRICT,
-                    senderOf(request.getTransactionalId()));
+                    senderOf(request.getTransactionalId()),
+                    conditionOf(request.hasConditional(), request.getConditional()));
         } catch (RuntimeException failure) { // the caller relies on the future, also for bugs
             result = CompletableFuture.failedFuture(failure);
         }
         return counted(name, reportedTo(chain, result), beganNanos, bytes);
+    }
+
+    private static OptionalLong conditionOf(boolean present, ConditionalBatch batch) {
+        return present ? OptionalLong.of(batch.getExpectedEndOffset()) : OptionalLong.empty();
     }
 
     private static Optional<TransactionVerifier.Sender> senderOf(String transactionalId) {

@@ -9,6 +9,7 @@ import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.protocol.record.RecordHeader;
 import io.flotilla.protocol.v1.AppendBatch;
 import io.flotilla.protocol.v1.AppendRequest;
+import io.flotilla.protocol.v1.ConditionalBatch;
 import io.flotilla.protocol.v1.Record;
 import io.flotilla.protocol.v1.RecordList;
 import java.nio.ByteBuffer;
@@ -32,12 +33,22 @@ public final class Payloads {
         return switch (request.getPayloadCase()) {
             case RECORD_BATCH -> bytes(request.getRecordBatch());
             case RECORDS -> batchOf(request.getRecords(), batchBytesMax);
+            case CONDITIONAL -> batchOf(request.getConditional(), batchBytesMax);
             case PAYLOAD_NOT_SET -> throw noPayload();
         };
     }
 
     /** @throws Refused INVALID_REQUEST, INVALID_RECORD or RECORD_TOO_LARGE */
     ByteBuffer batchOf(AppendBatch batch, int batchBytesMax) {
+        return switch (batch.getPayloadCase()) {
+            case RECORD_BATCH -> bytes(batch.getRecordBatch());
+            case RECORDS -> batchOf(batch.getRecords(), batchBytesMax);
+            case CONDITIONAL -> batchOf(batch.getConditional(), batchBytesMax);
+            case PAYLOAD_NOT_SET -> throw noPayload();
+        };
+    }
+
+    private ByteBuffer batchOf(ConditionalBatch batch, int batchBytesMax) {
         return switch (batch.getPayloadCase()) {
             case RECORD_BATCH -> bytes(batch.getRecordBatch());
             case RECORDS -> batchOf(batch.getRecords(), batchBytesMax);

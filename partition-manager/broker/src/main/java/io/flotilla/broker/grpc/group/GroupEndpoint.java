@@ -302,21 +302,9 @@ public final class GroupEndpoint extends GroupServiceImplBase {
                 done -> DeleteGroupResponse.getDefaultInstance());
     }
 
-    /** The metadata rejects the command for stored members, but does not know those that are joining a classic group. */
     private static CompletableFuture<GroupResult> changeIfEmpty(
             GroupCoordinator coordinator, String group, GroupCommand command) {
-        int members = coordinator
-                .views()
-                .find(coordinator.groups(), group)
-                .flatMap(GroupView::classic)
-                .map(classicGroup -> classicGroup.members().size())
-                .orElse(0);
-        if (members > 0) {
-            throw new Refused(
-                    ErrorCode.GROUP_NOT_EMPTY,
-                    "group '" + group + "' has " + members + " members; stop them first",
-                    Map.of("group", group, "member_count", Integer.toString(members)));
-        }
+        GroupRequests.requireNoJoiningMembers(coordinator, group);
         return coordinator.change(group, command);
     }
 

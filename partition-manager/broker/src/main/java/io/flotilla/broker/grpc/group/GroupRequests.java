@@ -1,6 +1,8 @@
 package io.flotilla.broker.grpc.group;
 
 import io.flotilla.broker.config.coordinator.GroupSettings;
+import io.flotilla.broker.group.GroupCoordinator;
+import io.flotilla.broker.group.GroupView;
 import io.flotilla.broker.group.StartPolicy;
 import io.flotilla.broker.group.subscription.Subscription;
 import io.flotilla.broker.group.subscription.TopicPattern;
@@ -24,6 +26,7 @@ import io.flotilla.protocol.v1.JoinGroupOpen;
 import io.flotilla.protocol.v1.OffsetToCommit;
 import io.flotilla.raftlog.partition.PartitionId;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -115,6 +118,22 @@ final class GroupRequests {
                     + wanted.getPartition().getTopicId() + "; give one id");
         }
         return bound;
+    }
+
+    /** The metadata rejects a change for stored members, but does not know those that are joining a classic group. */
+    static void requireNoJoiningMembers(GroupCoordinator coordinator, String group) {
+        int members = coordinator
+                .views()
+                .find(coordinator.groups(), group)
+                .flatMap(GroupView::classic)
+                .map(classicGroup -> classicGroup.members().size())
+                .orElse(0);
+        if (members > 0) {
+            throw new Refused(
+                    ErrorCode.GROUP_NOT_EMPTY,
+                    "group '" + group + "' has " + members + " members; stop them first",
+                    Map.of("group", group, "member_count", Integer.toString(members)));
+        }
     }
 
     /** @throws Refused INVALID_REQUEST if it is negative */

@@ -43,6 +43,7 @@ final class GrpcCodes {
                     PRODUCER_FENCED,
                     UNKNOWN_PRODUCER,
                     CONFLICT,
+                    END_OFFSET_MISMATCH,
                     UNKNOWN_MEMBER,
                     FENCED_MEMBER_EPOCH,
                     GROUP_NOT_EMPTY,

@@ -79,6 +79,7 @@ record DescribedConfig(String name, String value, boolean readOnly, byte type, L
         return TopicConfig.all()
                 .filter(setting ->
                         setting.listing() != Listing.NONE || topic.config().containsKey(setting.key()))
+                .filter(setting -> !setting.equals(TopicConfig.MIRROR_SOURCE))
                 .sorted(Comparator.comparing(TopicSetting::key))
                 .map(setting -> ofTopic(topic, setting))
                 .toList();

@@ -25,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Handles DeleteRecords: advances the log start offset. Retries are safe, because it never moves back. As in Kafka, a compacted
- * topic allows it only if its {@code cleanup.policy} includes {@code delete}.
+ * topic allows it only if its {@code cleanup.policy} includes {@code delete}. A mirror topic does not.
  */
 public final class DeleteRecordsHandler implements Handler<DeleteRecordsRequestData> {
     /** The offset that means "all records". */
@@ -66,7 +66,8 @@ public final class DeleteRecordsHandler implements Handler<DeleteRecordsRequestD
         try {
             authorizer.require(Operation.DELETE, Resource.topic(name.topic()));
             Partition leading = service.leading(name);
-            if (isCompactedOnly(service.topicOf(name))) {
+            Topic topic = service.topicOf(name);
+            if (isCompactedOnly(topic) || topic.mirrorSource().isPresent()) {
                 return CompletableFuture.completedFuture(result.setErrorCode(Errors.POLICY_VIOLATION.code()));
             }
             long first = offset == HIGH_WATERMARK ? leading.highWatermark() : offset;

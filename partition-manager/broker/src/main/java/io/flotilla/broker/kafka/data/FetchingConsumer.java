@@ -30,8 +30,8 @@ record FetchingConsumer(
     }
 
     /**
-     * Returns whether it throws if the only batch that it gets has no records. A log ends in such a batch if 0.2.0 removed its
-     * last tombstone, until the next record is appended. Other clients of the same Fetch version need it to reach the end.
+     * Returns whether it throws if the only batch that it gets has no records. It would deliver one of the {@link GapMarkers} as a
+     * record, so it gets nothing.
      */
     boolean failsOnEmptyBatch() {
         return clientId.startsWith("kafka-python-2.0.");

@@ -7,7 +7,6 @@ import io.flotilla.broker.replica.PartitionName;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.NotLeader;
 import io.flotilla.protocol.error.OffsetOutOfRange;
-import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.raftlog.partition.LocatedBatches;
 import io.flotilla.raftlog.partition.Partition;
 import io.flotilla.raftlog.partition.Partition.Listening;
@@ -148,22 +147,23 @@ final class PartitionFetch implements AutoCloseable {
     }
 
     private int take(LocatedBatches more) {
-        LogSlice span = more.span();
+        LogSlice located = more.span();
         isLogReplaced = !found.isEmpty() && more.logVersion() != logVersion;
         if (isLogReplaced) {
-            span.close();
+            located.close();
             return 0;
         }
         logVersion = more.logVersion();
         highWatermark = more.highWatermark();
         lastStableOffset = more.lastStableOffset();
         logStartOffset = more.logStartOffset();
-        next = span.nextOffset();
-        boolean isEmptyBatch = span.sizeInBytes() == RecordBatch.HEADER_BYTES;
-        if (span.sizeInBytes() == 0 || (isEmptyBatch && consumer.failsOnEmptyBatch())) {
-            span.close();
+        next = located.nextOffset();
+        boolean isGap = GapMarkers.isGap(located);
+        if (located.sizeInBytes() == 0 || (isGap && consumer.failsOnEmptyBatch())) {
+            located.close();
             return 0;
         }
+        LogSlice span = isGap ? GapMarkers.markerFor(located) : located;
         found.add(span);
         more.aborted()
                 .forEach(each -> aborted.add(new AbortedTransaction()

@@ -1,6 +1,7 @@
 package io.flotilla.broker.kafka.data;
 
 import io.flotilla.broker.kafka.Denial;
+import io.flotilla.broker.replica.MirrorTopics;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.error.Refused;
@@ -72,6 +73,10 @@ final class ProduceErrors {
             case UNKNOWN_PARTITION -> Errors.UNKNOWN_TOPIC_OR_PARTITION;
             case NOT_AUTHORIZED -> Denial.errorOf(refused);
             case INVALID_REQUEST -> Errors.INVALID_REQUIRED_ACKS;
+            case CONFLICT ->
+                refused.details().containsKey(MirrorTopics.SOURCE)
+                        ? Errors.POLICY_VIOLATION
+                        : Errors.UNKNOWN_SERVER_ERROR;
             // A batch damaged in transit gets a retriable error. One that the producer built wrongly would be retried
             // forever.
             case CORRUPT_BATCH -> isIntact(records) ? Errors.INVALID_RECORD : Errors.CORRUPT_MESSAGE;

@@ -196,6 +196,11 @@ public final class FakeReplicas implements ClusterMetadata {
         }
 
         @Override
+        public CompletableFuture<?> skipTo(long expectedEndOffset, long offset) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public CompletableFuture<Long> advanceLogStart(long offset) {
             throw new UnsupportedOperationException();
         }

@@ -153,7 +153,8 @@ final class GroupOffsets {
         return offset == null
                 ? result.setCommittedOffset(NONE).setMetadata("")
                 : result.setCommittedOffset(offset.offset())
-                        .setCommittedLeaderEpoch(offset.leaderEpoch())
+                        .setCommittedLeaderEpoch(
+                                offset.isCopied() ? CommittedOffset.UNKNOWN_EPOCH : offset.leaderEpoch())
                         .setMetadata(offset.metadata());
     }
 }
