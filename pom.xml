@@ -27,6 +27,7 @@
     <module>partition-manager</module>
     <module>cli</module>
     <module>cli/console</module>
+    <module>cli/mirror</module>
     <module>integration-tests</module>
     <module>deploy</module>
   </modules>
@@ -180,6 +181,11 @@
       <dependency>
         <groupId>io.flotilla</groupId>
         <artifactId>flotilla-console</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.flotilla</groupId>
+        <artifactId>flotilla-mirror</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

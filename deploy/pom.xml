@@ -24,6 +24,10 @@
     </dependency>
     <dependency>
       <groupId>io.flotilla</groupId>
+      <artifactId>flotilla-mirror</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.flotilla</groupId>
       <artifactId>flotilla-broker</artifactId>
     </dependency>
     <dependency>

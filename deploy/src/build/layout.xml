@@ -3,7 +3,7 @@
   Sorts the jars of ${dependencies} and of this module into these directories of target:
 
     lib/         what a broker and the command line need
-    tools/       chaos, bench, console and dev, and every class that injects a fault
+    tools/       chaos, bench, console, mirror and dev, and every class that injects a fault
     share/       help, man page, completion
     archived/    both as the archive has them: not compressed, and without native code for other systems
 -->
@@ -82,7 +82,7 @@
     <move todir="${out}/tools">
       <fileset dir="${out}/lib"
                includes="flotilla-benchmarks-* flotilla-chaos-* flotilla-cluster-tests-* byteman-* kafka-clients-* uplot-*"/>
-      <fileset dir="${out}/lib" includes="flotilla-console-* avro-* jackson-* preact-* protobuf-java-util-*"/>
+      <fileset dir="${out}/lib" includes="flotilla-console-* flotilla-mirror-* avro-* jackson-* preact-* protobuf-java-util-*"/>
     </move>
     <copy file="${out}/flotilla-distribution-${version}.jar" todir="${out}/whole"/>
     <move todir="${out}/whole">

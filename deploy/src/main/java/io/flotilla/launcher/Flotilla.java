@@ -45,7 +45,8 @@ public final class Flotilla implements Runnable {
     public static void main(String[] arguments) {
         List<String> words = List.of(arguments);
         System.setProperty(
-                LogSetup.DEFAULT_LEVEL_PROPERTY, words.contains("start") ? "info" : "warn,flotilla.audit=info");
+                LogSetup.DEFAULT_LEVEL_PROPERTY,
+                words.contains("start") ? "info" : "warn,flotilla.audit=info,io.flotilla.mirror=info");
         if (words.contains("start") || words.contains("dev")) {
             // Not for short commands: it would double the time they take to start.
             BrokerMain.bridgeLogging();

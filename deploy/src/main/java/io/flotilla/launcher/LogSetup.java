@@ -35,9 +35,14 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
 
     /** Libraries that log internal details at INFO. */
     private static final Map<String, Level> QUIETER = Map.of(
-            "org.apache.ratis", Level.WARN,
-            "io.grpc", Level.WARN,
-            "io.netty", Level.WARN);
+            "org.apache.ratis",
+            Level.WARN,
+            "org.apache.kafka",
+            Level.ERROR, // it warns of every attempt to connect
+            "io.grpc",
+            Level.WARN,
+            "io.netty",
+            Level.WARN);
 
     /**
      * Below INFO these loggers print request headers and bytes, including passwords, so their level cannot be lowered.

@@ -99,6 +99,9 @@ class PagesTest {
                 case "survivor" -> assertThat(page).hasFileName("troubleshooting.md");
                 // BackupPageTest runs these.
                 case "source", "drill" -> assertThat(page).hasFileName("backup.md");
+                // The suite mirror runs these.
+                case "check", "run", "verify-copy", "consumers", "producers", "back", "failover" ->
+                    assertThat(page).hasFileName("mirror.md");
                 // The page says that no test has a container engine.
                 case "engine" -> assertThat(page).hasFileName("containers.md");
                 default ->

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.flotilla.cli.CommandStyle;
 import io.flotilla.cli.Terminal;
 import io.flotilla.cli.tree.ClientCommands;
+import io.flotilla.mirror.MirrorCommandProvider;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -29,6 +30,7 @@ public record Shell(int exitCode, String out, String err) {
                 new PrintStream(err, true, UTF_8));
         CommandLine root = new CommandLine(CommandSpec.create().name("flotilla"));
         ClientCommands.addTo(root, terminal);
+        root.addSubcommand(new MirrorCommandProvider().command(terminal));
         CommandStyle.applyTo(root, terminal);
         int exitCode = root.execute(words);
         return new Shell(exitCode, out.toString(UTF_8), err.toString(UTF_8));

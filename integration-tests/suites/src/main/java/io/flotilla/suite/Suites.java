@@ -1,5 +1,6 @@
 package io.flotilla.suite;
 
+import io.flotilla.suite.mirror.MirrorSuite;
 import io.flotilla.benchmarks.LatencyBenchmark;
 import io.flotilla.benchmarks.ThroughputBenchmark;
 import io.flotilla.runner.Listing;
@@ -54,6 +55,7 @@ public final class Suites {
             SecuritySuite.class,
             CompactionSuite.class,
             ArchiveSuite.class,
+ MirrorSuite.class,
             CatchUpSuite.class,
             UpgradeSuite.class,
             MembershipSuite.class,

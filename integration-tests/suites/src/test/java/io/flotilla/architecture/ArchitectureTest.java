@@ -49,6 +49,7 @@ final class ArchitectureTest {
     private static final String JUNIT = "io.flotilla.junit..";
     private static final String CLI = "io.flotilla.cli..";
     private static final String CONSOLE = "io.flotilla.console..";
+    private static final String MIRROR = "io.flotilla.mirror..";
     private static final String CLUSTER = "io.flotilla.cluster..";
     private static final String SIMULATION = "io.flotilla.simulation..";
     private static final String CHAOS = "io.flotilla.chaos..";
@@ -83,6 +84,7 @@ final class ArchitectureTest {
                 onlyUses(JUNIT, BROKER, CLIENT, PROTOCOL),
                 onlyUses(CLI, CLIENT, PROTOCOL),
                 onlyUses(CONSOLE, CLI, CLIENT, PROTOCOL),
+                onlyUses(MIRROR, CLI, CLIENT, PROTOCOL),
                 onlyUses(CLUSTER, FREE_PORTS, CLIENT, CLI, PROTOCOL),
                 onlyUses(RUNNER, CLUSTER),
                 onlyUses(SIMULATION, RUNNER, BROKER, ARCHIVE, MANAGER, METADATA, RAFT_LOG, PROTOCOL),
@@ -217,6 +219,8 @@ final class ArchitectureTest {
                         "io.flotilla.client.transport..",
                         "io.flotilla.client.admin..",
                         "io.flotilla.client.group..",
+                        "io.flotilla.client.mirror..",
+                        "io.flotilla.client.producer..",
                         "io.flotilla.client.transaction..",
                         "io.flotilla.broker.grpc..",
                         "io.flotilla.broker.peer..",
@@ -235,10 +239,10 @@ final class ArchitectureTest {
     }
 
     @Test
-    void shouldUseKafkaClientsOnlyToTestFlotilla() {
+    void shouldUseKafkaClientsOnlyToMirrorAndToTestFlotilla() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages("io.flotilla.chaos.port.kafka..", SUITES)
+                .resideOutsideOfPackages("io.flotilla.mirror.source", "io.flotilla.chaos.port.kafka..", SUITES)
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("org.apache.kafka..")

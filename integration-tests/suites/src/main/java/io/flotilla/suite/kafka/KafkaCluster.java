@@ -162,7 +162,11 @@ public final class KafkaCluster implements Brokers, AutoCloseable {
         return settings.directory().resolve("kafka-" + id);
     }
 
-    public Path configFile(int id) {
+    public Path dataDirectory(int id) {
+ return directory(id).resolve("data");
+}
+
+public Path configFile(int id) {
         return directory(id).resolve("server.properties");
     }
 
@@ -171,7 +175,7 @@ public final class KafkaCluster implements Brokers, AutoCloseable {
         Map<String, String> lines = new TreeMap<>();
         lines.put("node.id", Integer.toString(id));
         lines.put("process.roles", "broker,controller");
-        lines.put("log.dirs", directory(id).resolve("data").toString());
+        lines.put("log.dirs", dataDirectory(id).toString());
         lines.put(
                 "listeners",
                 "PLAINTEXT://" + HOST + ":" + clientPorts.get(id - 1) + ",CONTROLLER://" + HOST + ":"

@@ -33,7 +33,7 @@ final class ConnectScenario {
                 Files.createTempDirectory("flotilla-postgres-"), PosixFilePermissions.fromString("rwxrwxrwx"));
         String data = shared.resolve("data").toString();
         SystemCommand.run(postgres("initdb", "-N", "-A", "trust", "-U", "postgres", data));
-        Process database = systemHarness.start(
+        Process database = systemHarness.processes.start(
                 "postgres",
                 List.of(postgres(
                         "postgres",
@@ -47,10 +47,10 @@ final class ConnectScenario {
                         data,
                         "-c",
                         "wal_level=logical")));
-        systemHarness.awaitText(database, "ready to accept connections");
+        systemHarness.processes.awaitText(database, "ready to accept connections");
         sql("create table lines (line text primary key)");
         copy();
-        systemHarness.stop(database);
+        systemHarness.processes.stop(database);
         DirectoryTree.delete(shared);
     }
 
@@ -78,15 +78,15 @@ final class ConnectScenario {
                     "http://127.0.0.1:" + port + "/connectors");
         }
         systemHarness.killEachBroker();
-        systemHarness.await(
+        systemHarness.processes.await(
                 "the offsets to be compacted", () -> systemHarness.client().hasCompacted("connect-offsets"));
         for (Process worker : workers) {
-            systemHarness.outputOf(worker.destroyForcibly());
+            systemHarness.processes.outputOf(worker.destroyForcibly());
         }
         Process successor = worker(SystemHarness.freePort());
         systemHarness.passRecords();
         systemHarness.report();
-        systemHarness.outputOf(successor.destroyForcibly());
+        systemHarness.processes.outputOf(successor.destroyForcibly());
     }
 
     private Process worker(int port) throws IOException {
@@ -95,8 +95,8 @@ final class ConnectScenario {
                 systemHarness
                         .example("worker.properties", "8083", Integer.toString(port))
                         .toString());
-        systemHarness.awaitText(worker, "Kafka Connect started");
-        systemHarness.awaitText(worker, "Finished starting connectors and tasks");
+        systemHarness.processes.awaitText(worker, "Kafka Connect started");
+        systemHarness.processes.awaitText(worker, "Finished starting connectors and tasks");
         return worker;
     }
 

@@ -44,7 +44,7 @@ final class ExactlyOnceScenario {
             systemHarness.feed();
             systemHarness.client().flush();
             for (Process system : systems) {
-                systemHarness.outputOf(system.destroyForcibly());
+                systemHarness.processes.outputOf(system.destroyForcibly());
             }
             systems = startAll(port);
         }
@@ -58,8 +58,8 @@ final class ExactlyOnceScenario {
         Path worker = systemHarness.example("worker.properties", "8083", Integer.toString(connectPort));
         Files.writeString(worker, "exactly.once.source.support=enabled\n", StandardOpenOption.APPEND);
         Process connect = systemHarness.run("connect", worker.toString());
-        systemHarness.awaitText(connect, "Kafka Connect started");
-        systemHarness.awaitText(connect, "Finished starting connectors and tasks");
+        systemHarness.processes.awaitText(connect, "Kafka Connect started");
+        systemHarness.processes.awaitText(connect, "Finished starting connectors and tasks");
         return List.of(
                 connect,
                 systemHarness.run("streams", servers, "words", "counts", "state", "exactly_once_v2"),

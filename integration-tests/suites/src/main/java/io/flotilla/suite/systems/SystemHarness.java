@@ -3,6 +3,7 @@ package io.flotilla.suite.systems;
 import io.flotilla.broker.ports.FreePorts;
 import io.flotilla.cluster.Awaiting;
 import io.flotilla.cluster.ProcessCluster;
+import io.flotilla.suite.kafka.ChildProcesses;
 import io.flotilla.suite.kafka.TextClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,17 +30,13 @@ import java.util.stream.Stream;
 final class SystemHarness implements AutoCloseable {
     private static final int ROUND_RECORDS = 1_000;
 
-    /** Long enough for a system's first start, which downloads its jars. */
-    private static final Duration TIMEOUT = Duration.ofMinutes(5);
-
     private static final Pattern NUMBER = Pattern.compile("(?i)\\bline-(\\d+)\\b");
 
     private final ProcessCluster cluster;
     private final TextClient client;
     private final Path examples;
     private final Path directory;
-    private final Map<Process, Path> running = new ConcurrentHashMap<>();
-    private final Thread killer = new Thread(() -> running.keySet().forEach(Process::destroyForcibly));
+    final ChildProcesses processes;
     private final List<Pipeline> pipelines = new ArrayList<>();
     private int fed;
     private int kills;
@@ -54,11 +51,6 @@ final class SystemHarness implements AutoCloseable {
         List<Integer> numbers() throws IOException;
     }
 
-    /** A condition to wait for. */
-    interface Condition {
-        boolean holds() throws IOException;
-    }
-
     private record Pipeline(String name, Input input, Output output) {}
 
     SystemHarness(ProcessCluster cluster, Path examples, Path directory) throws IOException {
@@ -66,7 +58,7 @@ final class SystemHarness implements AutoCloseable {
         this.examples = examples.toAbsolutePath();
         this.directory = Files.createDirectories(directory);
         this.client = new TextClient(cluster);
-        Runtime.getRuntime().addShutdownHook(killer);
+        this.processes = new ChildProcesses(directory);
     }
 
     String servers() {
@@ -114,62 +106,10 @@ final class SystemHarness implements AutoCloseable {
 
     /** Starts the {@code run} script of the examples. */
     Process run(String... arguments) throws IOException {
-        return start(
+        return processes.start(
                 arguments[0],
                 Stream.concat(Stream.of(examples.resolve("run").toString()), Stream.of(arguments))
                         .toList());
-    }
-
-    Process start(String name, List<String> command) throws IOException {
-        Path log = Files.createTempFile(directory, name + "-", ".log");
-        Process process = new ProcessBuilder(command)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        running.put(process, log);
-        return process;
-    }
-
-    void awaitText(Process process, String text) {
-        Path log = Objects.requireNonNull(running.get(process));
-        await("'" + text + "' in " + log, () -> Files.readString(log, StandardCharsets.ISO_8859_1)
-                .contains(text));
-    }
-
-    /** Waits for a process to exit and returns its output. */
-    List<String> outputOf(Process process) throws IOException {
-        Path log = Objects.requireNonNull(running.remove(process));
-        try {
-            process.onExit().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
-        } finally {
-            process.destroyForcibly();
-        }
-        return Files.readAllLines(log, StandardCharsets.ISO_8859_1);
-    }
-
-    void stop(Process process) throws IOException {
-        process.destroy();
-        outputOf(process);
-    }
-
-    void await(String expectation, Condition condition) {
-        Awaiting.until(
-                TIMEOUT,
-                expectation,
-                () -> {
-                    running.forEach((process, log) -> {
-                        if (!process.isAlive()) {
-                            throw new IllegalStateException("a process has ended by itself, see " + log);
-                        }
-                    });
-                    try {
-                        return condition.holds();
-                    } catch (IOException failure) {
-                        throw new UncheckedIOException(failure);
-                    }
-                },
-                () -> "see " + directory);
     }
 
     void addPipeline(String name, Input input, Output output) {
@@ -211,7 +151,7 @@ final class SystemHarness implements AutoCloseable {
         client.flush();
         List<Integer> all = IntStream.range(0, fed).boxed().toList();
         for (Pipeline pipeline : pipelines) {
-            await(fed + " records through " + pipeline.name, () -> Set.copyOf(pipeline.output.numbers())
+            processes.await(fed + " records through " + pipeline.name, () -> Set.copyOf(pipeline.output.numbers())
                     .containsAll(all));
         }
     }
@@ -235,8 +175,7 @@ final class SystemHarness implements AutoCloseable {
 
     @Override
     public void close() {
-        running.keySet().forEach(process -> process.destroyForcibly().onExit().join());
-        Runtime.getRuntime().removeShutdownHook(killer);
+        processes.close();
         client.close();
     }
 }

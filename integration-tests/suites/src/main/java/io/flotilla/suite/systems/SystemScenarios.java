@@ -19,8 +19,8 @@ final class SystemScenarios {
         countWords(systemHarness);
         Process first = systemHarness.run("streams", systemHarness.servers(), "words", "counts", "state");
         systemHarness.killEachBroker();
-        systemHarness.await("the changelog to be compacted", () -> client.hasCompacted("word-count-counts-changelog"));
-        systemHarness.stop(first);
+        systemHarness.processes.await("the changelog to be compacted", () -> client.hasCompacted("word-count-counts-changelog"));
+        systemHarness.processes.stop(first);
         systemHarness.run("streams", systemHarness.servers(), "words", "counts", "other-state");
         systemHarness.passRecords();
         systemHarness.report();
@@ -73,13 +73,13 @@ final class SystemScenarios {
     static void hadoop(SystemHarness systemHarness) throws IOException {
         String port = Integer.toString(SystemHarness.freePort());
         String files = "hdfs://127.0.0.1:" + port + "/capitals";
-        systemHarness.awaitText(systemHarness.run("hdfs", port, "hdfs"), "ready: ");
+        systemHarness.processes.awaitText(systemHarness.run("hdfs", port, "hdfs"), "ready: ");
         systemHarness.addPipeline(
                 "HDFS",
                 SystemHarness.into(systemHarness.client(), "hdfs-in"),
                 () -> SystemHarness.numbersIn(
-                        systemHarness.outputOf(systemHarness.run("dfs", "-cat", files + "/part-*"))));
-        systemHarness.awaitText(
+                        systemHarness.processes.outputOf(systemHarness.run("dfs", "-cat", files + "/part-*"))));
+        systemHarness.processes.awaitText(
                 systemHarness.run("spark", systemHarness.servers(), "hdfs-in", files, "checkpoints"),
                 "Streaming query made progress");
         systemHarness.killEachBroker();

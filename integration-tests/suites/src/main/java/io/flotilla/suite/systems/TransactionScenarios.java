@@ -67,14 +67,14 @@ final class TransactionScenarios {
     private Map<String, Process> startAll(String topicPrefix) throws IOException {
         Map<String, Process> producers = new LinkedHashMap<>();
         for (String client : CLIENTS) {
-            Process producer = systemHarness.start(
+            Process producer = systemHarness.processes.start(
                     client,
                     List.of(
                             programs.resolve("transaction/run").toString(),
                             client,
                             systemHarness.servers(),
                             topicPrefix + client));
-            systemHarness.awaitText(producer, "open\n");
+            systemHarness.processes.awaitText(producer, "open\n");
             producers.put(client, producer);
         }
         return producers;
@@ -86,7 +86,7 @@ final class TransactionScenarios {
             try (OutputStream input = producer.getValue().getOutputStream()) {
                 input.write('\n');
             }
-            List<String> output = systemHarness.outputOf(producer.getValue());
+            List<String> output = systemHarness.processes.outputOf(producer.getValue());
             if (!output.contains(expected)) {
                 unexpected.put(producer.getKey(), output);
             }
@@ -99,7 +99,7 @@ final class TransactionScenarios {
 
     private void requireOneTransaction(String topicPrefix) {
         for (String client : CLIENTS) {
-            systemHarness.await(
+            systemHarness.processes.await(
                     PARTITIONS + " committed records of " + client,
                     () -> systemHarness.client().values(topicPrefix + client).size() == PARTITIONS);
         }
@@ -114,7 +114,7 @@ final class TransactionScenarios {
                 .iterator()
                 .next();
         cluster.stop(host);
-        Process producers = systemHarness.start(
+        Process producers = systemHarness.processes.start(
                 "undelivered",
                 List.of(
                         "/usr/bin/python3",
@@ -123,9 +123,9 @@ final class TransactionScenarios {
                         systemHarness.servers(),
                         "up",
                         "down"));
-        systemHarness.awaitText(producers, "timed out\n");
+        systemHarness.processes.awaitText(producers, "timed out\n");
         cluster.start(host);
-        List<String> output = systemHarness.outputOf(producers);
+        List<String> output = systemHarness.processes.outputOf(producers);
         if (!output.contains("continued")) {
             throw new IllegalStateException("librdkafka did not continue after an undelivered record: " + output);
         }
@@ -145,7 +145,7 @@ final class TransactionScenarios {
         SystemScenarios.countBetweenTopics(systemHarness, "flink");
         Process flink = startFlink();
         systemHarness.passRecords();
-        systemHarness.outputOf(flink.destroyForcibly());
+        systemHarness.processes.outputOf(flink.destroyForcibly());
 
         cluster.brokerIds().forEach(cluster::stop);
         for (int broker : cluster.brokerIds()) {

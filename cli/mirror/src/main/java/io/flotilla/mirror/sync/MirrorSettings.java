@@ -1,0 +1,19 @@
+package io.flotilla.mirror.sync;
+
+import io.flotilla.protocol.record.Compression;
+import java.time.Duration;
+
+/**
+ * What a mirror copies, and how.
+ *
+ * @param compression for topics whose {@code compression.type} is {@code producer}; Kafka's consumer does not tell the producer's codec
+ * @param replicationFactor of new topics; 0 for the brokers' default
+ * @param refreshInterval how often topics, settings and ACLs are compared; committed offsets are compared five times as often
+ */
+public record MirrorSettings(
+        NameFilter topics,
+        NameFilter groups,
+        boolean copiesAcls,
+        Compression compression,
+        int replicationFactor,
+        Duration refreshInterval) {}

@@ -1,0 +1,232 @@
+package io.flotilla.mirroring;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.flotilla.client.MirrorAdmin;
+import io.flotilla.client.MirrorWriter;
+import io.flotilla.client.Producer;
+import io.flotilla.mirror.source.Futures;
+import io.flotilla.protocol.record.Compression;
+import io.flotilla.protocol.record.LogRecord;
+import io.flotilla.protocol.record.MirrorBatchBuilder;
+import io.flotilla.secured.Shell;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.junit.jupiter.api.Test;
+
+class CopyingTest extends MirroringTest {
+    private static final Map<String, String> COMPACTED = Map.of(
+            "cleanup.policy",
+            "compact",
+            "segment.ms",
+            "100",
+            "min.cleanable.dirty.ratio",
+            "0",
+            "delete.retention.ms",
+            "100");
+
+    @Test
+    void shouldKeepOffsetsAcrossMarkersAndAbortedRecords() {
+        create(Map.of());
+        write(source, "a=1", "b");
+        transact(source, false, "x=aborted", "y=aborted");
+        transact(source, true, "c=2");
+
+        try (RunningMirror mirror = mirror()) {
+            awaitCopied();
+            assertThat(records(target)).containsExactly("0:a=1", "1:b=null", "5:c=2");
+            transact(source, false, "z=aborted");
+            awaitCopied();
+            requireSameRecords();
+        }
+        assertThat(output("verify --from SOURCE " + name)).containsPattern(name + " +1 +3 +0 +equal");
+    }
+
+    @Test
+    void shouldKeepLogAppendTimes() {
+        create(Map.of("message.timestamp.type", "LogAppendTime"));
+        write(source, "a=1");
+        write(source, "b=2", "c=3");
+
+        try (RunningMirror mirror = mirror()) {
+            awaitCopied();
+        }
+
+        requireSameRecords();
+    }
+
+    @Test
+    void shouldDoNoHarmWithTwoMirrorsAtOnce() {
+        create(Map.of());
+
+        try (RunningMirror one = mirror();
+                RunningMirror other = mirror();
+                KafkaProducer<String, String> producer = producer(source, Map.of())) {
+            awaitCopied();
+            IntStream.range(0, 300).forEach(number -> Futures.await(producer.send(recordOf("k=" + number))));
+            awaitCopied();
+        }
+
+        requireSameRecords();
+    }
+
+    @Test
+    void shouldCopyTenTimesWhatItHoldsInMemory() {
+        create(Map.of());
+        byte[] value = new byte[500_000];
+        try (Producer producer = sourceClient.producer()) {
+            IntStream.range(0, 700)
+                    .forEach(number -> producer.send(io.flotilla.client.ProducerRecord.of(first(), null, value))
+                            .join());
+        }
+
+        try (RunningMirror mirror = mirror()) {
+            awaitCopied();
+        }
+
+        assertThat(output("verify --from SOURCE " + name)).containsPattern(" 700 +0 +equal");
+    }
+
+    @Test
+    void shouldFollowTheLogStartEvenBeyondTheEndOfTheCopy() {
+        create(Map.of());
+        write(source, "a=0", "a=1", "a=2");
+        try (RunningMirror mirror = mirror()) {
+            awaitCopied();
+            long unused = sourceClient.admin().trim(first(), 1);
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(records(target)).containsExactly("1:a=1", "2:a=2"));
+        }
+        write(source, "a=3", "a=4", "a=5");
+        long unused = sourceClient.admin().trim(first(), 5);
+
+        try (RunningMirror mirror = mirror()) {
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(records(target)).containsExactly("5:a=5"));
+        }
+    }
+
+    @Test
+    void shouldCopyHighOffsetsAndLargeGapsAndKeepThemAcrossARestart() throws IOException {
+        long start = 3 * MirrorWriter.SKIPPED_OFFSETS_MAX + 7;
+        String id = "f".repeat(32);
+        create(Map.of(MirrorAdmin.SOURCE_SETTING, id));
+        for (long end = 0; end < start; end += MirrorWriter.SKIPPED_OFFSETS_MAX) {
+            sourceClient
+                    .mirrorWriter()
+                    .advanceStart(first(), id, end, Math.min(start, end + MirrorWriter.SKIPPED_OFFSETS_MAX))
+                    .join();
+        }
+        try (RunningMirror mirror = mirror()) {
+            awaitCopied();
+            MirrorBatchBuilder batches = new MirrorBatchBuilder(start, Compression.NONE, 1 << 10);
+            LongStream.of(start, start + 10_000_000_000L)
+                    .forEach(offset ->
+                            batches.add(new LogRecord(offset, 1, "k".getBytes(UTF_8), null, List.of()), false));
+            sourceClient
+                    .mirrorWriter()
+                    .append(first(), id, batches.takeUpTo(start + 20_000_000_000L))
+                    .join();
+            awaitCopied();
+        }
+
+        target.kill(1);
+        var unused = target.restart(1);
+
+        assertThat(records(target)).containsExactly(start + ":k=null", start + 10_000_000_000L + ":k=null");
+        promote();
+        write(target, "a=1");
+        assertThat(records(target)).endsWith(start + 20_000_000_000L + ":a=1");
+    }
+
+    @Test
+    void shouldStopWhenTheSourceIsRecreated() {
+        create(Map.of());
+        write(source, "a=1");
+
+        try (RunningMirror mirror = mirror()) {
+            awaitCopied();
+            sourceClient.admin().deleteTopicNow(name);
+            create(Map.of());
+            write(source, "b=1", "b=2", "b=3");
+
+            await().atMost(PATIENCE).untilAsserted(() -> assertThat(awaitStopped())
+                    .contains("another topic named", "topic delete " + name));
+            assertThat(records(target)).containsExactly("0:a=1");
+            assertThat(run("status").exitCode()).isEqualTo(1);
+
+            targetClient.admin().deleteTopicNow(name);
+            awaitCopied();
+            requireSameRecords();
+            awaitState(MirrorAdmin.State.FOLLOWING);
+        }
+    }
+
+    @Test
+    void shouldStopWhenTheSourceHasLostRecords() {
+        create(Map.of());
+        write(source, "a=1");
+        try (RunningMirror mirror = mirror()) {
+            awaitCopied();
+        }
+        MirrorBatchBuilder lost = new MirrorBatchBuilder(1, Compression.NONE, 1 << 10);
+        lost.add(new LogRecord(1, 1, null, "lost".getBytes(UTF_8), List.of()), false);
+        String id = sourceClient.admin().describeTopic(name).topicId();
+        targetClient.mirrorWriter().append(first(), id, lost.takeUpTo(2)).join();
+
+        try (RunningMirror mirror = mirror()) {
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(awaitStopped()).contains("the source ends at offset 1"));
+            write(source, "b=2", "c=3");
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(awaitStopped()).contains("another record at offset 1"));
+        }
+
+        assertThat(records(target)).containsExactly("0:a=1", "1:null=lost");
+        Shell verify = run("verify --from SOURCE " + name);
+        assertThat(verify.exitCode()).isEqualTo(1);
+        assertThat(verify.err()).contains(name + "-0: the source has another record at offset 1");
+    }
+
+    @Test
+    void shouldStopWhenATombstoneHasExpiredBeforeItWasCopied() {
+        create(COMPACTED);
+        write(source, "deleted=1", "kept=1");
+        try (RunningMirror mirror = mirror()) {
+            awaitCopied();
+        }
+        write(source, "deleted", "later=1");
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(records(source)).containsExactly("1:kept=1", "3:later=1"));
+
+        try (RunningMirror mirror = mirror()) {
+            assertThat(awaitStopped()).contains("offset 0", "tombstone has expired");
+        }
+
+        assertThat(endOf(targetClient)).isEqualTo(2);
+    }
+
+    @Test
+    void shouldContinueWhenCompactionHasOnlyRemovedWhatTheCopyDoesNotNeed() {
+        create(COMPACTED);
+        write(source, "kept=1", "replaced=1");
+        try (RunningMirror mirror = mirror()) {
+            awaitCopied();
+        }
+        write(source, "brief=1", "brief", "replaced=2", "replaced=3");
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(records(source)).containsExactly("0:kept=1", "5:replaced=3"));
+
+        try (RunningMirror mirror = mirror()) {
+            awaitCopied();
+            assertThat(output("verify --from SOURCE " + name)).contains("equal");
+            await().atMost(PATIENCE).untilAsserted(this::requireSameRecords);
+        }
+    }
+}
