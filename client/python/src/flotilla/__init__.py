@@ -56,6 +56,7 @@ from flotilla.descriptions import (
     TopicSummary,
 )
 from flotilla.errors import (
+    EndOffsetMismatch,
     ErrorCode,
     LogException,
     NotAuthenticated,
@@ -121,6 +122,7 @@ __all__ = [
     "ConsumerRecord",
     "ConsumerSettings",
     "DeletedTopic",
+    "EndOffsetMismatch",
     "ErrorCode",
     "FlotillaClient",
     "GroupAdmin",

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from inspect import iscoroutinefunction
 from os import PathLike
 from types import TracebackType
@@ -20,6 +21,7 @@ from flotilla.rebalance_listener import RebalanceListener
 from flotilla.settings import Bootstrap, ClientSettings, ConsumerSettings, ProducerSettings
 from flotilla.transaction_settings import TransactionSettings
 from flotilla.transactional_producer import TransactionalProducer
+from flotilla.types import ProducerRecord, TopicPartition
 
 
 class FlotillaClient:
@@ -57,6 +59,20 @@ class FlotillaClient:
         is the id, or TransactionSettings. The caller closes the producer."""
         producer = self._thread.call(lambda: self._client.transactional_producer(settings))
         return TransactionalProducer(self._thread.run(producer.__aenter__()), self._thread)
+
+    def append_at(self, partition: TopicPartition, expected_end_offset: int, records: Iterable[ProducerRecord]) -> int:
+        """Appends records atomically, but only if the partition ends at the expected offset, which the first record then gets.
+        Returns the new end offset. Of several writers that expect the same offset, at most one succeeds. The call is retried
+        until `request_timeout`, and the retry of an append that succeeded succeeds too.
+
+        The records are for this partition or for none in particular, and together they must fit the topic's `max.message.bytes`.
+
+        Raises EndOffsetMismatch if the partition ends elsewhere, UNSUPPORTED_VERSION below feature level 6, or an error of
+        `Producer.send`. After TIMEOUT or Ctrl-C the outcome is unknown, and only reading the partition can show it.
+        """
+        # A generator of the caller's must not run on the client's thread, where it could neither block nor call the client.
+        listed = list(records) if isinstance(records, Iterable) else records
+        return self._thread.run(self._client.append_at(partition, expected_end_offset, listed))
 
     def consumer(self, settings: ConsumerSettings | None = None) -> Consumer:
         """The caller closes the consumer."""

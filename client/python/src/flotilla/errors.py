@@ -43,6 +43,7 @@ class ErrorCode(Enum):
     STORAGE_FAILURE = (24, 56, True)
     UNSUPPORTED_VERSION = (25, 35, False)
     DISK_FULL = (26, 56, True)
+    END_OFFSET_MISMATCH = (27, 42, False)
     UNKNOWN_BROKER = (40, 102, False)
     UNKNOWN_OPERATION = (41, 42, False)
     CONFLICT = (42, 42, False)
@@ -155,6 +156,16 @@ class OffsetOutOfRange(LogException):
         self.offset = offset
         self.log_start_offset = log_start_offset
         self.high_watermark = high_watermark
+
+
+class EndOffsetMismatch(LogException):
+    """A conditional append was rejected, because the partition ended at `end_offset` instead of `expected_end_offset`."""
+
+    def __init__(self, message: str, expected_end_offset: int, end_offset: int) -> None:
+        details = {"expected_end_offset": str(expected_end_offset), "end_offset": str(end_offset)}
+        super().__init__(ErrorCode.END_OFFSET_MISMATCH, message, details)
+        self.expected_end_offset = expected_end_offset
+        self.end_offset = end_offset
 
 
 class WakeupException(Exception):

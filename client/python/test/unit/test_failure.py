@@ -4,7 +4,7 @@ import grpc
 from google.protobuf import any_pb2
 from google.protobuf.message import Message
 
-from flotilla import BrokerAddress, ErrorCode, NotLeader, OffsetOutOfRange, TopicPartition
+from flotilla import BrokerAddress, EndOffsetMismatch, ErrorCode, NotLeader, OffsetOutOfRange, TopicPartition
 from flotilla._rpc import error_details_pb2, status_pb2
 from flotilla._transport import failure, methods
 from flotilla._transport.methods import Method
@@ -68,6 +68,17 @@ def test_an_offset_out_of_range_tells_the_range() -> None:
     assert isinstance(whole.cause, OffsetOutOfRange)
     assert (whole.cause.offset, whole.cause.log_start_offset, whole.cause.high_watermark) == (5, 20, 117)
     assert bare.code is ErrorCode.OFFSET_OUT_OF_RANGE and not isinstance(bare.cause, OffsetOutOfRange)
+
+
+def test_a_mismatch_has_both_offsets() -> None:
+    reason = info("END_OFFSET_MISMATCH", expected_end_offset="5", end_offset="8589934592")
+
+    whole = failure.of_status(status(grpc.StatusCode.FAILED_PRECONDITION, reason), BROKER)
+    bare = failure.of_status(status(grpc.StatusCode.FAILED_PRECONDITION, info("END_OFFSET_MISMATCH")), BROKER)
+
+    assert isinstance(whole.cause, EndOffsetMismatch) and not whole.cause.retriable
+    assert (whole.cause.expected_end_offset, whole.cause.end_offset) == (5, 1 << 33)
+    assert bare.code is ErrorCode.END_OFFSET_MISMATCH and not isinstance(bare.cause, EndOffsetMismatch)
 
 
 def test_a_status_without_our_detail_goes_by_its_code() -> None:

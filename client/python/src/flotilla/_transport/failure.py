@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
 
@@ -12,6 +13,7 @@ from flotilla._rpc import error_details_pb2, status_pb2
 from flotilla._transport.other_server import explained, met
 from flotilla._transport.told import address_told, partition_told
 from flotilla.errors import (
+    EndOffsetMismatch,
     ErrorCode,
     LogException,
     NotAuthenticated,
@@ -217,4 +219,7 @@ def _exception(code: ErrorCode, message: str, details: dict[str, str], hint: Lea
             )
         except (KeyError, ValueError):
             pass  # a broker that told less
+    if code is ErrorCode.END_OFFSET_MISMATCH:
+        with suppress(KeyError, ValueError):
+            return EndOffsetMismatch(message, int(details["expected_end_offset"]), int(details["end_offset"]))
     return refusal(code, message, details)

@@ -95,6 +95,7 @@ DESCRIBE_TOPICS = Method(_T, "DescribeTopics", topic.DescribeTopicsRequest, topi
 TRIM_PARTITION = Method(_T, "TrimPartition", topic.TrimPartitionRequest, topic.TrimPartitionResponse)
 
 INIT_PRODUCER = Method("ProducerService", "InitProducer", producer.InitProducerRequest, producer.InitProducerResponse)
+APPEND = Method("ProducerService", "Append", producer.AppendRequest, producer.AppendResponse)
 APPEND_STREAM = Method("ProducerService", "AppendStream", producer.AppendStreamRequest, producer.AppendStreamResponse)
 
 READ_STREAM = Method("ConsumerService", "ReadStream", consumer.ReadStreamRequest, consumer.ReadStreamResponse)

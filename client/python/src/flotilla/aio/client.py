@@ -3,19 +3,22 @@
 from __future__ import annotations
 
 import asyncio
+from collections.abc import Iterable
 from os import PathLike
 from types import TracebackType
 from typing import TypeVar
 
 from flotilla import rebalance_listener
-from flotilla._arguments import checks
+from flotilla._arguments import checks, places
 from flotilla._consumer.core import ConsumerCore
 from flotilla._consumer.fetcher import Fetcher
 from flotilla._group.coordinator import Coordinator, CoordinatorCalls
 from flotilla._group.core import GroupCore
 from flotilla._metadata.cache import MetadataCache
+from flotilla._metadata.leader_calls import LeaderCalls
 from flotilla._metadata.offset_finder import OffsetFinder
 from flotilla._producer import leftovers
+from flotilla._producer.conditional import ConditionalAppender
 from flotilla._producer.core import ProducerCore
 from flotilla._transaction.calls import TransactionCalls
 from flotilla._transaction.core import TransactionCore
@@ -30,6 +33,7 @@ from flotilla.aio.transactional_producer import TransactionalProducer
 from flotilla.group_settings import GroupSettings
 from flotilla.settings import Bootstrap, ClientSettings, ConsumerSettings, ProducerSettings
 from flotilla.transaction_settings import TransactionSettings
+from flotilla.types import ProducerRecord, TopicPartition
 
 S = TypeVar("S", ProducerSettings, ConsumerSettings)
 
@@ -53,6 +57,8 @@ class FlotillaClient:
         self._coordinator_calls = CoordinatorCalls(self.settings, self._calls, coordinator)
         groups = GroupAdmin(self._coordinator_calls)
         self._admin = Admin(self.settings, self._calls, self._metadata, self._offsets, groups)
+        leaders = LeaderCalls(self.settings, self._calls, self._metadata)
+        self._conditional = ConditionalAppender(self.settings, self._calls, leaders)
         self._members: set[Producer | Consumer | GroupConsumer] = set()
         self._closed = False
 
@@ -79,6 +85,20 @@ class FlotillaClient:
         producer = Producer(core, settings, lambda: self._members.discard(producer))
         self._members.add(producer)
         return producer
+
+    async def append_at(self, partition: TopicPartition, expected_end_offset: int, records: Iterable[ProducerRecord]) -> int:
+        """Appends records atomically, but only if the partition ends at the expected offset, which the first record then gets.
+        Returns the new end offset. Of several writers that expect the same offset, at most one succeeds. The call is retried
+        until `request_timeout`, and the retry of an append that succeeded succeeds too.
+
+        The records are for this partition or for none in particular, and together they must fit the topic's `max.message.bytes`.
+
+        Raises EndOffsetMismatch if the partition ends elsewhere, UNSUPPORTED_VERSION below feature level 6, or an error of
+        `Producer.send`. After TIMEOUT or a cancellation the outcome is unknown, and only reading the partition can show it.
+        """
+        self._require_open()
+        expected = checks.whole("expected_end_offset", expected_end_offset)
+        return await self._conditional.append_at(places.partition(partition), expected, records)
 
     def consumer(self, settings: ConsumerSettings | None = None) -> Consumer:
         """The caller closes the consumer."""
