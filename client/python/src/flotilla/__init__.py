@@ -82,6 +82,8 @@ from flotilla.group_descriptions import (
     GroupSummary,
 )
 from flotilla.group_settings import GroupAssignor, GroupSettings
+from flotilla.mirror_admin import MirrorAdmin
+from flotilla.mirror_descriptions import MirrorProgress, MirrorState, MirrorStatus, MirrorTopic, StoppedPartition
 from flotilla.position import Position
 from flotilla.producer import Producer
 from flotilla.rebalance_listener import RebalanceListener
@@ -138,6 +140,11 @@ __all__ = [
     "GroupState",
     "GroupSummary",
     "LogException",
+    "MirrorAdmin",
+    "MirrorProgress",
+    "MirrorState",
+    "MirrorStatus",
+    "MirrorTopic",
     "MovingPartition",
     "NewTopic",
     "NotAuthenticated",
@@ -167,6 +174,7 @@ __all__ = [
     "RestoringTopic",
     "Security",
     "SecurityDisabled",
+    "StoppedPartition",
     "TopicDescription",
     "TopicPartition",
     "TopicSummary",

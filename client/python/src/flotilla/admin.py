@@ -22,6 +22,7 @@ from flotilla.descriptions import (
     TopicSummary,
 )
 from flotilla.group_admin import GroupAdmin
+from flotilla.mirror_admin import MirrorAdmin
 from flotilla.types import BrokerAddress, ConsumerRecord, TopicPartition
 
 
@@ -43,6 +44,10 @@ class Admin:
     def backup(self) -> BackupAdmin:
         """The continuous backup, restores and tiered storage."""
         return BackupAdmin(self._admin.backup(), self._thread)
+
+    def mirrors(self) -> MirrorAdmin:
+        """Mirror topics."""
+        return MirrorAdmin(self._admin.mirrors(), self._thread)
 
     def create_topic(self, topic: NewTopic | str, exist_ok: bool = False) -> TopicDescription:
         """Creates a topic and returns it once the cluster has agreed on it; its partitions elect leaders right after. A name

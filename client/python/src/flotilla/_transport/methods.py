@@ -12,6 +12,7 @@ from flotilla.v1 import backup_service_pb2 as backup
 from flotilla.v1 import cluster_service_pb2 as cluster
 from flotilla.v1 import consumer_service_pb2 as consumer
 from flotilla.v1 import group_service_pb2 as group
+from flotilla.v1 import mirror_service_pb2 as mirror
 from flotilla.v1 import operation_service_pb2 as operation
 from flotilla.v1 import partition_service_pb2 as partition
 from flotilla.v1 import producer_service_pb2 as producer
@@ -111,6 +112,8 @@ STAGE_OFFSETS = Method(
 END_TRANSACTION = Method(
     "TransactionService", "EndTransaction", transaction.EndTransactionRequest, transaction.EndTransactionResponse
 )
+
+LIST_MIRRORS = Method("MirrorService", "ListMirrors", mirror.ListMirrorsRequest, mirror.ListMirrorsResponse)
 
 _B = "BackupService"
 

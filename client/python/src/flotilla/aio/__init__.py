@@ -21,6 +21,7 @@ from flotilla.aio.client import FlotillaClient
 from flotilla.aio.consumer import Consumer
 from flotilla.aio.group_admin import GroupAdmin
 from flotilla.aio.group_consumer import GroupConsumer, RebalanceListener
+from flotilla.aio.mirror_admin import MirrorAdmin
 from flotilla.aio.producer import Producer
 from flotilla.aio.transactional_producer import Transaction, TransactionalProducer
 
@@ -31,6 +32,7 @@ __all__ = [
     "FlotillaClient",
     "GroupAdmin",
     "GroupConsumer",
+    "MirrorAdmin",
     "Producer",
     "RebalanceListener",
     "Transaction",

@@ -22,6 +22,7 @@ from flotilla._transport.failure import FailedCall
 from flotilla._transport.methods import Method
 from flotilla.aio.backup_admin import BackupAdmin
 from flotilla.aio.group_admin import GroupAdmin
+from flotilla.aio.mirror_admin import MirrorAdmin
 from flotilla.descriptions import (
     BrokerDescription,
     BrokerSetting,
@@ -77,6 +78,10 @@ class Admin:
     def backup(self) -> BackupAdmin:
         """The continuous backup, restores and tiered storage."""
         return BackupAdmin(self._settings, self._calls)
+
+    def mirrors(self) -> MirrorAdmin:
+        """Mirror topics."""
+        return MirrorAdmin(self._settings, self._calls, lambda topic, setting: self.alter_topic_config(topic, unset=[setting]))
 
     async def _ask(self, method: Method[Q, R], request: Q) -> R:
         return await self._calls.at_any(method, request, self._settings.request_timeout)
