@@ -13,8 +13,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Prints the partitions and offsets of produced records: one line per record for {@code -o name}, {@code -o jsonl} and
@@ -49,10 +51,23 @@ final class AcknowledgementPrinter {
     }
 
     void accept(RecordMetadata acknowledged) {
-        long offset = acknowledged.offset();
-        appended.merge(acknowledged.partition(), new Appended(1, offset, offset), Appended::and);
+        accept(acknowledged.partition(), acknowledged.offset(), acknowledged);
+    }
+
+    /** Takes the records of a conditional append, of which only the offsets are known. */
+    void acceptRange(TopicPartition partition, long firstOffset, long endOffset) {
+        for (long offset = firstOffset; offset < endOffset; offset++) {
+            accept(partition, offset, null);
+        }
+    }
+
+    private void accept(TopicPartition partition, long offset, @Nullable RecordMetadata metadata) {
+        appended.merge(partition, new Appended(1, offset, offset), Appended::and);
         if (printsEach()) {
-            out.print(format == OutputFormat.JSONL ? Json.compact(fieldsOf(acknowledged)) : nameOf(acknowledged));
+            out.print(
+                    format == OutputFormat.JSONL
+                            ? Json.compact(fieldsOf(partition, offset, metadata))
+                            : RecordView.nameOf(partition.topic(), partition.partition(), offset));
             out.print('\n');
         }
     }
@@ -61,31 +76,35 @@ final class AcknowledgementPrinter {
         out.flush();
     }
 
-    /** Prints the output that follows the last acknowledgement. */
-    void end() {
+    /**
+     * Prints the output that follows the last acknowledgement.
+     *
+     * @param endOffset the partition's, after a conditional append or its rejection
+     */
+    void end(OptionalLong endOffset) {
         if (format == OutputFormat.JSON) {
-            View<Map<TopicPartition, Appended>> view = View.plain("Produced", all -> topic, this::fieldsOf, List.of());
+            View<Map<TopicPartition, Appended>> view =
+                    View.plain("Produced", all -> topic, all -> fieldsOf(all, endOffset), List.of());
             new Printer(out, format).show(view, appended);
         }
         out.flush();
     }
 
-    private static String nameOf(RecordMetadata record) {
-        return RecordView.nameOf(record.partition().topic(), record.partition().partition(), record.offset());
-    }
-
-    private static Map<String, Object> fieldsOf(RecordMetadata record) {
+    private static Map<String, Object> fieldsOf(
+            TopicPartition partition, long offset, @Nullable RecordMetadata metadata) {
         Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("topic", record.partition().topic());
-        fields.put("partition", record.partition().partition());
-        fields.put("offset", record.offset());
-        fields.put("timestamp", Instant.ofEpochMilli(record.timestampMillis()));
-        fields.put("leaderEpoch", record.leaderEpoch());
-        fields.put("duplicate", record.duplicate());
+        fields.put("topic", partition.topic());
+        fields.put("partition", partition.partition());
+        fields.put("offset", offset);
+        if (metadata != null) {
+            fields.put("timestamp", Instant.ofEpochMilli(metadata.timestampMillis()));
+            fields.put("leaderEpoch", metadata.leaderEpoch());
+            fields.put("duplicate", metadata.duplicate());
+        }
         return fields;
     }
 
-    private Map<String, Object> fieldsOf(Map<TopicPartition, Appended> all) {
+    private Map<String, Object> fieldsOf(Map<TopicPartition, Appended> all, OptionalLong endOffset) {
         List<Map<String, Object>> partitions = new ArrayList<>();
         all.forEach((partition, part) -> {
             Map<String, Object> fields = new LinkedHashMap<>();
@@ -99,6 +118,7 @@ final class AcknowledgementPrinter {
         fields.put("topic", topic);
         fields.put("records", all.values().stream().mapToLong(Appended::records).sum());
         fields.put("partitions", partitions);
+        endOffset.ifPresent(offset -> fields.put("endOffset", offset));
         return fields;
     }
 }

@@ -15,14 +15,21 @@ import io.flotilla.cli.output.Escaping;
 import io.flotilla.client.Producer;
 import io.flotilla.client.ProducerRecord;
 import io.flotilla.client.ProducerSettings;
+import io.flotilla.client.TopicPartition;
+import io.flotilla.protocol.error.EndOffsetMismatch;
+import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.protocol.error.LogException;
 import io.flotilla.protocol.record.Compression;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -40,7 +47,10 @@ import picocli.CommandLine.Parameters;
             "",
             "The command returns when every record is fsynced on a majority of its partition's replicas."
                     + " It stops at the first failure and names its line, and the summary on stderr reports how many records were"
-                    + " acknowledged."
+                    + " acknowledged.",
+            "",
+            "With --expect-end-offset, the whole input is one atomic append to one partition, and must fit one batch."
+                    + " If the partition ends elsewhere, nothing is appended and the exit code is 6."
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -50,6 +60,7 @@ import picocli.CommandLine.Parameters;
             "  flotilla produce orders --file orders.tsv --key-separator '\\t' --skip-lines 1 --unquote",
             "  flotilla produce orders -k customer-7 -p 3 -o jsonl < lines.txt",
             "  flotilla produce orders --header source=import < lines.txt",
+            "  echo 'withdrawn 30' | flotilla produce ledger -p 0 --expect-end-offset 42",
             "  flotilla consume orders --until end -o jsonl | flotilla produce copy --input-format jsonl"
         })
 public final class Produce extends ClusterCommand {
@@ -58,6 +69,8 @@ public final class Produce extends ClusterCommand {
 
     /** How long Ctrl-C waits for in-flight records to be acknowledged. */
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
+
+    private static final String NOT_APPENDED = "; nothing was appended";
 
     @Parameters(paramLabel = "TOPIC", description = "The topic.")
     private String topic;
@@ -74,6 +87,14 @@ public final class Produce extends ClusterCommand {
             defaultValue = "lz4",
             description = "Compression codec: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     private Compression compression;
+
+    @Option(
+            names = "--expect-end-offset",
+            paramLabel = "OFFSET",
+            description =
+                    "Append the input only if the partition ends at this offset, which the first record then gets."
+                            + " Needs --partition if the topic has several.")
+    private @Nullable Long expectedEndOffset;
 
     @Option(
             names = {"-v", "--verbose"},
@@ -103,6 +124,9 @@ public final class Produce extends ClusterCommand {
 
     @Override
     protected void checkArguments() {
+        if (expectedEndOffset != null) {
+            checkCondition(expectedEndOffset);
+        }
         try {
             recordOptions.check(input.readerOptions().format());
         } catch (IllegalArgumentException malformed) {
@@ -110,27 +134,46 @@ public final class Produce extends ClusterCommand {
         }
     }
 
+    private void checkCondition(long expected) {
+        if (expected < 0) {
+            throw usageError("--expect-end-offset " + expected + " is negative");
+        }
+        if (hasOption("--keep-partitions")) {
+            throw usageError("--expect-end-offset appends to one partition; leave out --keep-partitions");
+        }
+        if (hasOption("--compression")) {
+            throw usageError("--expect-end-offset always compresses with lz4; leave out --compression");
+        }
+    }
+
     @Override
     protected ExitCode run(ClusterClient cluster) throws IOException {
         var acknowledgementPrinter = new AcknowledgementPrinter(terminal().out(), format(), verbose, topic);
+        InputNotes notes = new InputNotes(terminal().err(), quiet);
+        return expectedEndOffset == null
+                ? send(cluster, notes, acknowledgementPrinter)
+                : appendAt(expectedEndOffset, cluster, notes, acknowledgementPrinter);
+    }
+
+    private ExitCode send(ClusterClient cluster, InputNotes notes, AcknowledgementPrinter acknowledgementPrinter)
+            throws IOException {
         try (InputStream in = input.open(terminal().in());
                 Producer producer = cluster.producer(ProducerSettings.DEFAULT
                         .withCompression(compression)
                         .withDeliveryTimeout(requestTimeout())
                         .withBlockTimeout(requestTimeout()))) {
             RecordSender run = new RecordSender(producer, acknowledgementPrinter::accept);
-            InputNotes notes = new InputNotes(terminal().err(), quiet);
-            Summary summary = new Summary(run, notes);
+            Summary summary = new Summary(notes);
             try (ShutdownHook ctrlC = ShutdownHook.install(() -> stopping = true, READ_TIMEOUT, () -> {
                 producer.close(STOP_TIMEOUT);
-                summary.print();
+                summary.print(run.acknowledged(), "");
             })) {
                 try {
                     sendLines(in, notes, run, acknowledgementPrinter);
                     run.finish();
                 } finally { // before the shutdown hook is closed, which lets the process exit
-                    acknowledgementPrinter.end();
-                    summary.print();
+                    acknowledgementPrinter.end(OptionalLong.empty());
+                    summary.print(run.acknowledged(), "");
                 }
             }
         }
@@ -153,30 +196,76 @@ public final class Produce extends ClusterCommand {
             }
         } catch (UnreadableInput refused) {
             run.finish(); // the preceding records are still sent and counted
-            throw new CommandFailed(new Failure(
-                    "cannot " + task(), String.valueOf(refused.getMessage()), refused.remedy(), ExitCode.USAGE));
+            throw failed(String.valueOf(refused.getMessage()), refused.remedy(), ExitCode.USAGE);
         }
+    }
+
+    private ExitCode appendAt(
+            long expected, ClusterClient cluster, InputNotes notes, AcknowledgementPrinter acknowledgementPrinter)
+            throws IOException {
+        Summary summary = new Summary(notes);
+        var partition = new TopicPartition(topic, recordOptions.partition().orElseGet(() -> onlyPartition(cluster)));
+        try (InputStream in = input.open(terminal().in());
+                ShutdownHook ctrlC = ShutdownHook.install(() -> stopping = true, READ_TIMEOUT, () -> {})) {
+            List<ProducerRecord> records = BatchInput.read(
+                    RecordReader.open(in, input.readerOptions(), notes), recordOptions.recordsOf(topic));
+            if (stopping) { // Ctrl-C also ends the program that writes the input, which is then incomplete
+                return ExitCode.INTERRUPTED;
+            }
+            if (records.isEmpty()) {
+                throw failed("the input has no records", "give --expect-end-offset at least one line", ExitCode.USAGE);
+            }
+            long end = cluster.appendAt(partition, expected, records);
+            acknowledgementPrinter.acceptRange(partition, expected, end);
+            acknowledgementPrinter.end(OptionalLong.of(end));
+            summary.print(records.size(), "; the new end offset is " + end);
+            return ExitCode.OK;
+        } catch (UnreadableInput refused) {
+            throw failed(refused.getMessage() + NOT_APPENDED, refused.remedy(), ExitCode.USAGE);
+        } catch (EndOffsetMismatch mismatch) {
+            acknowledgementPrinter.end(OptionalLong.of(mismatch.endOffset()));
+            throw mismatch;
+        } catch (LogException refused) {
+            if (refused.code() != ErrorCode.RECORD_TOO_LARGE) {
+                throw refused;
+            }
+            throw failed(
+                    "the input does not fit one batch: " + refused.getMessage() + NOT_APPENDED,
+                    "append fewer lines at a time; a compressed batch must also fit max.message.bytes of the topic",
+                    ExitCode.of(refused));
+        }
+    }
+
+    private int onlyPartition(ClusterClient cluster) {
+        int count = cluster.admin().describeTopic(topic).partitions().size();
+        if (count > 1) {
+            throw usageError(
+                    "--expect-end-offset needs --partition, because topic " + topic + " has " + count + " partitions");
+        }
+        return 0;
+    }
+
+    private CommandFailed failed(String why, String remedy, ExitCode exitCode) {
+        return new CommandFailed(new Failure("cannot " + task(), why, remedy, exitCode));
     }
 
     /** The summary line on stderr. It is printed once, by the finishing command or by the shutdown hook. */
     private final class Summary {
         private final long startNanos = System.nanoTime();
         private final AtomicBoolean printed = new AtomicBoolean();
-        private final RecordSender run;
         private final InputNotes notes;
 
-        Summary(RecordSender run, InputNotes notes) {
-            this.run = run;
+        Summary(InputNotes notes) {
             this.notes = notes;
         }
 
-        void print() {
+        void print(long acknowledged, String suffix) {
             if (!quiet && printed.compareAndSet(false, true)) {
                 long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
                 terminal()
                         .err()
-                        .println("acknowledged " + run.acknowledged() + " records of " + topic + " in " + millis + " ms"
-                                + notes.summary());
+                        .println("acknowledged " + acknowledged + " records of " + topic + " in " + millis + " ms"
+                                + notes.summary() + suffix);
             }
         }
     }

@@ -42,10 +42,15 @@ final class RecordOptions {
         }
     }
 
+    /** Returns the value of {@code --partition}. */
+    OptionalInt partition() {
+        return partition == null ? OptionalInt.empty() : OptionalInt.of(partition);
+    }
+
     /** Returns the function that makes a record of each line. */
     Function<RecordLine, ProducerRecord> recordsOf(String topic) {
         List<RecordHeader> added = headers.stream().map(RecordOptions::header).toList();
-        OptionalInt chosen = partition == null ? OptionalInt.empty() : OptionalInt.of(partition);
+        OptionalInt chosen = partition();
         return line -> new ProducerRecord(
                 topic,
                 keepPartitions ? line.partition() : chosen,
