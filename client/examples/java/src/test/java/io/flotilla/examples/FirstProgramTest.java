@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Takes the Java programs out of the manual, and runs them as they stand there. */
-@FlotillaTest(topics = {"orders", "purchases", "stock", "invoices"})
+@FlotillaTest(topics = {"orders", "purchases", "stock", "invoices", "ledger"})
 class FirstProgramTest {
     private static final Path README = Path.of("../../java/README.md");
 
@@ -33,6 +33,12 @@ class FirstProgramTest {
     void shouldRunTheExampleOfTransactions(@TempDir Path directory) throws IOException, InterruptedException {
         assertThat(outputOf(directory, block(TRANSACTIONS, "java transactions")))
                 .contains("1 invoiced");
+    }
+
+    @Test
+    void shouldRunTheExampleOfAConditionalAppend(@TempDir Path directory) throws IOException, InterruptedException {
+        assertThat(outputOf(directory, block(README, "java conditional-append")))
+                .contains("the new end offset is 1", "rejected: the partition ends at 1");
     }
 
     private String outputOf(Path directory, String source) throws IOException, InterruptedException {
