@@ -234,6 +234,57 @@ public enum Metric {
             "The age of the oldest open transaction in the partitions that this broker leads, 0 if there is none."
                     + " Readers of committed records wait for it."),
 
+    MIRROR_TOPICS(
+            "flotilla_mirror_topics",
+            GAUGE,
+            "1",
+            "Mirror topics, by state: following, catching_up, stopped, not_running (no report for 30 s) or"
+                    + " unknown (no report yet).",
+            "state"),
+    MIRROR_LAG(
+            "flotilla_mirror_lag_records",
+            GAUGE,
+            "1",
+            "Committed offsets of the source's topic that were not copied at the mirror's last report.",
+            "topic"),
+    MIRROR_LAG_TIME(
+            "flotilla_mirror_lag_seconds",
+            GAUGE,
+            "seconds",
+            "Every record that the source had committed this long ago is copied. It keeps growing while the"
+                    + " mirror does not report. During the first copy, the time since that began.",
+            "topic"),
+    MIRROR_CATCHING_UP(
+            "flotilla_mirror_catching_up",
+            GAUGE,
+            "1",
+            "1 until the mirror has reached the end of the source's topic for the first time since it"
+                    + " started, otherwise 0.",
+            "topic"),
+    MIRROR_STOPPED(
+            "flotilla_mirror_stopped_partitions",
+            GAUGE,
+            "1",
+            "Partitions of a mirror topic that its mirror cannot follow.",
+            "topic"),
+    MIRROR_REPORT_AGE(
+            "flotilla_mirror_report_age_seconds",
+            GAUGE,
+            "seconds",
+            "Time since the mirror's last report about a topic, or without one since this broker has known of"
+                    + " the topic. A mirror reports every second.",
+            "topic"),
+    MIRROR_PROBLEMS(
+            "flotilla_mirror_problems",
+            GAUGE,
+            "1",
+            "Problems that the running mirrors report, such as a topic or a setting that they cannot copy."),
+    MIRROR_TOPICS_UNTOLD(
+            "flotilla_mirror_topics_untold",
+            GAUGE,
+            "1",
+            "Mirror topics without their own flotilla_mirror_* series, because there are more than 1000."),
+
     PARTITIONS_UNTOLD(
             "flotilla_partitions_untold",
             GAUGE,

@@ -26,6 +26,9 @@ import java.util.function.Supplier;
  * <p>Threading: thread-safe.
  */
 public final class MirrorReports {
+    /** How often to call {@link #track}. */
+    public static final Duration TRACKING_INTERVAL = Duration.ofSeconds(5);
+
     static final int TEXT_LENGTH_MAX = 1_000;
     static final int STOPPED_MAX = 10;
     static final int PROBLEMS_MAX = 20;
@@ -33,6 +36,9 @@ public final class MirrorReports {
 
     /** The problems of a mirror that has ended are dropped after this time. */
     static final Duration PROBLEMS_KEPT = Duration.ofSeconds(30);
+
+    /** A mirror that has not reported for this long counts as not running. Clients use the same time. */
+    private static final Duration UNREPORTED_MAX = Duration.ofSeconds(30);
 
     private final Supplier<MetadataImage> image;
     private final LongSupplier nanoTime;
@@ -47,12 +53,41 @@ public final class MirrorReports {
 
     private record Received<T>(T value, long atNanos) {}
 
+    /** The state of a mirror topic, as the clients' {@code MirrorAdmin.State} defines it. */
+    public enum State {
+        UNKNOWN,
+        CATCHING_UP,
+        FOLLOWING,
+        STOPPED,
+        NOT_RUNNING
+    }
+
     /**
      * A mirror topic.
      *
-     * @param unreportedFor the time since its last report, or without one since this broker first listed it
+     * @param unreportedFor the time since its last report, or without one since this broker has known of it
      */
-    public record Status(Topic topic, Duration unreportedFor, Optional<MirrorProgress> progress) {}
+    public record Status(Topic topic, Duration unreportedFor, Optional<MirrorProgress> progress) {
+        public State state() {
+            if (unreportedFor.compareTo(UNREPORTED_MAX) > 0) {
+                return State.NOT_RUNNING;
+            }
+            return progress.map(Status::stateOf).orElse(State.UNKNOWN);
+        }
+
+        private static State stateOf(MirrorProgress reported) {
+            if (reported.getStoppedCount() > 0) {
+                return State.STOPPED;
+            }
+            return reported.getCatchingUp() ? State.CATCHING_UP : State.FOLLOWING;
+        }
+
+        /** Returns the reported lag plus the age of the report, so it keeps growing after the mirror has ended. */
+        public Optional<Duration> lag() {
+            return progress.map(MirrorProgress::getLag)
+                    .map(lag -> unreportedFor.plusSeconds(lag.getSeconds()).plusNanos(lag.getNanos()));
+        }
+    }
 
     public MirrorReports(Supplier<MetadataImage> image, LongSupplier nanoTime) {
         this.image = image;
@@ -98,6 +133,9 @@ public final class MirrorReports {
         return progress.toBuilder()
                 .setUnknownFields(UnknownFieldSet.getDefaultInstance())
                 .setSource(shortened(progress.getSource()))
+                .setSourceOffsets(Math.max(0, progress.getSourceOffsets()))
+                .setLagOffsets(Math.max(0, progress.getLagOffsets()))
+                .setStoppedCount(Math.max(0, progress.getStoppedCount()))
                 .clearStoppedPartitions()
                 .addAllStoppedPartitions(progress.getStoppedPartitionsList().stream()
                         .limit(STOPPED_MAX)
@@ -110,7 +148,19 @@ public final class MirrorReports {
     }
 
     private static String shortened(String text) {
-        return text.length() <= TEXT_LENGTH_MAX ? text : text.substring(0, TEXT_LENGTH_MAX);
+        if (text.length() <= TEXT_LENGTH_MAX) {
+            return text;
+        }
+        boolean splitsPair = Character.isLowSurrogate(text.charAt(TEXT_LENGTH_MAX));
+        return text.substring(0, splitsPair ? TEXT_LENGTH_MAX - 1 : TEXT_LENGTH_MAX);
+    }
+
+    /**
+     * Starts counting the time without a report for new mirror topics. Otherwise the first caller after a restart could not see
+     * that their mirror is not running.
+     */
+    public void track() {
+        var unused = topics();
     }
 
     /** Returns all mirror topics, sorted by name. */

@@ -26,6 +26,7 @@ import io.flotilla.broker.kafka.data.ReplicaSelector;
 import io.flotilla.broker.kafka.data.TopicCreator;
 import io.flotilla.broker.metrics.ClientMetrics;
 import io.flotilla.broker.mirror.MirrorReports;
+import io.flotilla.broker.observability.MirrorMetricsCollector;
 import io.flotilla.broker.produce.ByteBudget;
 import io.flotilla.broker.produce.MirrorAppender;
 import io.flotilla.broker.produce.ProduceService;
@@ -35,6 +36,7 @@ import io.flotilla.broker.service.DataServices;
 import io.flotilla.broker.topic.TopicAdmin;
 import io.flotilla.broker.transaction.TransactionRouter;
 import io.flotilla.manager.ClusterMetadata;
+import io.flotilla.raftlog.background.BackgroundTask;
 import io.flotilla.thirdparty.kafka.common.message.DeleteRecordsRequestData;
 import io.flotilla.thirdparty.kafka.common.message.DescribeProducersRequestData;
 import io.flotilla.thirdparty.kafka.common.message.DescribeTopicPartitionsRequestData;
@@ -54,6 +56,7 @@ final class DataWiring {
     private final JoinedBroker joined;
     private final ClientMetrics metrics;
     private final BatchAppender appender;
+    private final MirrorReports mirrors;
     final DataServices services;
 
     DataWiring(ListeningBroker broker, JoinedBroker joined, TransactionRouter transactions) {
@@ -70,13 +73,17 @@ final class DataWiring {
                 new FetchService(replicas, metrics, broker.threads.timer(), requests, waitingMax),
                 new OffsetFinder(replicas, requests));
         appender = new BatchAppender(services.produce(), broker.appendBudget, new Payloads(Clock.systemUTC()), metrics);
+        mirrors = new MirrorReports(joined.metadata::image, System::nanoTime);
+        joined.repeat(
+                new BackgroundTask("tracking the mirror topics", mirrors::track), MirrorReports.TRACKING_INTERVAL);
+        broker.observability.addCollector(new MirrorMetricsCollector(mirrors)::collect);
     }
 
     BindableService mirrorService(OffsetCopier offsets) {
         return new MirrorEndpoint(
                 appender,
                 new MirrorAppender(services.produce(), services.replicas()),
-                new MirrorReports(joined.metadata::image, System::nanoTime),
+                mirrors,
                 offsets::copy,
                 broker.errors,
                 broker.threads.requests());

@@ -10,8 +10,13 @@ import io.flotilla.broker.metrics.BrokerMetrics;
 import io.flotilla.broker.metrics.Metric;
 import io.flotilla.broker.metrics.MetricDescription;
 import io.flotilla.broker.metrics.RuntimeMetrics;
+import io.flotilla.metadata.TopicConfig;
 import io.flotilla.protocol.v1.CommitOffsetsRequest;
+import io.flotilla.protocol.v1.CreateTopicRequest;
+import io.flotilla.protocol.v1.MirrorProgress;
+import io.flotilla.protocol.v1.MirrorServiceGrpc;
 import io.flotilla.protocol.v1.OffsetToCommit;
+import io.flotilla.protocol.v1.ReportMirrorRequest;
 import io.flotilla.protocol.v1.TopicPartition;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,6 +53,7 @@ class ObservedClusterTest {
         try (EmbeddedCluster cluster = EmbeddedCluster.start(new EmbeddedSettings(1, directory, 0, backup));
                 WireClient client = new WireClient(cluster.brokers().get(0))) {
             useEverything(client);
+            reportAMirrorTopic(client);
             await().atMost(PATIENCE).untilAsserted(() -> assertThat(
                             Page.of(cluster.brokers().get(0), "/metrics").body())
                     .contains("flotilla_group_lag_records{", "flotilla_backup_age_seconds"));
@@ -88,6 +94,20 @@ class ObservedClusterTest {
                 .commitOffsets(CommitOffsetsRequest.newBuilder()
                         .setGroup("readers")
                         .addOffsets(OffsetToCommit.newBuilder().setPartition(partition))
+                        .build());
+    }
+
+    private static void reportAMirrorTopic(WireClient client) {
+        client.topics()
+                .createTopic(CreateTopicRequest.newBuilder()
+                        .setName("copied")
+                        .setPartitionCount(1)
+                        .setReplicationFactor(1)
+                        .putConfig(TopicConfig.MIRROR_SOURCE.key(), "a".repeat(32))
+                        .build());
+        MirrorServiceGrpc.newBlockingStub(client.channel())
+                .reportMirror(ReportMirrorRequest.newBuilder()
+                        .addTopics(MirrorProgress.newBuilder().setTopic("copied"))
                         .build());
     }
 
