@@ -168,6 +168,34 @@ groups:
         annotations:
           summary: "The newest complete restore point is more than 15 minutes old."
 
+      - alert: FlotillaMirrorPartitionStopped
+        expr: max by (topic) (flotilla_mirror_stopped_partitions) > 0
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The mirror cannot follow {{ $value }} partitions of topic {{ $labels.topic }}."
+
+      - alert: FlotillaMirrorNotRunning
+        expr: max(flotilla_mirror_topics{state="not_running"}) > 0
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The mirror of {{ $value }} topics has not reported for more than 2 minutes."
+
+      - alert: FlotillaMirrorLag
+        expr: >-
+          max by (topic) (flotilla_mirror_lag_seconds) > 300
+          and max by (topic) (flotilla_mirror_catching_up) == 0
+          and max by (topic) (flotilla_mirror_stopped_partitions) == 0
+          and max by (topic) (flotilla_mirror_report_age_seconds) <= 30
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Mirror topic {{ $labels.topic }} is more than five minutes behind its source."
+
       - alert: FlotillaCertificateEndsSoon
         expr: flotilla_certificate_end_timestamp_seconds - time() < 14 * 24 * 3600
         labels:

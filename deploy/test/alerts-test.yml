@@ -110,3 +110,88 @@ tests:
           - exp_labels: {severity: warning, instance: broker-3}
             exp_annotations: {summary: "A replica on broker-3 conflicted with its leader, as after a restore from snapshots."}
       - {alertname: FlotillaHistoryConflict, eval_time: 65m, exp_alerts: []}
+
+  - name: a stopped partition alerts once for all brokers, unless it resumes by itself
+    interval: 1m
+    input_series:
+      - series: flotilla_mirror_stopped_partitions{instance="broker-1", topic="orders"}
+        values: 0 2x5
+      - series: flotilla_mirror_stopped_partitions{instance="broker-2", topic="orders"}
+        values: 0 2x5
+      - series: flotilla_mirror_stopped_partitions{instance="broker-1", topic="audit"}
+        values: 0 1 1 0x3
+    alert_rule_test:
+      - {alertname: FlotillaMirrorPartitionStopped, eval_time: 2m, exp_alerts: []}
+      - alertname: FlotillaMirrorPartitionStopped
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: warning, topic: orders}
+            exp_annotations: {summary: The mirror cannot follow 2 partitions of topic orders.}
+
+  - name: a mirror that has ended alerts once for all topics, also while a broker restarts, and its own restart does not
+    interval: 1m
+    input_series:
+      - series: flotilla_mirror_topics{instance="broker-1", state="not_running"}
+        values: 0 40 0 40x4
+      - series: flotilla_mirror_topics{instance="broker-2", state="not_running"}
+        values: 0 40 0 40 stale 0 40 40
+      - series: flotilla_mirror_topics{instance="broker-1", state="following"}
+        values: 45 5 45 5x4
+    alert_rule_test:
+      - {alertname: FlotillaMirrorNotRunning, eval_time: 4m, exp_alerts: []}
+      - alertname: FlotillaMirrorNotRunning
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: The mirror of 40 topics has not reported for more than 2 minutes.}
+
+  - name: a mirror's lag alerts if it lasts, but not during the first copy or if another alert explains it
+    interval: 1m
+    input_series:
+      - series: flotilla_mirror_lag_seconds{instance="broker-1", topic="orders"}
+        values: 400x12
+      - series: flotilla_mirror_catching_up{instance="broker-1", topic="orders"}
+        values: 0x12
+      - series: flotilla_mirror_stopped_partitions{instance="broker-1", topic="orders"}
+        values: 0x12
+      - series: flotilla_mirror_report_age_seconds{instance="broker-1", topic="orders"}
+        values: 1x12
+      - series: flotilla_mirror_lag_seconds{instance="broker-1", topic="burst"}
+        values: 400x5 1x6
+      - series: flotilla_mirror_catching_up{instance="broker-1", topic="burst"}
+        values: 0x12
+      - series: flotilla_mirror_stopped_partitions{instance="broker-1", topic="burst"}
+        values: 0x12
+      - series: flotilla_mirror_report_age_seconds{instance="broker-1", topic="burst"}
+        values: 1x12
+      - series: flotilla_mirror_lag_seconds{instance="broker-1", topic="first-copy"}
+        values: 400+60x12
+      - series: flotilla_mirror_catching_up{instance="broker-1", topic="first-copy"}
+        values: 1x12
+      - series: flotilla_mirror_stopped_partitions{instance="broker-1", topic="first-copy"}
+        values: 0x12
+      - series: flotilla_mirror_report_age_seconds{instance="broker-1", topic="first-copy"}
+        values: 1x12
+      - series: flotilla_mirror_lag_seconds{instance="broker-1", topic="stopped"}
+        values: 400+60x12
+      - series: flotilla_mirror_catching_up{instance="broker-1", topic="stopped"}
+        values: 0x12
+      - series: flotilla_mirror_stopped_partitions{instance="broker-1", topic="stopped"}
+        values: 1x12
+      - series: flotilla_mirror_report_age_seconds{instance="broker-1", topic="stopped"}
+        values: 1x12
+      - series: flotilla_mirror_lag_seconds{instance="broker-1", topic="unreported"}
+        values: 400+60x12
+      - series: flotilla_mirror_catching_up{instance="broker-1", topic="unreported"}
+        values: 0x12
+      - series: flotilla_mirror_stopped_partitions{instance="broker-1", topic="unreported"}
+        values: 0x12
+      - series: flotilla_mirror_report_age_seconds{instance="broker-1", topic="unreported"}
+        values: 400+60x12
+    alert_rule_test:
+      - {alertname: FlotillaMirrorLag, eval_time: 9m, exp_alerts: []}
+      - alertname: FlotillaMirrorLag
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: {severity: warning, topic: orders}
+            exp_annotations: {summary: Mirror topic orders is more than five minutes behind its source.}

@@ -11,6 +11,7 @@ import io.flotilla.broker.embedded.EmbeddedCluster;
 import io.flotilla.broker.embedded.EmbeddedSettings;
 import io.flotilla.client.Consumer;
 import io.flotilla.client.FlotillaClient;
+import io.flotilla.client.MirrorAdmin;
 import io.flotilla.client.NewTopic;
 import io.flotilla.client.Producer;
 import io.flotilla.client.ProducerRecord;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -66,6 +68,8 @@ final class DocumentedQueriesTest {
                 Prometheus prometheus = Prometheus.start(
                         directory, metricsAddresses(cluster), DEPLOY.resolve("monitoring/alerts.yml"))) {
             writeWithALaggingGroup(client);
+            client.admin()
+                    .createTopic(new NewTopic("copied", 1, 3, Map.of(MirrorAdmin.SOURCE_SETTING, "a".repeat(32))));
             List<String> alerts = await().atMost(PATIENCE)
                     .ignoreExceptionsInstanceOf(IOException.class)
                     .until(prometheus::alertExpressions, loaded -> !loaded.isEmpty());
@@ -74,6 +78,7 @@ final class DocumentedQueriesTest {
 
             await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
                 load(client);
+                reportAsMirror(client);
                 assertThat(withoutSeries(prometheus, queries)).isEmpty();
             });
         }
@@ -144,6 +149,12 @@ final class DocumentedQueriesTest {
             consumer.assign(List.of(new TopicPartition("orders", 0)));
             assertThat(consumer.poll(PATIENCE)).isNotEmpty();
         }
+    }
+
+    private static void reportAsMirror(FlotillaClient client) {
+        var following = new MirrorAdmin.Progress(
+                "source:9092", 100, 1, Duration.ofSeconds(1), false, 0, List.of(), Optional.empty());
+        client.mirrorWriter().report("mirror", Map.of("copied", following), List.of());
     }
 
     private static List<String> withoutSeries(Prometheus prometheus, Set<String> queries) throws Exception {
