@@ -146,7 +146,7 @@ public final class MemoryCluster implements ClusterClient, Admin {
 
     @Override
     public MirrorAdmin mirrors() {
-        throw new UnsupportedOperationException();
+        return new MemoryMirrors(this);
     }
 
     @Override

@@ -11,9 +11,12 @@ import io.flotilla.cli.output.Column;
 import io.flotilla.cli.output.View;
 import io.flotilla.client.AccessOperation;
 import io.flotilla.client.AccessResource;
+import io.flotilla.client.MirrorAdmin;
 import io.flotilla.client.Position;
 import io.flotilla.client.TopicPartition;
+import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.OffsetOutOfRange;
+import io.flotilla.protocol.error.Refused;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -102,6 +105,15 @@ final class TopicTrim extends ClusterCommand {
 
     /** Fails where the partition's leader would, so that a dry run is accurate. */
     private static DeletionViews.PartitionLoss loss(ClusterClient cluster, TopicPartition trimmed, long offset) {
+        String source = cluster.admin().describeTopic(trimmed.topic()).config().get(MirrorAdmin.SOURCE_SETTING);
+        if (source != null) {
+            throw new Refused(
+                    ErrorCode.CONFLICT,
+                    "topic '" + trimmed.topic()
+                            + "' is a read-only mirror of a topic in another cluster; trim that topic,"
+                            + " or make this one writable with 'flotilla mirror promote'",
+                    Map.of("topic", trimmed.topic(), "mirror_source_topic_id", source));
+        }
         long first = DeletionViews.offsetOf(cluster.admin(), trimmed, Position.beginning());
         long end = DeletionViews.offsetOf(cluster.admin(), trimmed, Position.end());
         if (offset > end) {

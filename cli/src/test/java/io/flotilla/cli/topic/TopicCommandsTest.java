@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonParser;
 import io.flotilla.cli.CommandRun;
 import io.flotilla.cli.MemoryCluster;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class TopicCommandsTest {
@@ -27,6 +28,37 @@ class TopicCommandsTest {
                         0  1           7  1         0          -               ?
                         1  -           7  1         0          -               ?
                 """);
+    }
+
+    @Test
+    void shouldSayThatATopicIsAReadOnlyMirror() {
+        String source = "ab".repeat(16);
+        CommandRun.of(cluster, "topic", "create", "orders", "-c", "mirror.source.topic.id=" + source);
+
+        assertThat(CommandRun.of(cluster, "topic", "show", "orders").out()).startsWith("""
+                NAME    PARTITIONS  REPLICATION  ID
+                orders           1            1  0123456789abcdef0123456789abcdef
+
+                This topic is a read-only mirror of a topic in another cluster. Its lag is 2s.
+                It cannot be written or trimmed, and its retention settings do not apply, until `flotilla mirror promote`.
+
+                SETTING""");
+        assertThat(CommandRun.of(cluster, "topic", "show", "orders", "-o", "jsonl")
+                        .out())
+                .contains("\"mirror\":{\"sourceTopicId\":\"" + source + "\",\"state\":\"following\"}");
+
+        cluster.mirrors().promote(List.of("orders"));
+        assertThat(CommandRun.of(cluster, "topic", "show", "orders").out()).doesNotContain("mirror");
+    }
+
+    @Test
+    void shouldRefuseTheDryRunOfTrimmingAMirrorTopic() {
+        CommandRun.of(cluster, "topic", "create", "orders", "-c", "mirror.source.topic.id=" + "ab".repeat(16));
+
+        var run = CommandRun.of(cluster, "topic", "trim", "orders", "-p", "0", "--to", "end", "--dry-run");
+
+        assertThat(run.exitCode()).isEqualTo(6);
+        assertThat(run.err()).contains("is a read-only mirror", "flotilla mirror status");
     }
 
     @Test
