@@ -15,6 +15,7 @@ import io.flotilla.client.GroupDescription;
 import io.flotilla.client.GroupLagReport;
 import io.flotilla.client.GroupState;
 import io.flotilla.client.GroupSummary;
+import io.flotilla.client.MirrorAdmin;
 import io.flotilla.client.PartitionDescription;
 import io.flotilla.client.RecentGroupLag;
 import io.flotilla.client.ReplicaDescription;
@@ -45,6 +46,7 @@ public final class LargeCluster {
     private final int groupCount;
     private final CountDownLatch released = new CountDownLatch(1);
     private final Map<String, Integer> calls = new ConcurrentHashMap<>();
+    private volatile MirrorAdmin.Status mirrors = new MirrorAdmin.Status(List.of(), List.of());
 
     LargeCluster(int topicCount, int partitionsEach, int groupCount) {
         this.groupCount = groupCount;
@@ -96,6 +98,10 @@ public final class LargeCluster {
 
     public TransactionAdmin transactions() {
         return as(TransactionAdmin.class);
+    }
+
+    public MirrorAdmin mirrors() {
+        return as(MirrorAdmin.class);
     }
 
     public void close() {}
@@ -192,5 +198,24 @@ public final class LargeCluster {
 
     public TransactionAdmin.Listing list(boolean includeIdle) {
         return new TransactionAdmin.Listing(List.of(), 0, List.of());
+    }
+
+    /** Has no mirror topics, unless {@link #mirrorAll} was called. */
+    public MirrorAdmin.Status status() {
+        return mirrors;
+    }
+
+    /** From now on a mirror follows every topic, and reports ten times as many problems as a page has rows. */
+    LargeCluster mirrorAll() {
+        var following =
+                new MirrorAdmin.Progress("source:9092", 1, 0, Duration.ZERO, false, 0, List.of(), Optional.empty());
+        mirrors = new MirrorAdmin.Status(
+                topics.stream()
+                        .map(topic -> new MirrorAdmin.Topic(topic.name(), "id", Duration.ZERO, Optional.of(following)))
+                        .toList(),
+                IntStream.range(0, 1_000)
+                        .mapToObj(number -> "problem " + number)
+                        .toList());
+        return this;
     }
 }

@@ -8,6 +8,7 @@ import io.flotilla.client.BrokerStatus;
 import io.flotilla.client.ClusterDescription;
 import io.flotilla.client.GroupDescription;
 import io.flotilla.client.GroupLagReport;
+import io.flotilla.client.MirrorAdmin;
 import io.flotilla.client.RecentGroupLag;
 import io.flotilla.client.TopicDescription;
 import io.flotilla.client.TransactionAdmin;
@@ -41,6 +42,7 @@ public record ClusterSample(
         Observation<List<GroupLagReport>> progress,
         Map<String, GroupDescription> stuckGroups,
         Observation<TransactionAdmin.Listing> transactions,
+        Observation<MirrorAdmin.Status> mirrors,
         Map<String, String> unreachable) {
     /** The state before the first round. */
     public static final ClusterSample NONE = new ClusterSample(
@@ -51,6 +53,7 @@ public record ClusterSample(
             Collections.emptySortedMap(),
             Observation.none(),
             Map.of(),
+            Observation.none(),
             Observation.none(),
             Map.of());
 
@@ -67,6 +70,14 @@ public record ClusterSample(
                 topics.last().get().stream().map(TopicDescription::topicId).collect(Collectors.toSet());
         return later.last().orElse(List.of()).stream()
                 .filter(topic -> !ids.contains(topic.topicId()))
+                .map(TopicDescription::name)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the names of the mirror topics by their settings, which are known even if the mirrors' status is not. */
+    public Set<String> mirrorTopics() {
+        return topics.last().orElse(List.of()).stream()
+                .filter(topic -> topic.config().containsKey(MirrorAdmin.SOURCE_SETTING))
                 .map(TopicDescription::name)
                 .collect(Collectors.toSet());
     }

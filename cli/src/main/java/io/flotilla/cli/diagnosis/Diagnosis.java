@@ -19,7 +19,7 @@ public final class Diagnosis {
      * {@link #confirmed}.
      *
      * @param partitions as {@link PartitionState#of} returns them for the sample
-     * @param stuckAfter for how long a group or a transaction may make no progress
+     * @param stuckAfter for how long a group or a transaction may make no progress, and how far a mirror may be behind
      */
     public static List<Finding> of(
             ClusterSample sample, Map<String, List<PartitionState>> partitions, Duration stuckAfter) {
@@ -38,6 +38,8 @@ public final class Diagnosis {
         findings.addAll(AppendChecks.of(sample, stuckAfter));
         findings.addAll(PartitionChecks.of(
                 sample, partitions.values().stream().flatMap(List::stream).toList()));
+        sample.mirrors().current().ifPresent(status -> findings.addAll(MirrorChecks.of(status, stuckAfter)));
+        Set<String> mirrorTopics = sample.mirrorTopics();
         sample.progress()
                 .current()
                 .orElse(List.of())
@@ -45,6 +47,7 @@ public final class Diagnosis {
                         group,
                         Optional.ofNullable(
                                 sample.stuckGroups().get(group.lag().summary().group())),
+                        mirrorTopics,
                         stuckAfter)));
         sample.transactions()
                 .current()
@@ -86,7 +89,8 @@ public final class Diagnosis {
     /** Returns whether a finding about this group would be clearer with the group's description. */
     public static boolean needsDescription(GroupLagReport group, Duration stuckAfter) {
         return group.lag().summary().memberCount() > 0
-                && !GroupChecks.of(group, Optional.empty(), stuckAfter).isEmpty();
+                && !GroupChecks.of(group, Optional.empty(), Set.of(), stuckAfter)
+                        .isEmpty();
     }
 
     /** Returns the finding that no broker responds. */
@@ -115,6 +119,10 @@ public final class Diagnosis {
             }
         });
         sample.topics().failure().ifPresent(cause -> gaps.add("Topics: " + cause.getMessage()));
+        sample.mirrors()
+                .failure()
+                .filter(cause -> !sample.mirrorTopics().isEmpty())
+                .ifPresent(cause -> gaps.add("Mirrors: " + cause.getMessage()));
         if (sample.metadataLeader().isPresent()) {
             sample.groups().failure().ifPresent(cause -> gaps.add("Consumer groups: " + cause.getMessage()));
             sample.transactions().failure().ifPresent(cause -> gaps.add("Transactions: " + cause.getMessage()));

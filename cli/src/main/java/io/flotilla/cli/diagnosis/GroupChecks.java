@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Finds why a consumer group does not advance. */
@@ -30,8 +31,15 @@ final class GroupChecks {
         this.description = description;
     }
 
-    /** @param description adds the names of members and transactions to the evidence */
-    static List<Finding> of(GroupLagReport progress, Optional<GroupDescription> description, Duration stuckAfter) {
+    /**
+     * @param description adds the names of members and transactions to the evidence
+     * @param mirrorTopics in these, the offsets of a group without members are copies, and its consumers run in the source
+     */
+    static List<Finding> of(
+            GroupLagReport progress,
+            Optional<GroupDescription> description,
+            Set<String> mirrorTopics,
+            Duration stuckAfter) {
         RecentGroupLag group = progress.lag();
         GroupChecks checks = new GroupChecks(group.summary().group(), description);
         Optional<Duration> rebalancing = group.rebalancingFor()
@@ -40,6 +48,11 @@ final class GroupChecks {
         List<Finding> findings = new ArrayList<>();
         rebalancing.map(checks::rebalanceStuck).ifPresent(findings::add);
         for (TopicLag topic : group.topics()) {
+            boolean hasConsumersHere =
+                    group.summary().memberCount() > 0 || progress.restarts().containsKey(topic.topic());
+            if (!hasConsumersHere && mirrorTopics.contains(topic.topic())) {
+                continue;
+            }
             topic.stall()
                     .flatMap(stall -> checks.ofStall(
                             stall, progress, stall.duration().compareTo(stuckAfter) >= 0 && rebalancing.isEmpty()))

@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Samples a cluster. A round is one request to each broker and three more, all in parallel. Topics are described only when the
+ * Samples a cluster. A round is one request to each broker and four more, all in parallel. Topics are described only when the
  * metadata has changed, and groups only if they are stuck.
  *
  * <p>Threading: one thread at a time calls {@link #next}.
@@ -71,6 +71,7 @@ public final class ClusterSampler implements AutoCloseable {
         var stuckGroups = groups.thenCompose(this::describeStuck);
         var transactions =
                 observe(previous.transactions(), () -> client.transactions().list(false));
+        var mirrors = observe(previous.mirrors(), () -> client.mirrors().status());
         Map<BrokerAddress, CompletableFuture<Observation<BrokerReport>>> asked = new HashMap<>();
         // A slow response about the cluster must not delay the requests to the brokers that are known already.
         previous.registeredBrokers().forEach(broker -> asked.put(broker.address(), observe(broker)));
@@ -88,7 +89,7 @@ public final class ClusterSampler implements AutoCloseable {
                 broker.brokerId(),
                 Objects.requireNonNull(asked.get(broker.address())).join()));
 
-        CompletableFuture.allOf(topics, stuckGroups, transactions).join();
+        CompletableFuture.allOf(topics, stuckGroups, transactions, mirrors).join();
         previous = new ClusterSample(
                 clock.instant(),
                 cluster,
@@ -98,6 +99,7 @@ public final class ClusterSampler implements AutoCloseable {
                 groups.join(),
                 stuckGroups.join(),
                 transactions.join(),
+                mirrors.join(),
                 addresses.unreachable(brokers.values()));
         return previous;
     }

@@ -13,6 +13,7 @@ import io.flotilla.client.ClusterDescription;
 import io.flotilla.client.GroupLagReport;
 import io.flotilla.client.GroupState;
 import io.flotilla.client.GroupSummary;
+import io.flotilla.client.MirrorAdmin;
 import io.flotilla.client.PartitionDescription;
 import io.flotilla.client.RecentGroupLag;
 import io.flotilla.client.ReplicaDescription;
@@ -45,6 +46,9 @@ class DiagnosisTest {
     private List<RecentGroupLag> groups = List.of();
     private Map<String, GroupLagReport.Growth> growth = Map.of();
     private Map<String, String> unreachable = Map.of();
+    private Map<String, Integer> restarts = Map.of();
+    private Map<String, String> topicConfig = Map.of();
+    private Observation<MirrorAdmin.Status> mirrors = Observation.none();
     private String topicId = "id";
     private ClusterSample sample = ClusterSample.NONE;
 
@@ -111,7 +115,7 @@ class DiagnosisTest {
                 "orders",
                 topicId,
                 3,
-                Map.of(),
+                topicConfig,
                 List.of(new PartitionDescription(
                         ORDERS, IDS, OptionalInt.of(1), 1, OptionalLong.empty(), OptionalLong.empty())));
         sample = new ClusterSample(
@@ -122,11 +126,12 @@ class DiagnosisTest {
                 brokers,
                 Observation.of(
                         groups.stream()
-                                .map(group -> new GroupLagReport(group, Map.of(), growth))
+                                .map(group -> new GroupLagReport(group, restarts, growth))
                                 .toList(),
                         NOW),
                 Map.of(),
                 Observation.none(),
+                mirrors,
                 unreachable);
         return Diagnosis.of(sample, PartitionState.of(sample), Duration.ofMinutes(1));
     }
@@ -362,5 +367,45 @@ class DiagnosisTest {
         reportTime(2, Duration.ZERO);
 
         assertThat(findings()).map(Finding::summary).containsExactly("The clock of broker 1 is wrong.");
+    }
+
+    private void mirrorOrders() {
+        topicConfig = Map.of(MirrorAdmin.SOURCE_SETTING, "a".repeat(32));
+    }
+
+    @Test
+    void shouldLeaveAloneAGroupWhoseOffsetsAreOnlyCopied() {
+        stall(0, Duration.ofDays(1), 100);
+        growth = Map.of("orders", new GroupLagReport.Growth(Duration.ofHours(1), 800));
+        assertThat(findings()).map(Finding::cause).containsExactly(Cause.GROUP_WITHOUT_MEMBERS);
+
+        mirrorOrders();
+
+        assertThat(findings()).isEmpty();
+    }
+
+    @Test
+    void shouldCheckTheConsumersThatReadAMirrorTopicHere() {
+        mirrorOrders();
+
+        stall(1, Duration.ofDays(1), 100);
+        assertThat(findings()).map(Finding::cause).containsExactly(Cause.CONSUMER_STUCK);
+
+        stall(0, Duration.ofDays(1), 100);
+        restarts = Map.of("orders", 3);
+        assertThat(findings()).map(Finding::cause).containsExactly(Cause.CONSUMER_RESTARTING);
+    }
+
+    @Test
+    void shouldMentionUncheckedMirrorsOnlyIfThereAreMirrorTopics() {
+        var outdated = new MirrorAdmin.Status(List.of(), List.of("an earlier problem"));
+        mirrors = Observation.of(outdated, NOW);
+        assertThat(findings()).map(Finding::cause).containsExactly(Cause.MIRROR_PROBLEM);
+
+        mirrors = mirrors.failed(new Refused(ErrorCode.NOT_AUTHORIZED, "its reason"));
+        assertThat(findings()).isEmpty();
+
+        mirrorOrders();
+        assertThat(findings()).flatMap(Finding::evidence).containsExactly("Mirrors: its reason");
     }
 }

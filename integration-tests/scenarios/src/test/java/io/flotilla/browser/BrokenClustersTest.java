@@ -15,6 +15,7 @@ import io.flotilla.client.ClientSettings;
 import io.flotilla.client.FlotillaClient;
 import io.flotilla.client.GroupPhase;
 import io.flotilla.client.GroupSettings;
+import io.flotilla.client.MirrorAdmin;
 import io.flotilla.client.Producer;
 import io.flotilla.client.ProducerRecord;
 import io.flotilla.client.TopicPartition;
@@ -480,5 +481,38 @@ final class BrokenClustersTest {
         });
 
         assertDiagnosis(running, 9, "flotilla transaction abort --topic orders --partition 0", "transaction_hanging");
+    }
+
+    @Test
+    void shouldFindMirrorTopicsThatDoNotFollowButNoGroupWhoseOffsetsAreCopied() throws Exception {
+        Running running = start(1, "1");
+        ReportingMirror mirror = own(new ReportingMirror(running.client()));
+        List.of("abandoned", "clicks", "payments").forEach(mirror::create);
+        mirror.report("clicks", ReportingMirror.following("kafka:9092", 90_000, Duration.ofMinutes(5)));
+        mirror.report(
+                "payments",
+                ReportingMirror.stopped(
+                        "kafka:9092", 1, new MirrorAdmin.StoppedPartition(1, "the source has lost records")));
+        mirror.reportProblems("topic audit cannot be created");
+        TopicPartition clicks = new TopicPartition("clicks", 0);
+        running.client().admin().groups().reset("in-the-source", Map.of(clicks, 0L));
+        AtomicLong end = new AtomicLong();
+        Browser.patiently().pollInterval(Duration.ofSeconds(1)).until(() -> {
+            mirror.append(clicks, end.getAndIncrement(), "click");
+            return running.client().admin().groups().listWithRecentLag().stream()
+                    .flatMap(group -> group.topics().stream())
+                    .flatMap(lag -> lag.stall().stream())
+                    .anyMatch(stall ->
+                            stall.appendedRecords() > 0 && stall.duration().compareTo(STUCK_AFTER) >= 0);
+        });
+
+        assertDiagnosis(
+                running,
+                8,
+                "Partition 1: the source has lost records",
+                "mirror_partition_stopped",
+                "mirror_not_running",
+                "mirror_problem",
+                "mirror_behind");
     }
 }
