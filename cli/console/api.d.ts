@@ -102,13 +102,18 @@ interface Listener { name: string; protocol: string; bound: string; advertised: 
 interface ReplicaRow { partition: TopicPartition; role: string; term: number; highWatermark: Long; bytes: Long | null }
 
 interface TopicRow {
-  name: string; partitions: number; replicationFactor: number; compacted: boolean;
+  name: string; partitions: number; replicationFactor: number; compacted: boolean; mirror: boolean;
   totals: { records: Long | null; bytes: Long | null; recordsPerSecond: number | null; health: string };
 }
 
 interface Setting { name: string; value: string; isDefault: boolean }
-interface TopicData { topic: TopicRow; settings: Setting[]; findings: Findings }
+interface TopicData { topic: TopicRow; mirror: MirrorRow | null; settings: Setting[]; findings: Findings }
 interface DeletedTopic { topic: { name: string; topicId: string; partitionCount: number }; deletedAt: Millis; timeLeft: Millis }
+
+interface MirrorRow {
+  topic: string; state: 'unknown' | 'catching_up' | 'following' | 'stopped' | 'not_running'; unreportedFor: Millis; source: string | null;
+  lagRecords: Long | null; lag: Millis | null; copiedFraction: number | null; stoppedCount: number; stopped: { partition: number; reason: string }[];
+}
 
 interface PartitionRow {
   partition: number; health: string; moving: boolean; leader: number | null; replicas: number[]; inSync: number[];
@@ -195,8 +200,10 @@ interface Queries {
   topic: TopicData;
   'topic-storage': { archivedBytes: Long | null };
   partitions: Listing<PartitionRow>;
-  partition: { partition: PartitionRow; replicas: LiveReplica[] };
+  partition: { partition: PartitionRow; mirror: boolean; replicas: LiveReplica[] };
   'deleted-topics': Listing<DeletedTopic>;
+  mirrors: { topics: Listing<MirrorRow>; problems: string[]; problemCount: number; stale: Staleness | null };
+  'mirror-summary': { topics: number; following: number; problems: number };
   record: RecordData;
   groups: { groups: Listing<{ group: GroupRow; catchUp: Millis | null }>; stale: Staleness | null };
   group: GroupData;

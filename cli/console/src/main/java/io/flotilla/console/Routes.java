@@ -5,6 +5,7 @@ import io.flotilla.console.api.BackupApi;
 import io.flotilla.console.api.BrokerApi;
 import io.flotilla.console.api.ClientApi;
 import io.flotilla.console.api.GroupApi;
+import io.flotilla.console.api.MirrorApi;
 import io.flotilla.console.api.OperationApi;
 import io.flotilla.console.api.OverviewApi;
 import io.flotilla.console.api.TopicApi;
@@ -67,6 +68,9 @@ final class Routes {
         get("deleted-topics", TopicApi::deleted);
         get("backup", BackupApi::status);
         get("topic-storage", BackupApi::storage);
+        MirrorApi mirrors = new MirrorApi(monitor);
+        get("mirrors", mirrors::list);
+        get("mirror-summary", mirrors::summary);
         GroupApi groups = new GroupApi(monitor);
         get("groups", groups::list);
         get("group", groups::show);

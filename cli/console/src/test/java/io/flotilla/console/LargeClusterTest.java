@@ -39,6 +39,8 @@ class LargeClusterTest {
                         2,
                         "list",
                         2,
+                        "status",
+                        2,
                         "describeTopics",
                         1,
                         "describe",
@@ -51,7 +53,9 @@ class LargeClusterTest {
         try (Console console = Console.start(
                 ConsoleSettings.local(0, Duration.ofMinutes(1), Optional.empty()),
                 ClientSettings.of("broker:1"),
-                any -> new LargeCluster(topics, partitionsEach, 1_000).client())) {
+                any -> new LargeCluster(topics, partitionsEach, 1_000)
+                        .mirrorAll()
+                        .client())) {
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> RawHttp.get(console, "/api/overview").body().contains("\"partitions\":10000"));
 
@@ -62,6 +66,7 @@ class LargeClusterTest {
                     "topics",
                     "topic?name=topic-0",
                     "partitions?topic=topic-0",
+                    "mirrors",
                     "groups")) {
                 RawHttp response = RawHttp.get(console, "/api/" + list);
                 assertThat(response.status()).as(response.body()).isEqualTo(200);
@@ -69,6 +74,8 @@ class LargeClusterTest {
             }
             assertThat(RawHttp.get(console, "/api/partitions?topic=topic-0").body())
                     .contains("\"highWatermark\":\"9223372036854775807\"");
+            assertThat(RawHttp.get(console, "/api/mirrors").body())
+                    .contains("\"problem 99\"],\"problemCount\":1000", "\"total\":" + topics);
             assertThat(firstGroup(console, "")).isEqualTo("group-999");
             assertThat(firstGroup(console, "sort=lag&page=99")).isEqualTo("group-900");
             assertThat(firstGroup(console, "filter=UP-12&sort=-name")).isEqualTo("group-129");

@@ -4,6 +4,7 @@ import io.flotilla.cli.diagnosis.ClusterSample;
 import io.flotilla.cli.diagnosis.PartitionState;
 import io.flotilla.client.BrokerDescription;
 import io.flotilla.client.BrokerStatus;
+import io.flotilla.client.MirrorAdmin;
 import io.flotilla.client.ReplicaDescription;
 import io.flotilla.client.ReplicaRole;
 import io.flotilla.client.ReplicaStatistics;
@@ -35,13 +36,21 @@ public final class TopicApi {
 
     private final Monitor monitor;
 
-    record TopicRow(String name, int partitions, int replicationFactor, boolean compacted, TopicTotals totals) {}
+    record TopicRow(
+            String name,
+            int partitions,
+            int replicationFactor,
+            boolean compacted,
+            boolean mirror,
+            TopicTotals totals) {}
 
     private record Topics(Listing<TopicRow> topics, Optional<Staleness> stale) {}
 
     private record Setting(String name, String value, boolean isDefault) {}
 
-    private record TopicDetails(TopicRow topic, List<Setting> settings, VisibleFindings findings) {}
+    /** @param mirror empty unless it is a mirror topic whose state is known */
+    private record TopicDetails(
+            TopicRow topic, Optional<MirrorApi.MirrorRow> mirror, List<Setting> settings, VisibleFindings findings) {}
 
     private record PartitionRow(
             int partition,
@@ -65,7 +74,7 @@ public final class TopicApi {
             Optional<ReplicaStatistics.Follower> progress) {}
 
     /** @param replicas empty if the viewer may not describe the cluster */
-    private record PartitionDetails(PartitionRow partition, List<LiveReplica> replicas) {}
+    private record PartitionDetails(PartitionRow partition, boolean mirror, List<LiveReplica> replicas) {}
 
     public TopicApi(Monitor monitor) {
         this.monitor = monitor;
@@ -88,6 +97,7 @@ public final class TopicApi {
                 topic.partitionCount(),
                 topic.replicationFactor(),
                 policy.contains("compact"),
+                topic.config().containsKey(MirrorAdmin.SOURCE_SETTING),
                 withSize ? totals : totals.withoutSize());
     }
 
@@ -130,6 +140,7 @@ public final class TopicApi {
         topic.config().forEach((key, value) -> settings.put(key, new Setting(key, value, false)));
         return new TopicDetails(
                 row(topic, snapshot, viewer.visibility().cluster()),
+                MirrorApi.find(snapshot, name),
                 List.copyOf(settings.values()),
                 VisibleFindings.of(snapshot, viewer.visibility(), subject -> subject.partition()
                         .filter(partition -> partition.topic().equals(name))
@@ -181,10 +192,11 @@ public final class TopicApi {
                 .filter(known -> known.partition().equals(wanted))
                 .findFirst()
                 .orElseThrow(() -> HttpError.notFound("there is no partition " + wanted + " that you may describe"));
-        if (!viewer.visibility().cluster()) {
-            return new PartitionDetails(row(state, false), List.of());
-        }
         ClusterSample sample = monitor.snapshot().sample();
+        boolean mirror = sample.mirrorTopics().contains(wanted.topic());
+        if (!viewer.visibility().cluster()) {
+            return new PartitionDetails(row(state, false), mirror, List.of());
+        }
         Map<Integer, Optional<BrokerStatus>> reports = new TreeMap<>();
         for (BrokerDescription broker : sample.registeredBrokers()) {
             int id = broker.brokerId();
@@ -192,7 +204,7 @@ public final class TopicApi {
                 reports.put(id, sample.broker(id).isSilent() ? Optional.empty() : ask(viewer, broker, wanted));
             }
         }
-        return new PartitionDetails(row(state, true), liveReplicas(reports));
+        return new PartitionDetails(row(state, true), mirror, liveReplicas(reports));
     }
 
     private static Optional<BrokerStatus> ask(Viewer viewer, BrokerDescription broker, TopicPartition partition) {

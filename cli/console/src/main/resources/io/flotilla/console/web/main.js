@@ -11,6 +11,7 @@ import { Clients } from './pages/clients.js';
 import { Group } from './pages/group.js';
 import { Groups } from './pages/groups.js';
 import { Login } from './pages/login.js';
+import { Mirrors } from './pages/mirrors.js';
 import { Operations } from './pages/operations.js';
 import { Overview } from './pages/overview.js';
 import { Partition } from './pages/partition.js';
@@ -33,6 +34,7 @@ const PAGES = new Map(Object.entries({
   topic: ['topics', Topic],
   partition: ['topics', Partition],
   record: ['topics', RecordPage],
+  mirrors: ['mirrors', Mirrors],
   groups: ['groups', Groups],
   group: ['groups', Group],
   transactions: ['transactions', Transactions],

@@ -8,6 +8,7 @@ import { groupLink, pageLink, topicLink } from '../parts/links.js';
 import { card, figures, heading, notice, when } from '../parts/page.js';
 import { table } from '../parts/table.js';
 import { groupState, lagOf } from './groups.js';
+import { MirrorSummary } from './mirrors.js';
 
 /** Longer than the slowest round of a working console. */
 const SAMPLE_AGE_MAX = 30_000;
@@ -91,6 +92,7 @@ export function Overview() {
         ['Out', byteRate(cluster.traffic?.bytesOut)],
         ['Append latency', duration(cluster.traffic?.latencyP99Millis), '99th percentile']),
       cluster.complete && use(Backup, {}),
+      use(MirrorSummary, {}),
       use(Charts, { scope: 'cluster', charts: TRAFFIC_CHARTS }),
       h('div.columns',
         card(TOPICS.label, table(TOPICS, cluster.busiestTopics), pageLink('topics', 'All topics')),

@@ -7,6 +7,7 @@ import { changeButton } from '../parts/change.js';
 import { brokerLink, pageLink, topicLink } from '../parts/links.js';
 import { badge, card, figures, heading, notice, when } from '../parts/page.js';
 import { table } from '../parts/table.js';
+import { mirrorBadge, mirrorNotice } from './mirrors.js';
 
 /** @type {Table<LiveReplica>} */
 const REPLICAS = {
@@ -34,24 +35,26 @@ const REPLICAS = {
 export function Partition({ params: { topic, partition } }) {
   const loaded = usePoll('partition', { topic, partition }, 1000);
   const row = loaded.data?.partition;
+  const mirror = loaded.data?.mirror;
   return [
     heading({
       title: `${topic}-${partition}`,
       parent: [pageLink('topics', 'Topics'), topicLink(topic)],
-      badge: row && [badge(row.health), row.moving && badge('moving')],
+      badge: row && [badge(row.health), row.moving && badge('moving'), mirror && mirrorBadge()],
       actions: row && [
         h('a.button', { href: href('topic', { name: topic, partition }) }, 'Records'),
         changeButton('Move', {
           title: 'Move partition', command: 'partition move', names: [topic, partition],
           fields: [{ name: '--to', label: 'Brokers', value: row.replicas.join(','), required: true, hint: 'The preferred leader comes first.' }],
         }),
-        changeButton('Trim', {
+        !mirror && changeButton('Trim', {
           title: 'Trim partition', command: 'topic trim', names: [topic], options: { '--partition': partition },
           fields: [{ name: '--to', label: 'First record to keep', convert: asPosition, required: true, hint: 'An offset, a time such as 1h ago, or end.' }],
         }, '.danger'),
       ],
     }),
     when(loaded, ({ partition: state, replicas }) => [
+      mirror && mirrorNotice(),
       figures(
         ['Leader', state.leader === null ? 'None' : `Broker ${state.leader}`, `${state.inSync.length} of ${state.replicas.length} replicas in sync`],
         ['Log start offset', count(state.logStartOffset)],

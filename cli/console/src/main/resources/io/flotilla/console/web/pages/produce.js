@@ -33,16 +33,17 @@ export function produce(topic) {
 /**
  * @param {string} topic
  * @param {string} line the record as `flotilla consume -o jsonl` prints it
+ * @param {boolean} mirror whether the topic is a mirror topic, which refuses the copy
  * @returns {Change} a copy of it, with a new timestamp
  */
-export function produceAgain(topic, line) {
+export function produceAgain(topic, line, mirror) {
   const { partition, key, keyBase64, value, valueBase64, headers } = JSON.parse(line);
   return {
     title: 'Send again',
     command: 'produce',
     options: JSONL,
     fields: [
-      { name: 'name', label: 'Topic', value: topic, required: true },
+      { name: 'name', label: 'Topic', required: true, ...(mirror ? { hint: `${topic} is a read-only mirror, so name another topic.` } : { value: topic }) },
       { name: '--partition', label: 'Partition', value: String(partition), placeholder: 'By key' },
     ],
     complete: () => ({ input: JSON.stringify({ key, keyBase64, value, valueBase64, headers }) }),

@@ -6,6 +6,7 @@ import { openChange } from '../parts/change.js';
 import { pageLink, recordLink, topicLink } from '../parts/links.js';
 import { heading, notice, when } from '../parts/page.js';
 import { table } from '../parts/table.js';
+import { mirrorBadge } from './mirrors.js';
 import { produceAgain } from './produce.js';
 
 const { useState } = preactHooks;
@@ -70,10 +71,10 @@ export function save(content, name) {
 
 /**
  * One record in full.
- * @param {{topic: string, params: Parameters_}} props the parameters name its partition and offset, or its key
+ * @param {{topic: string, mirror: boolean, params: Parameters_}} props the parameters name its partition and offset, or its key
  * @returns {Child}
  */
-export function RecordDetails({ topic, params }) {
+export function RecordDetails({ topic, mirror, params }) {
   const [format, setFormat] = useState(String(params.format ?? 'auto'));
   const [error, setError] = useState('');
   return when(usePoll('record', { ...params, topic, format }, 0), (record) => {
@@ -92,7 +93,7 @@ export function RecordDetails({ topic, params }) {
             Object.entries(FORMATS).map(([value, text]) => h('option', { value }, text))),
           record.value && button('Download value', 'value', (content) => save(content, `${name}.bin`)),
           button('Download record', 'jsonl', (content) => save(content, `${name}.jsonl`)),
-          !setup.get().readOnly && button('Send again', 'jsonl', async (line) => openChange(produceAgain(topic, await line.text()))))),
+          !setup.get().readOnly && button('Send again', 'jsonl', async (line) => openChange(produceAgain(topic, await line.text(), mirror))))),
       error && notice(error, 'critical'),
       block('Key', record.key),
       block('Value', record.value),
@@ -111,8 +112,13 @@ export function RecordDetails({ topic, params }) {
  * @returns {Child}
  */
 export function RecordPage({ params }) {
+  const mirror = usePoll('topic', { name: params.topic }, 0).data?.topic.mirror ?? false;
   return [
-    heading({ title: params.key ? 'Latest record of the key' : 'Record', parent: [pageLink('topics', 'Topics'), topicLink(params.topic)] }),
-    h('section.card', use(RecordDetails, { topic: params.topic, params })),
+    heading({
+      title: params.key ? 'Latest record of the key' : 'Record',
+      parent: [pageLink('topics', 'Topics'), topicLink(params.topic)],
+      badge: mirror && mirrorBadge(),
+    }),
+    h('section.card', use(RecordDetails, { topic: params.topic, mirror, params })),
   ];
 }

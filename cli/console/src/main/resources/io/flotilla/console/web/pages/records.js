@@ -93,7 +93,7 @@ export function Records({ topic, params }) {
       label: 'Records',
       empty: search.running ? 'Searching…' : 'No record was found.',
       keyOf,
-      detail: (row) => expanded === keyOf(row) && use(RecordDetails, { topic: topic.name, params: { partition: row.partition, offset: row.startOffset, format } }),
+      detail: (row) => expanded === keyOf(row) && use(RecordDetails, { topic: topic.name, mirror: topic.mirror, params: { partition: row.partition, offset: row.startOffset, format } }),
       columns: [
         { title: `Time (${ZONE})`, kind: 'word', cell: expander },
         { title: 'Partition', kind: 'number', cell: (row) => row.partition },

@@ -10,8 +10,14 @@ import { brokerLink, pageLink, partitionLink } from '../parts/links.js';
 import { badge, card, figures, heading, tabs, when } from '../parts/page.js';
 import { list, listParams, table } from '../parts/table.js';
 import { GroupList } from './groups.js';
+import { mirrorBadge, mirrorNotice } from './mirrors.js';
 import { produce } from './produce.js';
 import { Records } from './records.js';
+
+/** Removing it promotes the topic, without the checks of `flotilla mirror promote`. */
+const MIRROR_SOURCE = 'mirror.source.topic.id';
+
+const RETENTION = ['retention.ms', 'retention.bytes'];
 
 /** @type {ChartDefinition[]} */
 const CHARTS = [
@@ -57,7 +63,7 @@ function readable({ name, value }) {
 function settings({ topic, settings: rows }) {
   const names = [topic.name];
   /** @type {(setting: Setting) => Child} */
-  const actions = ({ name, value, isDefault }) => [
+  const actions = ({ name, value, isDefault }) => name !== MIRROR_SOURCE && [
     !isDefault && changeButton('Reset', { title: 'Reset setting', command: 'topic alter', names, options: { '--unset': name } }, '.small'),
     changeButton('Edit', {
       title: 'Change setting',
@@ -67,13 +73,15 @@ function settings({ topic, settings: rows }) {
       complete: (values) => ({ options: { '--set': `${name}=${values.value}` } }),
     }, '.small'),
   ];
+  /** @type {(setting: Setting) => string} */
+  const remark = (setting) => (topic.mirror && RETENTION.includes(setting.name) ? ' · does not apply to a mirror topic' : readable(setting));
   return card('Settings', table({
     label: 'Settings',
     empty: 'The brokers report no settings.',
     keyOf: (setting) => setting.name,
     columns: [
       { title: 'Name', kind: 'word', cell: (setting) => h('code', setting.name) },
-      { title: 'Value', kind: 'word', cell: (setting) => [h('code', setting.value), h('span.muted', readable(setting))] },
+      { title: 'Value', kind: 'word', cell: (setting) => [h('code', setting.value), h('span.muted', remark(setting))] },
       { title: 'From', cell: (setting) => (setting.isDefault ? badge('default') : badge('topic', 'info')) },
       { title: 'Actions', kind: 'actions', cell: actions },
     ],
@@ -102,13 +110,14 @@ export function Topic({ params }) {
     heading({
       title: name,
       parent: pageLink('topics', 'Topics'),
-      badge: row && [badge(row.totals.health), row.compacted && badge('compacted')],
+      badge: row && [badge(row.totals.health), row.compacted && badge('compacted'), row.mirror && mirrorBadge()],
       actions: row && [
-        changeButton('Produce a record', produce(name)),
+        !row.mirror && changeButton('Produce a record', produce(name)),
         changeButton('Delete', { title: 'Delete topic', command: 'topic delete', names: [name], then: href('topics', { tab: 'deleted' }) }, '.danger'),
       ],
     }),
     when(loaded, (details) => [
+      details.topic.mirror && mirrorNotice(details.mirror),
       findings(details.findings),
       figures(
         ['Partitions', count(details.topic.partitions), `${plural(details.topic.replicationFactor, 'replica')} each`],

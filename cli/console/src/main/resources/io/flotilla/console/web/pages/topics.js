@@ -6,6 +6,7 @@ import { changeButton } from '../parts/change.js';
 import { topicLink } from '../parts/links.js';
 import { badge, heading, staleness, tabs, when } from '../parts/page.js';
 import { list, listParams } from '../parts/table.js';
+import { mirrorBadge } from './mirrors.js';
 
 /** @type {Change} */
 const CREATE = {
@@ -25,7 +26,7 @@ const TOPICS = {
   empty: 'There are no topics yet.',
   keyOf: (topic) => topic.name,
   columns: [
-    { title: 'Name', sort: 'name', cell: (topic) => h('span.chips', topicLink(topic.name), topic.compacted && badge('compacted')) },
+    { title: 'Name', sort: 'name', cell: (topic) => h('span.chips', topicLink(topic.name), topic.compacted && badge('compacted'), topic.mirror && mirrorBadge()) },
     { title: 'State', cell: (topic) => badge(topic.totals.health) },
     { title: 'Partitions', kind: 'number', sort: 'partitions', cell: (topic) => count(topic.partitions) },
     { title: 'Replicas', kind: 'number', cell: (topic) => count(topic.replicationFactor) },

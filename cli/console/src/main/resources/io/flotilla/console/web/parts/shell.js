@@ -11,7 +11,7 @@ import { icon } from './icons.js';
 
 /** @type {[IconName, string][]} */
 const SECTIONS = [
-  ['overview', 'Overview'], ['brokers', 'Brokers'], ['topics', 'Topics'], ['groups', 'Consumer groups'],
+  ['overview', 'Overview'], ['brokers', 'Brokers'], ['topics', 'Topics'], ['mirrors', 'Mirrors'], ['groups', 'Consumer groups'],
   ['transactions', 'Transactions'], ['clients', 'Clients'], ['operations', 'Operations'], ['access', 'Access'],
 ];
 
@@ -25,6 +25,8 @@ export const brand = () => h('span.brand', h('img', { src: 'logo.svg', alt: '', 
 export function Sidebar({ section }) {
   const { login, readOnly } = setup.get();
   const user = usePoll('identity', {}, 0).data?.user;
+  const mirrors = usePoll('mirror-summary', {}, 5000).data;
+  const showsMirrors = section === 'mirrors' || Boolean(mirrors?.topics || mirrors?.problems);
   const isPaused = paused.use();
   const isDark = dark.use();
   /** @type {(name: IconName, text: string, onClick: () => void) => Element_} */
@@ -32,7 +34,7 @@ export function Sidebar({ section }) {
   return h('header.sidebar',
     h('button.skip', { type: 'button', onClick: () => document.querySelector('main')?.focus() }, 'Skip to the content'),
     h('div.masthead', brand(), readOnly && h('span.tag', 'Read-only')),
-    h('nav', { 'aria-label': 'Sections' }, SECTIONS.map(([page, text]) =>
+    h('nav', { 'aria-label': 'Sections' }, SECTIONS.filter(([page]) => page !== 'mirrors' || showsMirrors).map(([page, text]) =>
       h('a', { href: href(page), 'aria-current': page === section ? 'page' : undefined }, icon(page), text))),
     h('div.tools',
       tool(isPaused ? 'play' : 'pause', isPaused ? 'Resume updates' : 'Pause updates', () => paused.set(!isPaused)),
