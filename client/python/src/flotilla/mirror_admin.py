@@ -24,5 +24,5 @@ class MirrorAdmin:
     def promote(self, topics: str | Collection[str]) -> None:
         """Makes mirror topics writable, and waits up to `request_timeout` until the brokers that respond accept records for them.
         Records that have not been copied stay in the source; `flotilla mirror promote` checks that there are none. A topic that is
-        writable already is not an error. Raises UNKNOWN_TOPIC."""
+        writable already is not an error. Raises UNKNOWN_TOPIC, or TIMEOUT if a broker does not learn of it in time."""
         self._thread.run(self._admin.promote(topics))

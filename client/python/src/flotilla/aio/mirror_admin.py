@@ -11,6 +11,7 @@ from flotilla._transport import methods
 from flotilla._transport.calls import BrokerCalls
 from flotilla._transport.failure import FailedCall
 from flotilla.descriptions import ClusterDescription
+from flotilla.errors import ErrorCode, FlotillaError
 from flotilla.mirror_descriptions import MirrorStatus
 from flotilla.settings import ClientSettings
 from flotilla.types import BrokerAddress
@@ -43,14 +44,20 @@ class MirrorAdmin:
     async def promote(self, topics: str | Collection[str]) -> None:
         """Makes mirror topics writable, and waits up to `request_timeout` until the brokers that respond accept records for them.
         Records that have not been copied stay in the source; `flotilla mirror promote` checks that there are none. A topic that is
-        writable already is not an error. Raises UNKNOWN_TOPIC."""
+        writable already is not an error. Raises UNKNOWN_TOPIC, or TIMEOUT if a broker does not learn of it in time."""
         names = checks.texts("topics", topics)
         for name in names:
             await self._unset(name, _SOURCE_SETTING)
         now = asyncio.get_running_loop().time
         deadline = now() + self._timeout
         for broker in (await self._describe_cluster()).brokers:
-            while await self._still_mirrors(broker.address, names) and now() < deadline:
+            while await self._still_mirrors(broker.address, names):
+                if now() > deadline:
+                    raise FlotillaError(
+                        ErrorCode.TIMEOUT,
+                        f"the topics are promoted, but broker {broker.address} does not know that yet, and rejects their producers;"
+                        " check its connection to the others",
+                    )
                 await asyncio.sleep(_POLL_SECONDS)
 
     async def _describe_cluster(self) -> ClusterDescription:

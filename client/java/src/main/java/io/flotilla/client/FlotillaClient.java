@@ -88,7 +88,8 @@ public final class FlotillaClient implements AutoCloseable {
      *
      * @param records for this partition or for none in particular; together they must fit the topic's {@code max.message.bytes}
      * @return the new end offset
-     * @throws io.flotilla.protocol.error.EndOffsetMismatch if the partition ends elsewhere
+     * @throws io.flotilla.protocol.error.EndOffsetMismatch if the partition ends elsewhere; this is final if it ends
+     *     after the expected offset, and otherwise a delayed attempt may still be stored there
      * @throws io.flotilla.protocol.error.LogException TIMEOUT if the outcome is unknown, so that only reading the partition can show
      *     it; UNSUPPORTED_VERSION below feature level 6; or an error of {@link Producer#send}
      */

@@ -23,7 +23,7 @@ public interface MirrorAdmin {
      * copied stay in the source; {@code flotilla mirror promote} checks that there are none. A topic that is writable already is
      * not an error.
      *
-     * @throws io.flotilla.protocol.error.LogException UNKNOWN_TOPIC
+     * @throws io.flotilla.protocol.error.LogException UNKNOWN_TOPIC, or TIMEOUT if a broker does not learn of it in time
      */
     void promote(Collection<String> topics);
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.flotilla.broker.embedded.EmbeddedCluster;
-import io.flotilla.broker.embedded.EmbeddedSettings;
 import io.flotilla.client.AccessOperation;
 import io.flotilla.client.AccessResource;
 import io.flotilla.client.AccessRule;
@@ -20,15 +19,13 @@ import io.flotilla.client.Quota;
 import io.flotilla.client.QuotaSubject;
 import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
+import io.flotilla.secured.SecuredBrokers;
 import io.flotilla.secured.Shell;
 import java.io.IOException;
-import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,25 +39,13 @@ class SecuredRestoreTest {
         this.directory = directory;
     }
 
-    /** Starts a broker with the administrator root, whose profile is {@code <name>.profile}. */
     private EmbeddedCluster start(String name, Path store) throws IOException {
-        String tls = Files.readString(directory.resolve("tls/broker-1/tls.properties"));
-        Properties written = new Properties();
-        written.load(new StringReader(tls));
-        Map<String, String> settings =
-                new HashMap<>(Map.of("archive.url", "file:" + store, "archive.point.interval.ms", "500"));
-        written.forEach((key, value) -> settings.put(key.toString(), value.toString()));
-        EmbeddedCluster cluster = EmbeddedCluster.start(new EmbeddedSettings(1, directory.resolve(name), 0, settings));
-        Path broker = Files.writeString(
-                directory.resolve(name + ".properties"), "node.id=1\ncluster.seeds=1@" + cluster.bootstrap() + tls);
-        Shell.output(
-                "user create root --admin --broker %s --save-profile %s", broker, directory.resolve(name + ".profile"));
-        return cluster;
+        return SecuredBrokers.start(
+                directory, name, Map.of("archive.url", "file:" + store, "archive.point.interval.ms", "500"));
     }
 
     private FlotillaClient rootOf(String name) {
-        return FlotillaClient.connect(
-                ClientSettings.profile(directory.resolve(name + ".profile").toString()));
+        return SecuredBrokers.rootOf(directory, name);
     }
 
     private FlotillaClient annOf(EmbeddedCluster cluster, String password) {

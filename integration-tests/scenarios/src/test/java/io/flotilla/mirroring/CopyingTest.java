@@ -6,8 +6,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.flotilla.client.MirrorAdmin;
 import io.flotilla.client.MirrorWriter;
+import io.flotilla.client.NewTopic;
 import io.flotilla.client.Producer;
+import io.flotilla.mirror.compare.Difference;
+import io.flotilla.mirror.compare.PartitionComparer;
 import io.flotilla.mirror.source.Futures;
+import io.flotilla.mirror.source.SourceCluster;
+import io.flotilla.mirror.source.SourceSettings;
 import io.flotilla.protocol.record.Compression;
 import io.flotilla.protocol.record.LogRecord;
 import io.flotilla.protocol.record.MirrorBatchBuilder;
@@ -17,9 +22,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 class CopyingTest extends MirroringTest {
     private static final Map<String, String> COMPACTED = Map.of(
             "cleanup.policy",
@@ -192,6 +201,51 @@ class CopyingTest extends MirroringTest {
         Shell verify = run("verify --from SOURCE " + name);
         assertThat(verify.exitCode()).isEqualTo(1);
         assertThat(verify.err()).contains(name + "-0: the source has another record at offset 1");
+    }
+
+    @Test
+    void shouldCompareTenTimesTheKeysOfOnePass() {
+        create(Map.of("cleanup.policy", "compact", "delete.retention.ms", "100", "min.cleanable.dirty.ratio", "0"));
+        String[] records = IntStream.range(0, 100).mapToObj(key -> key + "=1").toArray(String[]::new);
+        write(source, records);
+        try (RunningMirror mirror = mirror()) {
+            awaitCopied();
+        }
+        write(
+                source,
+                Stream.of(records)
+                        .map(record -> record.equals("57=1") ? "57" : record)
+                        .toArray(String[]::new));
+        var unused = sourceClient.admin().alterTopicConfig(name, Map.of("segment.ms", "100"), List.of());
+        await().atMost(PATIENCE).until(() -> records(source).size() == 99);
+
+        try (SourceCluster from =
+                        SourceCluster.open(new SourceSettings(source.bootstrapServers(), Map.of(), PATIENCE));
+                PartitionComparer comparer = new PartitionComparer(from, targetClient.mirrorWriter(), 10)) {
+            assertThat(comparer.compare(first(), true, Long.MAX_VALUE, List.of())
+                            .difference())
+                    .contains(new Difference(57, Difference.Kind.UNDELETED));
+        }
+    }
+
+    @Test
+    void shouldCompareTenTimesThePartitionsThatMayWait() {
+        var unused = sourceClient
+                .admin()
+                .createTopic(
+                        new NewTopic(name, 40, 1, Map.of("cleanup.policy", "compact", "delete.retention.ms", "0")));
+        try (KafkaProducer<String, String> producer = producer(source, Map.of("transactional.id", name))) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            IntStream.range(0, 40).forEach(partition -> producer.send(new ProducerRecord<>(name, partition, "k", "v")));
+            producer.commitTransaction();
+        }
+
+        try (RunningMirror mirror = mirror()) {
+            await().atMost(PATIENCE).untilAsserted(() -> assertThat(
+                            run("verify --from SOURCE " + name).out())
+                    .containsPattern(" 40 +40 +0 +equal"));
+        }
     }
 
     @Test

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.flotilla.broker.embedded.EmbeddedCluster;
+import io.flotilla.client.ClientSettings;
 import io.flotilla.client.FlotillaClient;
 import io.flotilla.client.MirrorAdmin;
 import io.flotilla.client.NewTopic;
 import io.flotilla.client.Position;
 import io.flotilla.mirror.source.Futures;
+import io.flotilla.mirror.source.SourceSettings;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.secured.Shell;
 import java.io.IOException;
@@ -92,7 +94,10 @@ abstract class MirroringTest {
     }
 
     RunningMirror mirror() {
-        return new RunningMirror(source, target, name + ".*");
+        return new RunningMirror(
+                new SourceSettings(source.bootstrapServers(), Map.of(), PATIENCE),
+                ClientSettings.of(target.bootstrap()),
+                name + ".*");
     }
 
     static KafkaProducer<String, String> producer(EmbeddedCluster cluster, Map<String, Object> more) {

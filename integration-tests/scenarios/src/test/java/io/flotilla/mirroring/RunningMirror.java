@@ -2,7 +2,6 @@ package io.flotilla.mirroring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.flotilla.broker.embedded.EmbeddedCluster;
 import io.flotilla.cli.connection.ClusterClient;
 import io.flotilla.client.ClientSettings;
 import io.flotilla.mirror.source.Futures;
@@ -14,7 +13,6 @@ import io.flotilla.mirror.sync.NameFilter;
 import io.flotilla.protocol.record.Compression;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.regex.Pattern;
 
@@ -25,9 +23,9 @@ final class RunningMirror implements AutoCloseable {
     private final Mirror mirror;
     private final FutureTask<Boolean> running;
 
-    RunningMirror(EmbeddedCluster from, EmbeddedCluster to, String topics) {
-        source = SourceCluster.open(new SourceSettings(from.bootstrapServers(), Map.of(), Duration.ofSeconds(20)));
-        target = ClusterClient.withoutProbe(ClientSettings.of(to.bootstrap()));
+    RunningMirror(SourceSettings from, ClientSettings to, String topics) {
+        source = SourceCluster.open(from);
+        target = ClusterClient.withoutProbe(to);
         NameFilter selected = new NameFilter(List.of(Pattern.compile(topics)), List.of());
         mirror = new Mirror(
                 source,

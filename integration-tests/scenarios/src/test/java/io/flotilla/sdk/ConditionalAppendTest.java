@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.flotilla.client.Consumer;
+import io.flotilla.client.FlotillaClient;
+import io.flotilla.client.NewTopic;
 import io.flotilla.client.Position;
 import io.flotilla.client.ProducerRecord;
 import io.flotilla.client.TopicPartition;
@@ -88,6 +90,17 @@ class ConditionalAppendTest extends SdkTest {
             assertThat(end).isEqualTo(expected + 1);
         }
         assertThat(values(2)).hasSize(2);
+    }
+
+    @Test
+    void shouldAppendToTheTopicThatHasTheNameNow() {
+        assertThat(client.appendAt(first, 0, records("old"))).isEqualTo(1);
+        try (FlotillaClient other = FlotillaClient.connect(cluster.bootstrap())) {
+            other.admin().deleteTopicNow(name);
+            var unused = other.admin().createTopic(NewTopic.of(name, 1, 1));
+        }
+
+        assertThat(client.appendAt(first, 0, records("new"))).isEqualTo(1);
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.flotilla.suite;
 
-import io.flotilla.suite.mirror.MirrorSuite;
 import io.flotilla.benchmarks.LatencyBenchmark;
 import io.flotilla.benchmarks.ThroughputBenchmark;
 import io.flotilla.runner.Listing;
@@ -21,6 +20,7 @@ import io.flotilla.suite.diskfull.DiskFullSuite;
 import io.flotilla.suite.failover.FailoverSuite;
 import io.flotilla.suite.groups.GroupsSuite;
 import io.flotilla.suite.membership.MembershipSuite;
+import io.flotilla.suite.mirror.MirrorSuite;
 import io.flotilla.suite.pairs.PairsSuite;
 import io.flotilla.suite.powerloss.PowerLossSuite;
 import io.flotilla.suite.powerloss.VoterPowerLossSuite;
@@ -55,7 +55,7 @@ public final class Suites {
             SecuritySuite.class,
             CompactionSuite.class,
             ArchiveSuite.class,
- MirrorSuite.class,
+            MirrorSuite.class,
             CatchUpSuite.class,
             UpgradeSuite.class,
             MembershipSuite.class,

@@ -58,6 +58,17 @@ public final class LeaderCalls {
         return result;
     }
 
+    /** Like {@link #call}, for frequent calls: the first attempt relies on the cached metadata, which saves a round trip. */
+    public <Q, R> CompletableFuture<R> callCached(
+            TopicPartition partition,
+            MethodDescriptor<Q, R> method,
+            Function<io.flotilla.protocol.v1.TopicPartition, Q> request,
+            Duration timeout) {
+        CompletableFuture<R> result = new LoopFuture<>(loop);
+        new Call<>(partition, method, request, timeout.toNanos(), result).attemptCached();
+        return result;
+    }
+
     /** One call with its retries. Its steps run one after another, so it needs no lock. */
     private final class Call<Q, R> {
         private final TopicPartition partition;
@@ -68,6 +79,7 @@ public final class LeaderCalls {
         private final long startNanos = System.nanoTime();
         private final RetrySchedule backoff = RetrySchedule.of(settings);
         private @Nullable String topicId;
+        private boolean idIsCached;
         private @Nullable LogException last;
 
         Call(
@@ -81,6 +93,19 @@ public final class LeaderCalls {
             this.request = request;
             this.timeoutNanos = timeoutNanos;
             this.result = result;
+        }
+
+        void attemptCached() {
+            Optional<TopicMetadata> cached =
+                    metadata.topic(partition.topic()).filter(view -> partition.partition() < view.partitionCount());
+            Optional<BrokerAddress> leader = cached.flatMap(view -> metadata.leader(partition));
+            if (leader.isEmpty() || loop.isClosed()) {
+                attempt();
+                return;
+            }
+            topicId = cached.orElseThrow().topicId();
+            idIsCached = true;
+            send(leader.get());
         }
 
         void attempt() {
@@ -126,6 +151,11 @@ public final class LeaderCalls {
                 Failure failure = BrokerCalls.failureOf(thrown, leader);
                 metadata.leaderFailed(partition, leader, failure);
                 last = failure.cause();
+                if (idIsCached && failure.code() == ErrorCode.UNKNOWN_TOPIC) {
+                    topicId =
+                            null; // nothing has happened, so the call begins again with the topic that has the name now
+                }
+                idIsCached = false;
                 // If the leader does not know the topic, the next metadata lookup decides whether it exists.
                 boolean decidedElsewhere = failure.code() == ErrorCode.UNKNOWN_TOPIC
                         && System.nanoTime() - startNanos

@@ -14,7 +14,9 @@ import io.flotilla.client.group.CoordinatorCalls;
 import io.flotilla.client.transport.BlockingCalls;
 import io.flotilla.client.transport.BrokerCalls;
 import io.flotilla.client.transport.WirePartition;
+import io.flotilla.protocol.error.ErrorCode;
 import io.flotilla.protocol.error.LogException;
+import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.protocol.v1.AdvanceMirrorStartRequest;
 import io.flotilla.protocol.v1.AppendMirroredRequest;
@@ -87,7 +89,13 @@ public final class FlotillaMirrors implements MirrorAdmin, MirrorWriter {
         Set<String> promoted = Set.copyOf(topics);
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
         for (BrokerAddress broker : brokers()) {
-            while (stillMirrors(broker, promoted) && System.nanoTime() - deadlineNanos < 0) {
+            while (stillMirrors(broker, promoted)) {
+                if (System.nanoTime() - deadlineNanos > 0) {
+                    throw new Refused(
+                            ErrorCode.TIMEOUT,
+                            "the topics are promoted, but broker " + broker
+                                    + " does not know that yet, and rejects their producers; check its connection to the others");
+                }
                 LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             }
         }
@@ -114,7 +122,7 @@ public final class FlotillaMirrors implements MirrorAdmin, MirrorWriter {
 
     @Override
     public CompletableFuture<Tail> tail(TopicPartition partition) {
-        return leaders.call(
+        return leaders.callCached(
                         partition,
                         MirrorServiceGrpc.getGetMirrorTailMethod(),
                         named -> GetMirrorTailRequest.newBuilder()
@@ -126,7 +134,7 @@ public final class FlotillaMirrors implements MirrorAdmin, MirrorWriter {
 
     @Override
     public CompletableFuture<List<RecordBatch>> read(TopicPartition partition, long offset) {
-        return leaders.call(
+        return leaders.callCached(
                         partition,
                         ConsumerServiceGrpc.getReadMethod(),
                         named -> ReadRequest.newBuilder()
@@ -148,7 +156,7 @@ public final class FlotillaMirrors implements MirrorAdmin, MirrorWriter {
         List<ByteString> bytes = batches.stream()
                 .map(batch -> UnsafeByteOperations.unsafeWrap(batch.buffer()))
                 .toList();
-        return leaders.call(
+        return leaders.callCached(
                         partition,
                         MirrorServiceGrpc.getAppendMirroredMethod(),
                         named -> AppendMirroredRequest.newBuilder()
@@ -163,7 +171,7 @@ public final class FlotillaMirrors implements MirrorAdmin, MirrorWriter {
     @Override
     public CompletableFuture<Void> advanceStart(
             TopicPartition partition, String sourceTopicId, long endOffset, long logStartOffset) {
-        return leaders.call(
+        return leaders.callCached(
                         partition,
                         MirrorServiceGrpc.getAdvanceMirrorStartMethod(),
                         named -> AdvanceMirrorStartRequest.newBuilder()

@@ -60,7 +60,7 @@ public final class ConditionalAppender {
                     .setRecordBatch(UnsafeByteOperations.unsafeWrap(
                             batch.build(producer.producerId(), producer.producerEpoch(), 0)))
                     .build();
-            AppendResponse response = BlockingCalls.await(leaders.call(
+            AppendResponse response = BlockingCalls.await(leaders.callCached(
                     partition,
                     ProducerServiceGrpc.getAppendMethod(),
                     named -> AppendRequest.newBuilder()

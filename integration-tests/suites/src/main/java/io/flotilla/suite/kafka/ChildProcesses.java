@@ -86,7 +86,6 @@ public final class ChildProcesses implements AutoCloseable {
                 () -> "see " + directory);
     }
 
-
     @Override
     public void close() {
         running.keySet().forEach(process -> process.destroyForcibly().onExit().join());

@@ -163,10 +163,10 @@ public final class KafkaCluster implements Brokers, AutoCloseable {
     }
 
     public Path dataDirectory(int id) {
- return directory(id).resolve("data");
-}
+        return directory(id).resolve("data");
+    }
 
-public Path configFile(int id) {
+    public Path configFile(int id) {
         return directory(id).resolve("server.properties");
     }
 

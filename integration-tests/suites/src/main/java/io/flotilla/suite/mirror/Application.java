@@ -34,7 +34,14 @@ enum Application {
         String run = Checkout.resolve("client/examples/systems/run").toString();
         return switch (this) {
             case FLINK -> List.of(run, "flink", servers, "orders", "capitals", "flink-checkpoints");
-            case SPARK -> List.of(run, "spark", servers, "orders", directory.resolve("spark-out").toUri().toString(), "spark-checkpoints");
+            case SPARK ->
+                List.of(
+                        run,
+                        "spark",
+                        servers,
+                        "orders",
+                        directory.resolve("spark-out").toUri().toString(),
+                        "spark-checkpoints");
             case STREAMS -> List.of(run, "streams", servers, "orders", "counts", "streams-state", "exactly_once_v2");
         };
     }
@@ -49,7 +56,12 @@ enum Application {
     }
 
     static List<Integer> numbersIn(List<String> lines) {
-        return lines.stream().map(NUMBER::matcher).filter(Matcher::find).map(found -> Integer.valueOf(found.group(1))).sorted().toList();
+        return lines.stream()
+                .map(NUMBER::matcher)
+                .filter(Matcher::find)
+                .map(found -> Integer.valueOf(found.group(1)))
+                .sorted()
+                .toList();
     }
 
     /** Only the files that Spark's log names are part of its output. */
@@ -57,8 +69,13 @@ enum Application {
         Path log = output.resolve("_spark_metadata");
         Set<String> files = new TreeSet<>();
         try (Stream<Path> entries = Files.isDirectory(log) ? Files.list(log) : Stream.of()) {
-            for (Path entry : entries.filter(file -> !file.getFileName().toString().startsWith(".")).toList()) {
-                Pattern.compile("part-[^\"]+").matcher(Files.readString(entry)).results().forEach(name -> files.add(name.group()));
+            for (Path entry : entries.filter(
+                            file -> !file.getFileName().toString().startsWith("."))
+                    .toList()) {
+                Pattern.compile("part-[^\"]+")
+                        .matcher(Files.readString(entry))
+                        .results()
+                        .forEach(name -> files.add(name.group()));
             }
         }
         List<String> lines = new ArrayList<>();
@@ -71,7 +88,9 @@ enum Application {
     /** A line counts only if the count of the word that all lines have, which is the state that must move, agrees. */
     private static List<Integer> counted(List<String> updates) {
         Map<String, Integer> counts = new HashMap<>();
-        updates.stream().map(update -> update.split(" ", -1)).forEach(update -> counts.put(update[0], Integer.valueOf(update[1])));
+        updates.stream()
+                .map(update -> update.split(" ", -1))
+                .forEach(update -> counts.put(update[0], Integer.valueOf(update[1])));
         List<Integer> numbers = numbersIn(counts.entrySet().stream()
                 .flatMap(word -> Collections.nCopies(word.getValue(), word.getKey()).stream())
                 .toList());

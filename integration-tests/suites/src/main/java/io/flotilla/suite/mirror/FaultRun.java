@@ -65,7 +65,8 @@ final class FaultRun {
             harness.processes.stop(mirrors.remove());
         }
         deleteTopics();
-        MirrorHarness.require(harness.target.unexpectedExits().isEmpty(), "brokers have exited: " + harness.target.unexpectedExits());
+        MirrorHarness.require(
+                harness.target.unexpectedExits().isEmpty(), "brokers have exited: " + harness.target.unexpectedExits());
         System.out.println("seed " + seed + ": " + records + " records are the same after " + injected);
     }
 
@@ -110,7 +111,9 @@ final class FaultRun {
     }
 
     private void deleteTopics() {
-        List<String> topics = Stream.of(SourceLoad.Kind.values()).map(kind -> kind.topic(prefix)).toList();
+        List<String> topics = Stream.of(SourceLoad.Kind.values())
+                .map(kind -> kind.topic(prefix))
+                .toList();
         topics.forEach(harness.target.client().admin()::deleteTopicNow);
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", harness.source.bootstrapServers()))) {
             Futures.await(admin.deleteTopics(topics).all());

@@ -18,7 +18,14 @@ final class GroupReader implements AutoCloseable {
     /** @param read receives the records */
     GroupReader(Brokers cluster, String group, String topic, List<ConsumerRecord<String, String>> read) {
         Map<String, Object> settings = Map.of(
-                "bootstrap.servers", cluster.bootstrapServers(), "group.id", group, "auto.offset.reset", "earliest", "isolation.level", "read_committed");
+                "bootstrap.servers",
+                cluster.bootstrapServers(),
+                "group.id",
+                group,
+                "auto.offset.reset",
+                "earliest",
+                "isolation.level",
+                "read_committed");
         this.consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
         this.read = read;
         consumer.subscribe(List.of(topic));

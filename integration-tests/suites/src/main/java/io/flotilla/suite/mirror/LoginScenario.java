@@ -51,11 +51,20 @@ final class LoginScenario {
             requireIn(harness.run(5, "check " + from + login(directory, "wrong")), "invalid credentials");
             requireIn(harness.run(4, "check --timeout 3s --from kafka-1:9092"), "security.protocol");
             Path login = login(directory, "secret");
-            requireIn(harness.run(1, "check " + from + login), "topic private cannot be read", "the ACLs cannot be copied", "Group:interns");
+            requireIn(
+                    harness.run(1, "check " + from + login),
+                    "topic private cannot be read",
+                    "the ACLs cannot be copied",
+                    "Group:interns");
 
             harness.start("run --no-acls " + from + login);
             harness.awaitStopped("private", "Not authorized");
-            harness.processes.await("the offsets of a group", () -> !harness.target.client().admin().groups().committed("billing").isEmpty());
+            harness.processes.await("the offsets of a group", () -> !harness.target
+                    .client()
+                    .admin()
+                    .groups()
+                    .committed("billing")
+                    .isEmpty());
             requireIn(harness.run(0, "verify " + from + login + " orders"), "equal");
             harness.run(0, "move-group " + from + login + " billing");
             harness.run(0, "promote --quiet-for 1s " + from + login + " orders");
@@ -64,12 +73,23 @@ final class LoginScenario {
 
     private static void prepare(KafkaCluster kafka) {
         Map<String, Object> settings = Map.of(
-                "bootstrap.servers", kafka.bootstrapServers(), "security.protocol", "SASL_PLAINTEXT", "sasl.mechanism", "PLAIN", "sasl.jaas.config", ADMIN);
+                "bootstrap.servers",
+                kafka.bootstrapServers(),
+                "security.protocol",
+                "SASL_PLAINTEXT",
+                "sasl.mechanism",
+                "PLAIN",
+                "sasl.jaas.config",
+                ADMIN);
         try (Admin admin = Admin.create(settings);
                 var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
-            Futures.await(admin.createTopics(List.of(new NewTopic("orders", 1, (short) 1), new NewTopic("private", 1, (short) 1))).all());
+            Futures.await(admin.createTopics(
+                            List.of(new NewTopic("orders", 1, (short) 1), new NewTopic("private", 1, (short) 1)))
+                    .all());
             var scram = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096);
-            Futures.await(admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion("mirror", scram, "secret"))).all());
+            Futures.await(admin.alterUserScramCredentials(
+                            List.of(new UserScramCredentialUpsertion("mirror", scram, "secret")))
+                    .all());
             Futures.await(admin.createAcls(List.of(
                             allow("User:mirror", AclOperation.READ, ResourceType.TOPIC, "orders"),
                             allow("User:mirror", AclOperation.DESCRIBE, ResourceType.TOPIC, "private"),
@@ -78,14 +98,18 @@ final class LoginScenario {
                             allow("User:mirror", AclOperation.DESCRIBE, ResourceType.CLUSTER, "kafka-cluster"),
                             allow("Group:interns", AclOperation.READ, ResourceType.TOPIC, "orders")))
                     .all());
-            Stream.of("orders", "private").forEach(topic -> Futures.await(producer.send(new ProducerRecord<>(topic, "record"))));
-            Futures.await(admin.alterConsumerGroupOffsets("billing", Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(1))).all());
+            Stream.of("orders", "private")
+                    .forEach(topic -> Futures.await(producer.send(new ProducerRecord<>(topic, "record"))));
+            Futures.await(admin.alterConsumerGroupOffsets(
+                            "billing", Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(1)))
+                    .all());
         }
     }
 
     private static AclBinding allow(String principal, AclOperation operation, ResourceType type, String name) {
         return new AclBinding(
-                new ResourcePattern(type, name, PatternType.LITERAL), new AccessControlEntry(principal, "*", operation, AclPermissionType.ALLOW));
+                new ResourcePattern(type, name, PatternType.LITERAL),
+                new AccessControlEntry(principal, "*", operation, AclPermissionType.ALLOW));
     }
 
     private static Path login(Path directory, String password) throws IOException {
@@ -100,7 +124,8 @@ final class LoginScenario {
 
     private static void requireIn(String output, String... texts) {
         System.out.println(output);
-        Stream.of(texts).forEach(text -> MirrorHarness.require(output.contains(text), "the output lacks '" + text + "'"));
+        Stream.of(texts)
+                .forEach(text -> MirrorHarness.require(output.contains(text), "the output lacks '" + text + "'"));
         MirrorHarness.require(!output.contains("secret"), "the output has the password");
     }
 }

@@ -71,10 +71,12 @@ final class MirrorBenchmarks {
 
     private void fill(List<String> topics, int partitions, int records) {
         Random random = new Random(1);
-        try (var producer = producer(Map.of("compression.type", "lz4", "batch.size", 64 << 10, "linger.ms", 100, "buffer.memory", 256 << 20))) {
+        try (var producer = producer(Map.of(
+                "compression.type", "lz4", "batch.size", 64 << 10, "linger.ms", 100, "buffer.memory", 256 << 20))) {
             for (int number = 0; number < records; number++) {
                 int partition = number / 50 % (topics.size() * partitions);
-                var unused = producer.send(new ProducerRecord<>(topics.get(partition / partitions), partition % partitions, null, value(random)));
+                var unused = producer.send(new ProducerRecord<>(
+                        topics.get(partition / partitions), partition % partitions, null, value(random)));
             }
         }
     }
@@ -94,7 +96,8 @@ final class MirrorBenchmarks {
         }
         System.out.println("first copy, MB/s: mirror " + ours + ", MirrorMaker 2 " + theirs);
         long[] lags = lags("live", harness::startMirror, load);
-        System.out.println("lag at 2,000 records/s, ms: mirror " + summary(lags) + "; MirrorMaker 2 " + summary(lags("live-2", this::startMirrorMaker, load)));
+        System.out.println("lag at 2,000 records/s, ms: mirror " + summary(lags) + "; MirrorMaker 2 "
+                + summary(lags("live-2", this::startMirrorMaker, load)));
         MirrorHarness.require(median(ours) >= median(theirs), "MirrorMaker 2 is faster");
         MirrorHarness.require(lags[lags.length - 1] <= LAG_MILLIS_MAX, "the mirror has lagged by more than a second");
     }
@@ -104,13 +107,15 @@ final class MirrorBenchmarks {
     }
 
     private static String summary(long[] sorted) {
-        return "p50 " + sorted[sorted.length / 2] + ", p99 " + sorted[sorted.length * 99 / 100] + ", max " + sorted[sorted.length - 1];
+        return "p50 " + sorted[sorted.length / 2] + ", p99 " + sorted[sorted.length * 99 / 100] + ", max "
+                + sorted[sorted.length - 1];
     }
 
     /** It has the mirror's codec and batch size, a task for each core, and Kafka's usual JVM. A new alias gives it new offsets. */
     private Process startMirrorMaker(String topic) throws IOException {
         Path examples = Checkout.resolve("client/examples/systems");
-        harness.processes.outputOf(harness.processes.start("fetch", List.of(examples.resolve("run").toString(), "mirror", "--help")));
+        harness.processes.outputOf(
+                harness.processes.start("fetch", List.of(examples.resolve("run").toString(), "mirror", "--help")));
         String alias = "kafka" + System.nanoTime();
         Path settings = Files.write(
                 harness.directory.resolve(alias + ".properties"),
@@ -166,8 +171,11 @@ final class MirrorBenchmarks {
         harness.target.client().admin().listTopics().stream()
                 .filter(topic -> topics.contains(topic.name()))
                 .forEach(topic -> IntStream.range(0, topic.partitionCount())
-                        .forEach(number -> ends.put(new io.flotilla.client.TopicPartition(topic.name(), number), Position.end())));
-        return harness.target.client().admin().listOffsets(ends).values().stream().mapToLong(Long::longValue).sum();
+                        .forEach(number ->
+                                ends.put(new io.flotilla.client.TopicPartition(topic.name(), number), Position.end())));
+        return harness.target.client().admin().listOffsets(ends).values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
     }
 
     /** Returns the sorted times in milliseconds from a record's acknowledgment by the source until a consumer of the target has it. */
@@ -181,17 +189,21 @@ final class MirrorBenchmarks {
         long[] acknowledged = new long[count];
         long[] arrived = new long[count];
         Random random = new Random(1);
-        Map<String, Object> settings = Map.of("bootstrap.servers", harness.target.bootstrapServers(), "auto.offset.reset", "earliest");
+        Map<String, Object> settings =
+                Map.of("bootstrap.servers", harness.target.bootstrapServers(), "auto.offset.reset", "earliest");
         try (var producer = producer(Map.of());
                 var consumer = new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
                 PacedWriter writer = new PacedWriter("load", RECORDS_PER_SECOND, number -> {
                     byte[] key = ByteBuffer.allocate(Long.BYTES).putLong(number).array();
                     if (number < count) {
                         var unused = producer.send(
-                                new ProducerRecord<>(topic, key, value(random)), (stored, failure) -> acknowledged[(int) number] = System.nanoTime());
+                                new ProducerRecord<>(topic, key, value(random)),
+                                (stored, failure) -> acknowledged[(int) number] = System.nanoTime());
                     }
                 })) {
-            consumer.assign(IntStream.range(0, PARTITIONS).mapToObj(number -> new TopicPartition(topic, number)).toList());
+            consumer.assign(IntStream.range(0, PARTITIONS)
+                    .mapToObj(number -> new TopicPartition(topic, number))
+                    .toList());
             long deadlineNanos = System.nanoTime() + load.plusMinutes(2).toNanos();
             for (int read = 0; read <= count; ) {
                 MirrorHarness.require(System.nanoTime() - deadlineNanos < 0, "only " + read + " records have arrived");
@@ -204,25 +216,34 @@ final class MirrorBenchmarks {
             }
         }
         harness.kill(process);
-        return IntStream.range(first, count).mapToLong(number -> (arrived[number] - acknowledged[number]) / 1_000_000).sorted().toArray();
+        return IntStream.range(first, count)
+                .mapToLong(number -> (arrived[number] - acknowledged[number]) / 1_000_000)
+                .sorted()
+                .toArray();
     }
 
     /** The backlog is more than the mirror's heap, and a load on all partitions follows. */
     void manyPartitions() throws IOException {
-        List<String> topics = IntStream.range(0, MANY_TOPICS).mapToObj(number -> "many-" + number).toList();
+        List<String> topics = IntStream.range(0, MANY_TOPICS)
+                .mapToObj(number -> "many-" + number)
+                .toList();
         create(topics, MANY_PARTITIONS);
         fill(topics, MANY_PARTITIONS, MANY_RECORDS);
         long beganNanos = System.nanoTime();
         Process mirror = harness.start(MirrorHarness.block("run").get(0));
-        harness.processes.await("all topics", () -> harness.status(topics.get(MANY_TOPICS / 2 - 1)).isPresent()); // the last by name
+        harness.processes.await(
+                "all topics",
+                () -> harness.status(topics.get(MANY_TOPICS / 2 - 1)).isPresent()); // the last by name
         harness.run(0, "status --wait 4m");
         long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beganNanos);
         fill(topics, MANY_PARTITIONS, MANY_RECORDS);
         topics.forEach(harness::awaitSame);
-        Matcher peak = Pattern.compile("VmHWM:\\s+(\\d+) kB").matcher(Files.readString(Path.of("/proc/" + mirror.pid() + "/status")));
+        Matcher peak = Pattern.compile("VmHWM:\\s+(\\d+) kB")
+                .matcher(Files.readString(Path.of("/proc/" + mirror.pid() + "/status")));
         MirrorHarness.require(peak.find(), "the mirror's status has no VmHWM");
         long mebibytes = Long.parseLong(peak.group(1)) >> 10;
-        System.out.println("2,000 partitions: created and copied in " + seconds + " s; the mirror's resident memory peaked at " + mebibytes + " MiB");
+        System.out.println("2,000 partitions: created and copied in " + seconds
+                + " s; the mirror's resident memory peaked at " + mebibytes + " MiB");
         MirrorHarness.require(mebibytes <= RESIDENT_MIB_MAX, "that is more than " + RESIDENT_MIB_MAX + " MiB");
         harness.run(0, "promote --from kafka-1:9092 --all");
     }

@@ -56,7 +56,10 @@ final class MirrorHarness implements AutoCloseable {
     }
 
     static ProcessCluster startFlotilla(Path directory, int brokers, int heapMib) throws IOException {
-        return ProcessCluster.start(ClusterSettings.of(brokers, directory).withKafka().withHeapMib(heapMib).with("log.cleaner.backoff.ms", "500"));
+        return ProcessCluster.start(ClusterSettings.of(brokers, directory)
+                .withKafka()
+                .withHeapMib(heapMib)
+                .with("log.cleaner.backoff.ms", "500"));
     }
 
     static MirrorHarness start(Brokers source, Path directory, int brokers, int heapMib) throws IOException {
@@ -71,8 +74,10 @@ final class MirrorHarness implements AutoCloseable {
 
     /** Starts {@code flotilla mirror} with these words, in which {@code kafka-1:9092} stands for the source. */
     Process start(String line) throws IOException {
-        List<String> command = new ArrayList<>(List.of("env", "FLOTILLA_BOOTSTRAP=" + target.bootstrap(), FLOTILLA, "mirror"));
-        command.addAll(List.of(line.replace("kafka-1:9092", source.bootstrapServers()).split(" ")));
+        List<String> command =
+                new ArrayList<>(List.of("env", "FLOTILLA_BOOTSTRAP=" + target.bootstrap(), FLOTILLA, "mirror"));
+        command.addAll(
+                List.of(line.replace("kafka-1:9092", source.bootstrapServers()).split(" ")));
         return processes.start("mirror-" + command.get(4), command);
     }
 
@@ -84,7 +89,9 @@ final class MirrorHarness implements AutoCloseable {
     String run(int exitCode, String line) throws IOException {
         Process process = start(line);
         String output = String.join("\n", processes.outputOf(process));
-        require(process.exitValue() == exitCode, "mirror " + line + " exited with " + process.exitValue() + ":\n" + output);
+        require(
+                process.exitValue() == exitCode,
+                "mirror " + line + " exited with " + process.exitValue() + ":\n" + output);
         return output;
     }
 
@@ -92,7 +99,10 @@ final class MirrorHarness implements AutoCloseable {
     static List<String> block(String mark) throws IOException {
         Matcher block = Pattern.compile("(?ms)^```sh " + mark + "\n(.*?)^```$").matcher(Files.readString(PAGE));
         require(block.find(), PAGE + " has no block " + mark);
-        return block.group(1).lines().map(line -> line.replaceFirst("^flotilla mirror ", "")).toList();
+        return block.group(1)
+                .lines()
+                .map(line -> line.replaceFirst("^flotilla mirror ", ""))
+                .toList();
     }
 
     /** Runs a block of the manual, and prints it with its output. */
@@ -107,14 +117,18 @@ final class MirrorHarness implements AutoCloseable {
     }
 
     Optional<MirrorAdmin.Topic> status(String topic) {
-        return target.client().mirrors().status().topics().stream().filter(each -> each.name().equals(topic)).findFirst();
+        return target.client().mirrors().status().topics().stream()
+                .filter(each -> each.name().equals(topic))
+                .findFirst();
     }
 
     /** Waits until a partition of a topic has stopped for a reason that contains this text. */
     void awaitStopped(String topic, String text) {
-        processes.await(topic + " to stop with '" + text + "'", () -> status(topic).flatMap(MirrorAdmin.Topic::progress).stream()
-                .flatMap(progress -> progress.stopped().stream())
-                .anyMatch(stopped -> stopped.reason().contains(text)));
+        processes.await(
+                topic + " to stop with '" + text + "'",
+                () -> status(topic).flatMap(MirrorAdmin.Topic::progress).stream()
+                        .flatMap(progress -> progress.stopped().stream())
+                        .anyMatch(stopped -> stopped.reason().contains(text)));
         System.out.println(topic + " stopped: " + text);
     }
 

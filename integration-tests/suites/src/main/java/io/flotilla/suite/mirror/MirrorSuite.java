@@ -20,8 +20,9 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "mirror",
-        description = "Mirrors a Kafka cluster while the mirror and the brokers of both sides are killed, moves applications as the manual"
-                + " says, fails over to a standby cluster, and measures the mirror beside MirrorMaker 2.")
+        description =
+                "Mirrors a Kafka cluster while the mirror and the brokers of both sides are killed, moves applications as the manual"
+                        + " says, fails over to a standby cluster, and measures the mirror beside MirrorMaker 2.")
 @Listing(duration = "45 min", needs = "2 cores, 12 GiB")
 public final class MirrorSuite extends Suite {
     enum Part {
@@ -34,7 +35,11 @@ public final class MirrorSuite extends Suite {
         MANY
     }
 
-    @Option(names = "--parts", split = ",", paramLabel = "NAME", description = "Parts to run; default ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--parts",
+            split = ",",
+            paramLabel = "NAME",
+            description = "Parts to run; default ${DEFAULT-VALUE}.")
     private Set<Part> parts = EnumSet.allOf(Part.class);
 
     @Option(names = "--seeds", description = "Runs of the part faults; default ${DEFAULT-VALUE}.")
@@ -43,10 +48,16 @@ public final class MirrorSuite extends Suite {
     @Option(names = "--seed", description = "The first seed; default random.")
     private long firstSeed = randomSeed();
 
-    @Option(names = "--seconds", description = "The load of each seed, and of the measurement of the lag; default ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--seconds",
+            description = "The load of each seed, and of the measurement of the lag; default ${DEFAULT-VALUE}.")
     private int seconds = 60;
 
-    @Option(names = "--applications", split = ",", paramLabel = "NAME", description = "What moves beside a group; default ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--applications",
+            split = ",",
+            paramLabel = "NAME",
+            description = "What moves beside a group; default ${DEFAULT-VALUE}.")
     private Set<Application> applications = EnumSet.allOf(Application.class);
 
     @Mixin
@@ -65,7 +76,9 @@ public final class MirrorSuite extends Suite {
                 failed.add(part);
             }
         }
-        return failed.isEmpty() ? Verdict.passed("parts=" + parts + " seed=" + firstSeed) : Verdict.failed("failed=" + failed + " seed=" + firstSeed);
+        return failed.isEmpty()
+                ? Verdict.passed("parts=" + parts + " seed=" + firstSeed)
+                : Verdict.failed("failed=" + failed + " seed=" + firstSeed);
     }
 
     private void run(Part part, Path partDirectory) throws IOException {

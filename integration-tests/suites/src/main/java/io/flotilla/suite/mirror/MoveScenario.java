@@ -46,7 +46,8 @@ final class MoveScenario {
             harness.awaitSame("orders");
             harness.follow("verify-copy");
 
-            Set<Application> readers = applications.stream().filter(Application.SPARK::equals).collect(Collectors.toSet());
+            Set<Application> readers =
+                    applications.stream().filter(Application.SPARK::equals).collect(Collectors.toSet());
             stop(readers);
             harness.follow("consumers");
             start(readers, harness.target);
@@ -54,7 +55,9 @@ final class MoveScenario {
             awaitExact(applications, kafka);
             bill(harness.target, fed - 100);
 
-            Set<Application> writers = applications.stream().filter(each -> !readers.contains(each)).collect(Collectors.toSet());
+            Set<Application> writers = applications.stream()
+                    .filter(each -> !readers.contains(each))
+                    .collect(Collectors.toSet());
             feedWithGaps(); // some of it is processed on each side
             stop(writers);
             harness.follow("producers");
@@ -63,7 +66,8 @@ final class MoveScenario {
             feed(flotilla);
             awaitExact(applications, flotilla);
             bill(harness.target, fed - 100);
-            System.out.println("the group and " + applications + " have processed " + fed + " records once each, across the move");
+            System.out.println(
+                    "the group and " + applications + " have processed " + fed + " records once each, across the move");
 
             stop(applications);
             harness.follow("back");
@@ -72,15 +76,20 @@ final class MoveScenario {
             feed(kafka);
             awaitExact(readers, kafka);
             bill(harness.source, fed);
-            List<Integer> numbers = Application.numbersIn(billed.stream().map(ConsumerRecord::value).toList());
+            List<Integer> numbers = Application.numbersIn(
+                    billed.stream().map(ConsumerRecord::value).toList());
             MirrorHarness.require(numbers.equals(all()), "the group has read " + numbers.size() + " records of " + fed);
-            System.out.println("the group and " + readers + " have processed " + fed + " records once each, across the way back");
+            System.out.println(
+                    "the group and " + readers + " have processed " + fed + " records once each, across the way back");
         }
     }
 
     private void start(Set<Application> some, Brokers cluster) throws IOException {
         for (Application application : some) {
-            running.put(application, harness.processes.start(application.name(), application.command(cluster.bootstrapServers(), harness.directory)));
+            running.put(
+                    application,
+                    harness.processes.start(
+                            application.name(), application.command(cluster.bootstrapServers(), harness.directory)));
         }
     }
 
@@ -96,7 +105,8 @@ final class MoveScenario {
 
     /** Each transaction ends in a marker, so offsets differ from the count of records. */
     private void feedWithGaps() {
-        Map<String, Object> settings = Map.of("bootstrap.servers", harness.source.bootstrapServers(), "transactional.id", "orders");
+        Map<String, Object> settings =
+                Map.of("bootstrap.servers", harness.source.bootstrapServers(), "transactional.id", "orders");
         try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
             producer.initTransactions();
             for (int end = fed + ROUND_RECORDS; fed < end; ) {
@@ -123,7 +133,8 @@ final class MoveScenario {
     private void awaitExact(Set<Application> some, TextClient cluster) {
         for (Application application : some) {
             harness.processes.await(
-                    application + " to process " + fed + " records once each", () -> application.processed(cluster, harness.directory).equals(all()));
+                    application + " to process " + fed + " records once each",
+                    () -> application.processed(cluster, harness.directory).equals(all()));
         }
     }
 

@@ -29,7 +29,9 @@ final class PacedWriter implements AutoCloseable {
     }
 
     static void pause(Duration duration) {
-        new CompletableFuture<Boolean>().completeOnTimeout(true, duration.toMillis(), TimeUnit.MILLISECONDS).join();
+        new CompletableFuture<Boolean>()
+                .completeOnTimeout(true, duration.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
     }
 
     @Override

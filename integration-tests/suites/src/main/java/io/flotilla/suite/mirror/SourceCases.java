@@ -1,5 +1,7 @@
 package io.flotilla.suite.mirror;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.flotilla.cluster.SystemCommand;
 import io.flotilla.mirror.source.Futures;
 import io.flotilla.protocol.record.BatchBuilder;
@@ -34,7 +36,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.jspecify.annotations.Nullable;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** What breaks mirrors, done to a real Kafka. Each case either is followed exactly, or stops its partition. */
 final class SourceCases {
@@ -52,11 +53,14 @@ final class SourceCases {
         this.kafka = kafka;
         this.admin = Admin.create(Map.of("bootstrap.servers", kafka.bootstrapServers()));
         this.producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", kafka.bootstrapServers(), "enable.idempotence", false), new StringSerializer(), new StringSerializer());
+                Map.of("bootstrap.servers", kafka.bootstrapServers(), "enable.idempotence", false),
+                new StringSerializer(),
+                new StringSerializer());
     }
 
     void run() throws IOException {
-        try (admin; producer) {
+        try (admin;
+                producer) {
             highOffsets();
             whileTheMirrorIsDown();
             uncleanElection();
@@ -67,11 +71,13 @@ final class SourceCases {
     private void create(String topic, List<Integer> replicas, Map<String, String> settings) {
         Map<String, String> all = new HashMap<>(SINGLE);
         all.putAll(settings);
-        Futures.await(admin.createTopics(List.of(new NewTopic(topic, Map.of(0, replicas)).configs(all))).all());
+        Futures.await(admin.createTopics(List.of(new NewTopic(topic, Map.of(0, replicas)).configs(all)))
+                .all());
     }
 
     private long write(String topic, String key, @Nullable String value) {
-        return Futures.await(producer.send(new ProducerRecord<>(topic, 0, key, value))).offset();
+        return Futures.await(producer.send(new ProducerRecord<>(topic, 0, key, value)))
+                .offset();
     }
 
     private void writeSome(String topic, String label, int count) {
@@ -87,7 +93,8 @@ final class SourceCases {
         kafka.kill9(1);
         Path high = kafka.dataDirectory(1).resolve("high-0");
         try (Stream<Path> files = Files.list(high)) {
-            for (Path file : files.filter(each -> each.getFileName().toString().startsWith("0")).toList()) {
+            for (Path file : files.filter(each -> each.getFileName().toString().startsWith("0"))
+                    .toList()) {
                 Files.delete(file);
             }
         }
@@ -97,22 +104,37 @@ final class SourceCases {
             boolean unused = builder.tryAppend(System.currentTimeMillis(), null, "far".getBytes(UTF_8), List.of());
             ByteBuffer batch = builder.build(-1, (short) -1, -1);
             RecordBatch.place(batch, 0, offset, 0);
-            Files.write(kafka.dataDirectory(1).resolve("gaps-0/%020d.log".formatted(offset)), Arrays.copyOf(batch.array(), batch.limit()));
+            Files.write(
+                    kafka.dataDirectory(1).resolve("gaps-0/%020d.log".formatted(offset)),
+                    Arrays.copyOf(batch.array(), batch.limit()));
         }
         kafka.launch(1);
         kafka.awaitReady(1);
 
         Process mirror = harness.startMirror("high|gaps");
-        MirrorHarness.require(harness.awaitSame("high") == 0 && harness.awaitSame("gaps") == 3, "the files were not read as they were written");
-        MirrorHarness.require(write("high", "next", "1") == HIGH_OFFSET && write("gaps", "next", "1") == 3 * GAP + 1, "Kafka has other offsets");
-        System.out.println("an empty partition at offset 2^50 and gaps of 10^10: " + (harness.awaitSame("high") + harness.awaitSame("gaps")) + " records");
+        MirrorHarness.require(
+                harness.awaitSame("high") == 0 && harness.awaitSame("gaps") == 3,
+                "the files were not read as they were written");
+        MirrorHarness.require(
+                write("high", "next", "1") == HIGH_OFFSET && write("gaps", "next", "1") == 3 * GAP + 1,
+                "Kafka has other offsets");
+        System.out.println("an empty partition at offset 2^50 and gaps of 10^10: "
+                + (harness.awaitSame("high") + harness.awaitSame("gaps")) + " records");
         harness.processes.stop(mirror);
     }
 
     private void whileTheMirrorIsDown() throws IOException {
-        Map<String, String> expiring =
-                Map.of("cleanup.policy", "compact", "segment.ms", "100", "min.cleanable.dirty.ratio", "0", "delete.retention.ms", "500");
-        Map<String, Map<String, String>> topics = Map.of("trimmed", Map.of(), "recreated", Map.of(), "tombstone", expiring, "compacted", expiring);
+        Map<String, String> expiring = Map.of(
+                "cleanup.policy",
+                "compact",
+                "segment.ms",
+                "100",
+                "min.cleanable.dirty.ratio",
+                "0",
+                "delete.retention.ms",
+                "500");
+        Map<String, Map<String, String>> topics =
+                Map.of("trimmed", Map.of(), "recreated", Map.of(), "tombstone", expiring, "compacted", expiring);
         topics.forEach((topic, settings) -> {
             create(topic, List.of(2), settings);
             writeSome(topic, "old", 10);
@@ -122,7 +144,9 @@ final class SourceCases {
         harness.kill(mirror);
 
         writeSome("trimmed", "new", 10);
-        var unused = Futures.await(admin.deleteRecords(Map.of(new TopicPartition("trimmed", 0), RecordsToDelete.beforeOffset(15))).all());
+        var unused = Futures.await(
+                admin.deleteRecords(Map.of(new TopicPartition("trimmed", 0), RecordsToDelete.beforeOffset(15)))
+                        .all());
         recreate("recreated");
         write("tombstone", "old3", null);
         write("compacted", "old9", "replaced");
@@ -135,7 +159,8 @@ final class SourceCases {
         harness.awaitStopped("recreated", "another topic named");
         harness.awaitStopped("tombstone", "tombstone has expired");
         write("compacted", "last", "1");
-        System.out.println("a trimmed and a compacted source are followed: " + harness.awaitSame("compacted") + " records");
+        System.out.println(
+                "a trimmed and a compacted source are followed: " + harness.awaitSame("compacted") + " records");
         recreate("trimmed");
         harness.awaitStopped("trimmed", "another topic named");
         requireUnchanged(Map.of("recreated", 10L, "tombstone", 10L, "trimmed", 5L));
@@ -154,7 +179,10 @@ final class SourceCases {
         try (TextClient client = new TextClient(kafka)) {
             harness.processes.await("the compaction of " + topic, () -> {
                 write(topic, "filler-" + System.nanoTime(), "1");
-                return client.read(topic).stream().filter(record -> record.key().equals(key)).count() == remaining;
+                return client.read(topic).stream()
+                                .filter(record -> record.key().equals(key))
+                                .count()
+                        == remaining;
             });
         }
     }
@@ -162,7 +190,8 @@ final class SourceCases {
     private void requireUnchanged(Map<String, Long> recordCounts) {
         recordCounts.forEach((topic, count) -> {
             TopicContent content = TopicContent.read(harness.target, topic);
-            MirrorHarness.require(content.recordCount() == count, topic + " should have kept its " + count + " records: " + content);
+            MirrorHarness.require(
+                    content.recordCount() == count, topic + " should have kept its " + count + " records: " + content);
         });
     }
 
@@ -181,14 +210,17 @@ final class SourceCases {
         kafka.kill9(1);
         kafka.launch(2);
         kafka.awaitReady(2);
-        Set<TopicPartition> partitions = topics.stream().map(topic -> new TopicPartition(topic, 0)).collect(Collectors.toSet());
+        Set<TopicPartition> partitions =
+                topics.stream().map(topic -> new TopicPartition(topic, 0)).collect(Collectors.toSet());
         harness.processes.await("an unclean election", () -> {
-            var unused = Futures.await(admin.electLeaders(ElectionType.UNCLEAN, partitions).partitions());
+            var unused = Futures.await(
+                    admin.electLeaders(ElectionType.UNCLEAN, partitions).partitions());
             return Futures.await(admin.describeTopics(topics).allTopicNames()).values().stream()
                     .map(topic -> topic.partitions().get(0).leader())
                     .allMatch(leader -> leader != null && leader.id() == 2);
         });
-        topics.forEach(topic -> MirrorHarness.require(write(topic, "new", "new") == 10, "Kafka has not truncated " + topic));
+        topics.forEach(
+                topic -> MirrorHarness.require(write(topic, "new", "new") == 10, "Kafka has not truncated " + topic));
         topics.forEach(topic -> writeSome(topic, "new", 20));
         kafka.launch(1);
         kafka.awaitReady(1);
@@ -206,11 +238,19 @@ final class SourceCases {
         create("epochs", List.of(3), Map.of());
         writeSome("epochs", "record", 10);
         TopicPartition partition = new TopicPartition("epochs", 0);
-        Futures.await(admin.alterConsumerGroupOffsets("epochs", Map.of(partition, new OffsetAndMetadata(7, Optional.of(500), ""))).all());
+        Futures.await(admin.alterConsumerGroupOffsets(
+                        "epochs", Map.of(partition, new OffsetAndMetadata(7, Optional.of(500), "")))
+                .all());
         Process mirror = harness.startMirror("epochs");
         harness.awaitSame("epochs");
         harness.run(0, "move-group --from kafka-1:9092 epochs");
-        Map<String, Object> settings = Map.of("bootstrap.servers", harness.target.bootstrapServers(), "group.id", "epochs", "auto.offset.reset", "none");
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers",
+                harness.target.bootstrapServers(),
+                "group.id",
+                "epochs",
+                "auto.offset.reset",
+                "none");
         try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(List.of("epochs"));
             List<Long> offsets = new ArrayList<>();

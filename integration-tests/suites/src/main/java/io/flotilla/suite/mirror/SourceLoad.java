@@ -1,5 +1,7 @@
 package io.flotilla.suite.mirror;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.flotilla.cluster.Brokers;
 import io.flotilla.mirror.source.Futures;
 import io.flotilla.suite.kafka.TextClient;
@@ -17,15 +19,19 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** Writes seeded records of every kind to the source, with Kafka's producer. */
 final class SourceLoad implements AutoCloseable {
     private static final int PARTITIONS = 3;
     private static final int KEYS = 200;
     private static final int SEGMENT_MILLIS = 3_000;
-    private static final Map<String, String> COMPACTING =
-            Map.of("cleanup.policy", "compact", "segment.ms", Integer.toString(SEGMENT_MILLIS), "min.cleanable.dirty.ratio", "0");
+    private static final Map<String, String> COMPACTING = Map.of(
+            "cleanup.policy",
+            "compact",
+            "segment.ms",
+            Integer.toString(SEGMENT_MILLIS),
+            "min.cleanable.dirty.ratio",
+            "0");
 
     /** The kinds of topics. */
     enum Kind {
@@ -77,13 +83,15 @@ final class SourceLoad implements AutoCloseable {
             for (int instance = 0; instance < (kind.isTransactional() ? 2 : 1); instance++) { // transactions interleave
                 String name = kind.topic(prefix) + "-" + instance;
                 Random random = new Random(seeds.nextLong());
-                writers.add(new PacedWriter(name, kind.isTransactional() ? 4 : 10, number -> write(kind, name, random)));
+                writers.add(
+                        new PacedWriter(name, kind.isTransactional() ? 4 : 10, number -> write(kind, name, random)));
             }
         }
     }
 
     private KafkaProducer<byte[], byte[]> producerFor(Kind kind, String name) {
-        Map<String, Object> settings = new HashMap<>(Map.of("bootstrap.servers", servers, "compression.type", kind.codec));
+        Map<String, Object> settings =
+                new HashMap<>(Map.of("bootstrap.servers", servers, "compression.type", kind.codec));
         if (kind.isTransactional()) {
             settings.put("transactional.id", name);
         }
@@ -119,8 +127,10 @@ final class SourceLoad implements AutoCloseable {
     }
 
     private ProducerRecord<byte[], byte[]> recordOf(Kind kind, Random random) {
-        byte[] key = !kind.isCompacted() && random.nextInt(10) == 0 ? null : ("key-" + random.nextInt(KEYS)).getBytes(UTF_8);
-        byte[] value = random.nextInt(10) == 0 ? null : new byte[random.nextInt(500) == 0 ? 300_000 : random.nextInt(400)];
+        byte[] key =
+                !kind.isCompacted() && random.nextInt(10) == 0 ? null : ("key-" + random.nextInt(KEYS)).getBytes(UTF_8);
+        byte[] value =
+                random.nextInt(10) == 0 ? null : new byte[random.nextInt(500) == 0 ? 300_000 : random.nextInt(400)];
         if (value != null) {
             random.nextBytes(value);
         }
@@ -144,8 +154,8 @@ final class SourceLoad implements AutoCloseable {
             for (Kind kind : Stream.of(Kind.values()).filter(Kind::isCompacted).toList()) {
                 for (int partition = 0; partition < PARTITIONS; partition++) {
                     long rolling = System.currentTimeMillis() + 2 * SEGMENT_MILLIS;
-                    var unused = Futures.await(
-                            producer.send(new ProducerRecord<>(kind.topic(prefix), partition, rolling, "last".getBytes(UTF_8), new byte[0])));
+                    var unused = Futures.await(producer.send(new ProducerRecord<>(
+                            kind.topic(prefix), partition, rolling, "last".getBytes(UTF_8), new byte[0])));
                 }
             }
         }

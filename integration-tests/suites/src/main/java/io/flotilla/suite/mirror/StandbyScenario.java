@@ -41,34 +41,47 @@ final class StandbyScenario {
             List<ConsumerRecord<String, String>> kept = standby.read(TOPIC);
             requireFirstRecords(kept, written);
             Map<Integer, Long> resumed = new TreeMap<>();
-            harness.target.client().admin().groups().committed("billing").forEach((partition, offset) -> resumed.put(partition.partition(), offset.offset()));
+            harness.target
+                    .client()
+                    .admin()
+                    .groups()
+                    .committed("billing")
+                    .forEach((partition, offset) -> resumed.put(partition.partition(), offset.offset()));
             MirrorHarness.require(
                     resumed.keySet().equals(committed.keySet())
-                            && resumed.entrySet().stream().allMatch(at -> at.getValue() > 0 && at.getValue() <= committed.getOrDefault(at.getKey(), 0L)),
+                            && resumed.entrySet().stream()
+                                    .allMatch(at -> at.getValue() > 0
+                                            && at.getValue() <= committed.getOrDefault(at.getKey(), 0L)),
                     "the group resumes at " + resumed + ", and had committed " + committed);
             standby.send(TOPIC, "after", "the failover");
             standby.flush();
-            long expected = 1 + kept.stream().filter(record -> record.offset() >= resumed.getOrDefault(record.partition(), 0L)).count();
+            long expected = 1
+                    + kept.stream()
+                            .filter(record -> record.offset() >= resumed.getOrDefault(record.partition(), 0L))
+                            .count();
             List<ConsumerRecord<String, String>> read = new ArrayList<>();
             try (GroupReader member = new GroupReader(harness.target, "billing", TOPIC, read)) {
                 harness.processes.await("the group to read " + expected + " records", () -> member.poll() >= expected);
             }
-            MirrorHarness.require(read.size() == expected, "the group has read " + read.size() + " records instead of " + expected);
-            System.out.println("the standby has " + kept.size() + " of " + written.size() + " acknowledged records; the group had committed "
-                    + committed + ", and resumed at " + resumed);
+            MirrorHarness.require(
+                    read.size() == expected, "the group has read " + read.size() + " records instead of " + expected);
+            System.out.println("the standby has " + kept.size() + " of " + written.size()
+                    + " acknowledged records; the group had committed " + committed + ", and resumed at " + resumed);
         }
     }
 
     /** Returns the group's last commit, and fills {@code written} with the acknowledged values by their place. */
-    private static Map<Integer, Long> loadAndDestroy(MirrorHarness harness, ProcessCluster source, Map<String, String> written) {
+    private static Map<Integer, Long> loadAndDestroy(
+            MirrorHarness harness, ProcessCluster source, Map<String, String> written) {
         Map<String, Object> settings = Map.of("bootstrap.servers", source.bootstrapServers(), "max.block.ms", 2_000);
         var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
         Map<Integer, Long> committed = new TreeMap<>();
-        LongConsumer write = number -> producer.send(new ProducerRecord<>(TOPIC, Long.toString(number), "line-" + number), (stored, failure) -> {
-            if (failure == null) {
-                written.put(stored.partition() + "/" + stored.offset(), "line-" + number);
-            }
-        });
+        LongConsumer write = number -> producer.send(
+                new ProducerRecord<>(TOPIC, Long.toString(number), "line-" + number), (stored, failure) -> {
+                    if (failure == null) {
+                        written.put(stored.partition() + "/" + stored.offset(), "line-" + number);
+                    }
+                });
         try (PacedWriter load = new PacedWriter("load", 1_000, write)) {
             try (GroupReader member = new GroupReader(source, "billing", TOPIC, new ArrayList<>())) {
                 harness.processes.await("the group to read", () -> {
@@ -92,7 +105,8 @@ final class StandbyScenario {
             MirrorHarness.require(
                     record.offset() + 1 == next.merge(record.partition(), 1L, Long::sum)
                             && written.getOrDefault(place, record.value()).equals(record.value()),
-                    "the standby has " + record.value() + " at " + place + ", where the source had " + written.get(place));
+                    "the standby has " + record.value() + " at " + place + ", where the source had "
+                            + written.get(place));
         }
     }
 }

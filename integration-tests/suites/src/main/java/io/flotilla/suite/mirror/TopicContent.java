@@ -36,25 +36,35 @@ record TopicContent(Map<Integer, Partition> partitions) {
 
     static TopicContent read(Brokers cluster, String topic) {
         Map<String, Object> settings = Map.of(
-                "bootstrap.servers", cluster.bootstrapServers(),
-                "isolation.level", "read_committed",
-                "auto.offset.reset", "earliest",
-                "allow.auto.create.topics", false,
-                "fetch.max.wait.ms", 50);
+                "bootstrap.servers",
+                cluster.bootstrapServers(),
+                "isolation.level",
+                "read_committed",
+                "auto.offset.reset",
+                "earliest",
+                "allow.auto.create.topics",
+                false,
+                "fetch.max.wait.ms",
+                50);
         try (var consumer = new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
-            List<TopicPartition> all = consumer.partitionsFor(topic).stream().map(one -> new TopicPartition(topic, one.partition())).toList();
+            List<TopicPartition> all = consumer.partitionsFor(topic).stream()
+                    .map(one -> new TopicPartition(topic, one.partition()))
+                    .toList();
             Map<TopicPartition, Long> ends = consumer.endOffsets(all);
             Map<Integer, Partition> partitions = new TreeMap<>();
             consumer.assign(all);
             consumer.beginningOffsets(all).forEach((partition, start) -> {
                 consumer.seek(partition, start);
-                partitions.put(partition.partition(), new Partition(start, Objects.requireNonNull(ends.get(partition)), 0, 0));
+                partitions.put(
+                        partition.partition(), new Partition(start, Objects.requireNonNull(ends.get(partition)), 0, 0));
             });
             long beganNanos = System.nanoTime();
             while (ends.entrySet().stream().anyMatch(end -> consumer.position(end.getKey()) < end.getValue())) {
-                MirrorHarness.require(System.nanoTime() - beganNanos < READ_TIMEOUT.toNanos(), "a consumer did not reach " + ends);
+                MirrorHarness.require(
+                        System.nanoTime() - beganNanos < READ_TIMEOUT.toNanos(), "a consumer did not reach " + ends);
                 consumer.poll(Duration.ofMillis(100))
-                        .forEach(record -> partitions.computeIfPresent(record.partition(), (number, before) -> before.with(record)));
+                        .forEach(record -> partitions.computeIfPresent(
+                                record.partition(), (number, before) -> before.with(record)));
             }
             return new TopicContent(partitions);
         }

@@ -1,23 +1,16 @@
 package io.flotilla.suite.systems;
 
 import io.flotilla.broker.ports.FreePorts;
-import io.flotilla.cluster.Awaiting;
 import io.flotilla.cluster.ProcessCluster;
 import io.flotilla.suite.kafka.ChildProcesses;
 import io.flotilla.suite.kafka.TextClient;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;

@@ -19,7 +19,8 @@ final class SystemScenarios {
         countWords(systemHarness);
         Process first = systemHarness.run("streams", systemHarness.servers(), "words", "counts", "state");
         systemHarness.killEachBroker();
-        systemHarness.processes.await("the changelog to be compacted", () -> client.hasCompacted("word-count-counts-changelog"));
+        systemHarness.processes.await(
+                "the changelog to be compacted", () -> client.hasCompacted("word-count-counts-changelog"));
         systemHarness.processes.stop(first);
         systemHarness.run("streams", systemHarness.servers(), "words", "counts", "other-state");
         systemHarness.passRecords();

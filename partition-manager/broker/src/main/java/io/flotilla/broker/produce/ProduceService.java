@@ -140,7 +140,8 @@ public final class ProduceService {
         if (!Feature.CONDITIONAL_APPEND.isEnabledAt(level)) {
             throw new Refused(
                     ErrorCode.UNSUPPORTED_VERSION,
-                    "a conditional append needs " + Feature.CONDITIONAL_APPEND.requirementAt(level));
+                    "a conditional append needs " + Feature.CONDITIONAL_APPEND.requirementAt(level),
+                    Map.of("feature_level", Integer.toString(level)));
         }
         return batch.expecting(expectedEndOffset.getAsLong());
     }

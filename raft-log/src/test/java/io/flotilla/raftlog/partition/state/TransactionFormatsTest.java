@@ -40,13 +40,13 @@ class TransactionFormatsTest {
     }
 
     @Test
-    void shouldKeepTransactionNumbersThroughASideloadedEntry() throws IOException {
+    void shouldKeepTransactionNumbersAndConditionsThroughASideloadedEntry() throws IOException {
         EntryFormat format = new EntryFormat(new UUID(1, 2), 0);
         List<ByteBuffer> batches = List.of(
                 TestBatches.of(1, "plain"),
                 new TransactionMarker(1, (short) 0, true, 1).toBatch(1).buffer());
         AppendEntry entry = (AppendEntry)
-                format.decode(format.append(5, 3, batches, index -> index == 1, index -> 42L * index, index -> -1));
+                format.decode(format.append(6, 3, batches, index -> index == 1, index -> 42L * index, index -> index == 0 ? 1L << 40 : -1));
 
         EntryPointer pointer =
                 EntryPointer.decode(new EntryPointer(new Extent(0, 0, 150, 0, 2, 9), 1 << 20, entry).encode());
@@ -54,6 +54,7 @@ class TransactionFormatsTest {
                 batches.stream().map(batch -> RecordBatch.at(batch, 0)).toList())));
 
         assertThat(read.transactions()).containsExactly(0L, 42L);
+ assertThat(read.expectedEnds()).containsExactly(1L << 40, -1L);
         assertThat(read.anySequence().stream()).containsExactly(1);
     }
 }
