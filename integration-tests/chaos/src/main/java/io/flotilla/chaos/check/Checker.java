@@ -9,6 +9,7 @@ import io.flotilla.chaos.check.cluster.LeakCheck;
 import io.flotilla.chaos.check.cluster.LivenessCheck;
 import io.flotilla.chaos.check.cluster.ProcessCheck;
 import io.flotilla.chaos.check.cluster.VacuityCheck;
+import io.flotilla.chaos.check.conditional.ConditionalAppendCheck;
 import io.flotilla.chaos.check.core.Check;
 import io.flotilla.chaos.check.core.CheckId;
 import io.flotilla.chaos.check.core.CheckResult;
@@ -62,6 +63,7 @@ public final class Checker {
     private final VacuityCheck vacuity;
     private final RecreationCheck recreation;
     private final TransactionCheck transactions = new TransactionCheck(violations);
+    private final ConditionalAppendCheck conditionalAppends = new ConditionalAppendCheck(violations);
     private final List<Check> checks;
 
     private Checker(Path history, CheckerSettings settings, SpillFile spillFile) {
@@ -85,6 +87,7 @@ public final class Checker {
                 new CommittedOffsetCheck(violations),
                 new MetricCheck(partitionHistories, faultTimeline, settings, violations),
                 transactions,
+                conditionalAppends,
                 new RegisterCheck(settings, violations),
                 new LeakCheck(faultTimeline, settings, violations),
                 new ProcessCheck(faultTimeline, violations),
@@ -123,6 +126,7 @@ public final class Checker {
         var counters = new TreeMap<String, Long>();
         vacuity.count(counters);
         transactions.count(counters);
+        conditionalAppends.count(counters);
         counters.put("lines", summary.lines());
         counters.put(HonestHealthCheck.COUNTER, violations.checkedCount(CheckId.C25));
         counters.put("partitions", (long) partitionHistories.all().size());
@@ -131,7 +135,7 @@ public final class Checker {
     }
 
     private void accept(Event event) {
-        // Sends and final reads make up most of a history, and only one check needs each.
+        // Sends and final reads make up most of a history, and few checks need them.
         if (recreation.owns(event)) {
             recreation.accept(event);
         } else if (event instanceof SendInvoked send) {
@@ -140,6 +144,7 @@ public final class Checker {
             sendCheck.accept(sent);
         } else if (event instanceof FinalRead read) {
             readCheck.accept(read);
+            conditionalAppends.finalRead(read);
         } else {
             dispatch(event);
         }

@@ -7,7 +7,7 @@
  *
  * <p>{@code core} has what all checks share. The checks are in {@code log} (a partition's records), {@code group}
  * (consumer groups), {@code register} (linearizability of metadata), {@code recreation} (a topic that is deleted and
- * created again) and {@code cluster} (liveness, processes, elections).
+ * created again), {@code conditional} (conditional appends) and {@code cluster} (liveness, processes, elections).
  *
  * <p>Memory does not grow with the history, except for the partition that is being audited: one byte per value, four
  * more if it is compacted, and one window of its offsets.

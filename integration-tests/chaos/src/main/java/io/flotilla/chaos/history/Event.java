@@ -90,7 +90,37 @@ public sealed interface Event {
 
     /** The offset is -1 unless the outcome is OK; the error is empty if it is. */
     record SendCompleted(long nanos, long op, int process, Outcome outcome, long offset, String error)
+            implements Event {
+        /** The error of the values of a conditional append that was refused. */
+        public static final String END_OFFSET_MISMATCH = "END_OFFSET_MISMATCH";
+
+        /** Whether the value's conditional append was refused, which is normal in a healthy cluster. */
+        public boolean isMismatch() {
+            return error.equals(END_OFFSET_MISMATCH);
+        }
+    }
+
+    /**
+     * A conditional append begins. A process makes one at a time, and also records each of its values as a send.
+     *
+     * @param sequence of its first value; the others follow
+     * @param records how many values it has, 1 or more
+     */
+    record ConditionalInvoked(
+            long nanos,
+            int process,
+            PartitionName partition,
+            int producer,
+            long sequence,
+            int records,
+            long expectedEndOffset)
             implements Event {}
+
+    /**
+     * @param outcome FAIL only if it was refused because the partition ends elsewhere
+     * @param endOffset the new end offset if the outcome is OK, the one that the refusal names if it is FAIL, and else -1
+     */
+    record ConditionalCompleted(long nanos, int process, Outcome outcome, long endOffset) implements Event {}
 
     /**
      * A consumer will next read the partition from this offset: it was assigned, has sought, or was told that its offset

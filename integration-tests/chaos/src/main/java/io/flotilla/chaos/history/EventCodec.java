@@ -8,6 +8,8 @@ import io.flotilla.chaos.history.Event.ClientStuck;
 import io.flotilla.chaos.history.Event.CommitCompleted;
 import io.flotilla.chaos.history.Event.CommitInvoked;
 import io.flotilla.chaos.history.Event.CommittedRead;
+import io.flotilla.chaos.history.Event.ConditionalCompleted;
+import io.flotilla.chaos.history.Event.ConditionalInvoked;
 import io.flotilla.chaos.history.Event.FaultStep;
 import io.flotilla.chaos.history.Event.FinalBounds;
 import io.flotilla.chaos.history.Event.FinalRead;
@@ -137,6 +139,13 @@ final class EventCodec {
         } else if (event instanceof KeyChosen e) {
             out.begin("key", e.nanos()).partition('k', e.partition()).number('w', e.producer());
             out.number('q', e.sequence()).number('I', e.key()).flag('J', e.tombstone());
+        } else if (event instanceof ConditionalInvoked e) {
+            out.begin("expect", e.nanos()).number('p', e.process()).partition('k', e.partition());
+            out.number('w', e.producer()).number('q', e.sequence()).number('N', e.records());
+            out.number('o', e.expectedEndOffset());
+        } else if (event instanceof ConditionalCompleted e) {
+            out.begin("compared", e.nanos()).number('p', e.process());
+            outcome(e.outcome(), "", out).number('E', e.endOffset());
         } else if (event instanceof TrimInvoked e) {
             out.begin("trim", e.nanos())
                     .number('i', e.op())
@@ -260,6 +269,16 @@ final class EventCodec {
             case "producer" -> new ProducerOpened(t, process(), f.smallNumber('w'), f.flag('d'));
             case "key" ->
                 new KeyChosen(t, partition(), f.smallNumber('w'), f.number('q'), f.smallNumber('I'), f.flag('J'));
+            case "expect" ->
+                new ConditionalInvoked(
+                        t,
+                        process(),
+                        partition(),
+                        f.smallNumber('w'),
+                        f.number('q'),
+                        f.smallNumber('N'),
+                        f.number('o'));
+            case "compared" -> new ConditionalCompleted(t, process(), outcome(), f.number('E'));
             case "trim" -> new TrimInvoked(t, f.number('i'), process(), partition(), f.number('o'));
             case "trimmed" -> new TrimCompleted(t, f.number('i'), process(), outcome(), error());
             case "assigned" -> new Assigned(t, group(), consumer(), f.smallNumber('G'), f.partitions('K'));

@@ -27,6 +27,8 @@
  * <tr><td>key</td><td>KeyChosen</td><td>k, w, q, I key, J tombstone (0, 1)</td></tr>
  * <tr><td>sent</td><td>SendCompleted</td><td>i, p, r outcome (ok, fail, info), x error (left out if empty),
  *     o offset</td></tr>
+ * <tr><td>expect</td><td>ConditionalInvoked</td><td>p, k, w, q, N records, o expected end offset</td></tr>
+ * <tr><td>compared</td><td>ConditionalCompleted</td><td>p, r, E end offset</td></tr>
  * <tr><td>position</td><td>PositionSet</td><td>c consumer, k, o</td></tr>
  * <tr><td>poll</td><td>Polled</td><td>s start, c, k, v records: [[offset, producer, sequence, timestamp], …], the
  *     timestamp left out if it is that of the record before</td></tr>

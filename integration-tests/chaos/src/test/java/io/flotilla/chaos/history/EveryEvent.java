@@ -54,7 +54,9 @@ final class EveryEvent {
                 new Event.TransactionsRead(
                         41, new PartitionName("copies", 1), true, false, new Records().add(5, 7, 2, 1_000)),
                 new Event.Probed(43, 42, "kafka commit", Outcome.INFO, "TIMEOUT"),
-                new Event.HealthChecked(45, 44, "doctor", 9, "no_quorum"));
+                new Event.HealthChecked(45, 44, "doctor", 9, "no_quorum"),
+                new Event.ConditionalInvoked(46, 1, ORDERS, 7, 6993, 2, 419),
+                new Event.ConditionalCompleted(47, 1, Outcome.FAIL, 422));
     }
 
     private static SortedMap<String, String> map(String... pairs) {

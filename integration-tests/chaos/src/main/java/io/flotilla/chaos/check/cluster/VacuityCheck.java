@@ -54,7 +54,7 @@ public final class VacuityCheck implements Check {
             case FAIL -> failedSends++;
             case INFO -> unknownSends++;
         }
-        if (!faultTimeline.isActive()) {
+        if (!faultTimeline.isActive() && !sent.isMismatch()) {
             faultFreeSends++;
             faultFreeOk += sent.outcome() == Outcome.OK ? 1 : 0;
         }

@@ -27,7 +27,8 @@ public enum CheckId {
     C23("single leader", "two leaders in a term, or two votes of one broker in a term"),
     C24("availability", "a request is not served for 30 s although at most one broker is broken"),
     C25("honest health", "a health command finds no problem although clients have been failing for 30 s"),
-    C26("diagnosis", "the doctor does not name the cause of a lasting fault, or names another one");
+    C26("diagnosis", "the doctor does not name the cause of a lasting fault, or names another one"),
+    C27("conditional append", "an append is not at the offset that it expected, or a refusal names an impossible end");
 
     private final String title;
     private final String violation;

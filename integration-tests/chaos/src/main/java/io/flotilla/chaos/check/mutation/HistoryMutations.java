@@ -67,6 +67,7 @@ public final class HistoryMutations {
         var all = new ArrayList<>(LogMutations.all());
         all.addAll(RunMutations.all());
         all.addAll(CompactionMutations.all());
+        all.addAll(ConditionalMutations.all());
         return all;
     }
 
