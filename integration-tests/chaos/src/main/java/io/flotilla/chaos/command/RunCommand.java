@@ -147,7 +147,7 @@ final class RunCommand implements Callable<Integer>, Task {
             requirePossible(where.unsupported(possible), possible);
             Plan plan = PlanGenerator.random(
                     chosen, time.duration(), backend.nodes().size(), possible);
-            return new CheckedRun(terminal, runDirectory).run(backend, what.applyTo(RunSettings.of("random", plan)));
+            return new CheckedRun(terminal, runDirectory).run(backend, withOptions(RunSettings.of("random", plan)));
         }
     }
 
@@ -159,11 +159,16 @@ final class RunCommand implements Callable<Integer>, Task {
                     Backends.open(where, own.path(), scenario.requiredFaults(), scenario.overrides(), workloads())) {
                 requirePossible(scenario.requiredFaults(), backend.faults());
                 Plan plan = scenario.plan(chosen, backend.nodes().size());
-                int exitCode = new CheckedRun(terminal, own).run(backend, what.applyTo(RunSettings.of(scenario, plan)));
+                int exitCode = new CheckedRun(terminal, own).run(backend, withOptions(RunSettings.of(scenario, plan)));
                 worst = Math.max(worst, exitCode);
             }
         }
         return worst;
+    }
+
+    /** A remote cluster may be too old for conditional appends, so it gets them only on request. */
+    private RunSettings withOptions(RunSettings usual) {
+        return what.applyTo(where.kind() == BackendOptions.Kind.REMOTE ? usual.withoutConditionalAppends() : usual);
     }
 
     private Set<String> workloads() {

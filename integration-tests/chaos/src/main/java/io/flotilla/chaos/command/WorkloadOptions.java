@@ -13,7 +13,7 @@ final class WorkloadOptions {
             names = "--client",
             paramLabel = "KIND",
             description =
-                    "The client library: flotilla, or kafka for Kafka's Java clients, which runs W10 instead of W7"
+                    "The client library: flotilla, or kafka for Kafka's Java clients, which runs W10 instead of W7 and W11"
                             + " (default: flotilla, or that of the replayed run).")
     private @Nullable ClientKind client;
 
@@ -23,7 +23,8 @@ final class WorkloadOptions {
             split = ",",
             description =
                     "The workloads to run: W1 appends, W2 idempotent appends, W3 groups, W4 transactions, W5 compaction, W6 retention, W7"
-                            + " topics, W9 metrics, W10 recreated topics, reads (default: all but W4).")
+                            + " topics, W9 metrics, W10 recreated topics, W11 conditional appends, reads (default: all but W4; for a"
+                            + " remote cluster, also without W11).")
     private List<String> workloads = List.of();
 
     @Option(

@@ -25,6 +25,11 @@ public interface ClientPort extends AutoCloseable {
         return Optional.empty();
     }
 
+    /** Returns nothing if this protocol has no conditional append. */
+    default Optional<ConditionalPort> conditional() {
+        return Optional.empty();
+    }
+
     @Override
     void close();
 }

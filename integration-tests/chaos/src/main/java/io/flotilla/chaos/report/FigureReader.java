@@ -83,6 +83,7 @@ final class FigureReader implements Consumer<Event> {
     private void sent(Event.SendCompleted answer) {
         error(answer.error());
         sends.completed(answer.process(), answer.op(), answer.nanos(), answer.outcome())
+                .filter(call -> !answer.isMismatch()) // the charts would show lost races as an outage
                 .ifPresent(call -> {
                     seconds.answered(
                             answer.nanos(),

@@ -46,10 +46,13 @@ public record RunSettings(
 
     /** Names of all workloads. */
     public static final Set<String> ALL_WORKLOADS = Collections.unmodifiableSet(
-            new TreeSet<>(Set.of("W1", "W2", "W3", "W4", "W5", "W6", "W7", "W9", "W10", "reads")));
+            new TreeSet<>(Set.of("W1", "W2", "W3", "W4", "W5", "W6", "W7", "W9", "W10", "W11", "reads")));
 
     /** W7 needs linearizable reads of a topic's settings, which Kafka's protocol does not offer. */
     private static final String NOT_FOR_KAFKA = "W7";
+
+    /** W11 makes conditional appends, which Kafka's protocol and clusters below feature level 6 lack. */
+    private static final String CONDITIONAL = "W11";
 
     /** W10 requires that clients continue after their topic is recreated, which only Kafka's are expected to do. */
     private static final String ONLY_FOR_KAFKA = "W10";
@@ -63,10 +66,10 @@ public record RunSettings(
             if (!ALL_WORKLOADS.contains(name)) {
                 throw new IllegalArgumentException("there is no workload " + name + "; there are " + ALL_WORKLOADS);
             }
-        }
-        if (client == ClientKind.KAFKA && workloads.contains(NOT_FOR_KAFKA)) {
-            throw new IllegalArgumentException(
-                    "workload " + NOT_FOR_KAFKA + " does not work with Kafka's clients; leave it out");
+            if (client == ClientKind.KAFKA && (name.equals(NOT_FOR_KAFKA) || name.equals(CONDITIONAL))) {
+                throw new IllegalArgumentException(
+                        "workload " + name + " does not work with Kafka's clients; leave it out");
+            }
         }
         if (client != ClientKind.KAFKA && workloads.contains(ONLY_FOR_KAFKA)) {
             throw new IllegalArgumentException(
@@ -116,13 +119,21 @@ public record RunSettings(
 
     /** Returns these settings with another client library, and without the workloads that it cannot run. For Kafka's, W10 replaces W7. */
     public RunSettings with(ClientKind other) {
-        Set<String> possible = new TreeSet<>(workloads);
+        Set<String> possible =
+                new TreeSet<>(other == ClientKind.KAFKA ? withoutConditionalAppends().workloads : workloads);
         if (other != ClientKind.KAFKA) {
             possible.remove(ONLY_FOR_KAFKA);
         } else if (possible.remove(NOT_FOR_KAFKA)) {
             possible.add(ONLY_FOR_KAFKA);
         }
         return new RunSettings(profile, plan, workload, other, possible, healed, restart, finalTimeout);
+    }
+
+    /** Returns these settings without W11. */
+    public RunSettings withoutConditionalAppends() {
+        Set<String> others = new TreeSet<>(workloads);
+        others.remove(CONDITIONAL);
+        return withWorkloads(others);
     }
 
     /** Returns the settings by name, for the history and for {@link #replaying}. */

@@ -25,8 +25,9 @@ import java.util.concurrent.locks.LockSupport;
  * @param grouped    of W3
  * @param compacted  of W5
  * @param retained of W6, with tiny segments and short retention
+ * @param conditional of W11
  */
-record Topics(Topic plain, Topic idempotent, Topic grouped, Topic compacted, Topic retained) {
+record Topics(Topic plain, Topic idempotent, Topic grouped, Topic compacted, Topic retained, Topic conditional) {
     private static final int REPLICAS_MAX = 3;
     /** The default retention, set explicitly so that the checker knows it: a clock jump must not remove records. */
     private static final String RETENTION_MILLIS =
@@ -34,6 +35,7 @@ record Topics(Topic plain, Topic idempotent, Topic grouped, Topic compacted, Top
 
     private static final int COMPACTED_PARTITIONS = 2;
     private static final int RETAINED_PARTITIONS = 2;
+    private static final int CONDITIONAL_PARTITIONS = 3;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(200);
 
@@ -49,7 +51,8 @@ record Topics(Topic plain, Topic idempotent, Topic grouped, Topic compacted, Top
                         "retained",
                         RETAINED_PARTITIONS,
                         replicas,
-                        Map.of("segment.bytes", "65536", "retention.bytes", "524288")));
+                        Map.of("segment.bytes", "65536", "retention.bytes", "524288")),
+                new Topic("conditional", CONDITIONAL_PARTITIONS, replicas, Map.of()));
     }
 
     /** Returns the topics that the given workloads use. */
@@ -69,6 +72,9 @@ record Topics(Topic plain, Topic idempotent, Topic grouped, Topic compacted, Top
         }
         if (workloads.contains("W6")) {
             used.add(retained);
+        }
+        if (workloads.contains("W11")) {
+            used.add(conditional);
         }
         return used;
     }

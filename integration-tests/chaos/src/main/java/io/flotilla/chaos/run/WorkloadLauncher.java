@@ -12,6 +12,7 @@ import io.flotilla.chaos.workload.RecreationWorkload;
 import io.flotilla.chaos.workload.RetentionWorkload;
 import io.flotilla.chaos.workload.Workload;
 import io.flotilla.chaos.workload.WorkloadContext;
+import io.flotilla.chaos.workload.conditional.ConditionalWorkload;
 import io.flotilla.chaos.workload.transaction.TransactionWorkload;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,12 +22,13 @@ import java.util.TreeMap;
 
 /** Starts the workloads of a run on their topics. */
 final class WorkloadLauncher {
-    /** Shares of the run's records per second. W2 gets the rest. */
+    /** Shares of the run's records per second. W2 gets the rest, or W11 in a run without W2. */
     private static final double PLAIN_SHARE = 0.2;
 
     private static final double GROUPED_SHARE = 0.15;
     private static final double COMPACTED_SHARE = 0.15;
     private static final double RETAINED_SHARE = 0.15;
+    private static final double CONDITIONAL_SHARE = 0.05;
 
     private final WorkloadContext context;
     private final Topics topics;
@@ -47,12 +49,13 @@ final class WorkloadLauncher {
         double groupedShare = names.contains("W3") ? GROUPED_SHARE : 0;
         double compactedShare = names.contains("W5") ? COMPACTED_SHARE : 0;
         double retainedShare = names.contains("W6") ? RETAINED_SHARE : 0;
+        double conditionalShare = names.contains("W11") ? CONDITIONAL_SHARE : 0;
+        double rest = 1 - plainShare - groupedShare - compactedShare - retainedShare;
         if (names.contains("W1")) {
             started.add(AppendWorkload.plain(context, topics.plain(), plainShare));
         }
         if (names.contains("W2")) {
-            started.add(AppendWorkload.idempotent(
-                    context, topics.idempotent(), 1 - plainShare - groupedShare - compactedShare - retainedShare));
+            started.add(AppendWorkload.idempotent(context, topics.idempotent(), rest - conditionalShare));
         }
         if (names.contains("W3")) {
             started.add(GroupWorkload.start(context, topics.grouped(), groupedShare));
@@ -76,6 +79,10 @@ final class WorkloadLauncher {
         }
         if (names.contains("W10")) {
             started.add(RecreationWorkload.start(context, topics.plain().replicas()));
+        }
+        if (names.contains("W11")) {
+            started.add(ConditionalWorkload.start(
+                    context, topics.conditional(), names.contains("W2") ? conditionalShare : rest));
         }
         if (names.contains("reads")) {
             List<PartitionName> read = new ArrayList<>();

@@ -57,11 +57,13 @@ public final class Recorder implements AutoCloseable {
         history.write(event.apply(clock.nanos()));
     }
 
-    long nextOp() {
+    /** Returns an operation number that has not been used. */
+    public long nextOp() {
         return ops.incrementAndGet();
     }
 
-    int nextProcess() {
+    /** Returns a process number that has not been used. */
+    public int nextProcess() {
         return processes.incrementAndGet();
     }
 

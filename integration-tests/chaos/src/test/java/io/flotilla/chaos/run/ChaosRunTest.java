@@ -51,7 +51,7 @@ class ChaosRunTest {
                         episode(1, 3_000, fault(FaultId.KILL, 2_000, Trigger.ACK)),
                         episode(2, 15_000, fault(FaultId.PAUSE, 3_000, Trigger.NONE))),
                 28_000);
-        RunSettings usual = RunSettings.of("test", plan).withWorkloads(Set.of("W2", "W3", "W5", "reads"));
+        RunSettings usual = RunSettings.of("test", plan).withWorkloads(Set.of("W2", "W3", "W5", "W11", "reads"));
         RunSettings settings = new RunSettings(
                 usual.profile(),
                 plan,
@@ -77,6 +77,8 @@ class ChaosRunTest {
                 .isNotEqualTo(Failovers.NEVER));
         assertThat(report.verdict()).as(report.toText()).isEqualTo(CheckResult.Status.VALID);
         assertThat(report.of(CheckId.C14).status()).as(report.toText()).isEqualTo(CheckResult.Status.VALID);
+        assertThat(report.of(CheckId.C27).status())
+                .isEqualTo(client == ClientKind.KAFKA ? CheckResult.Status.SKIPPED : CheckResult.Status.VALID);
         assertThat(PlanFile.read(directory)).isEqualTo(plan);
     }
 

@@ -66,6 +66,15 @@ class RunSettingsTest {
     }
 
     @Test
+    void shouldMakeConditionalAppendsOnlyWithTheSdk() {
+        RunSettings settings = RunSettings.of("test", PLAN);
+
+        assertThat(settings.workloads()).contains("W11");
+        assertThatThrownBy(() -> settings.with(ClientKind.KAFKA).withWorkloads(Set.of("W11")))
+                .hasMessageContaining("W11");
+    }
+
+    @Test
     void shouldRecreateTopicsOnlyWithKafkasClients() {
         RunSettings settings = RunSettings.of("test", PLAN);
 

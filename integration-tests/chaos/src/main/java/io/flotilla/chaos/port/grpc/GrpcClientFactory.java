@@ -4,6 +4,7 @@ import io.flotilla.chaos.history.PartitionName;
 import io.flotilla.chaos.port.AdminPort;
 import io.flotilla.chaos.port.ClientFactory;
 import io.flotilla.chaos.port.ClientPort;
+import io.flotilla.chaos.port.ConditionalPort;
 import io.flotilla.chaos.port.MemberListener;
 import io.flotilla.chaos.port.MemberOptions;
 import io.flotilla.chaos.port.MemberPort;
@@ -19,6 +20,7 @@ import io.flotilla.client.GroupSettings;
 import io.flotilla.client.ProducerSettings;
 import io.flotilla.client.TopicPartition;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Opens clients of the Java SDK. */
 public final class GrpcClientFactory implements ClientFactory {
@@ -86,6 +88,11 @@ public final class GrpcClientFactory implements ClientFactory {
         @Override
         public TransactionPort transactions() {
             return new GrpcTransactions(client);
+        }
+
+        @Override
+        public Optional<ConditionalPort> conditional() {
+            return Optional.of(new GrpcConditional(client));
         }
 
         @Override
