@@ -14,6 +14,7 @@ import static io.flotilla.chaos.check.core.CheckId.C2;
 import static io.flotilla.chaos.check.core.CheckId.C21;
 import static io.flotilla.chaos.check.core.CheckId.C23;
 import static io.flotilla.chaos.check.core.CheckId.C24;
+import static io.flotilla.chaos.check.core.CheckId.C27;
 import static io.flotilla.chaos.check.core.CheckId.C3;
 import static io.flotilla.chaos.check.core.CheckId.C4;
 import static io.flotilla.chaos.check.core.CheckId.C5;
@@ -65,7 +66,9 @@ public enum InjectedBug {
     P29("a hibernating group never wakes", List.of("P29-wake"), Set.of(C18)),
     P30("a stalled disk is not detected", List.of("P30-check"), Set.of(C24)),
     P31("a restored replica keeps a conflicting history", List.of("P31-log"), Set.of(C16, C18)),
-    P32("a catch-up needs space for two copies", List.of("P32-space"), Set.of(C18));
+    P32("a catch-up needs space for two copies", List.of("P32-space"), Set.of(C18)),
+    P33("two racing conditional appends both succeed", List.of("P33-condition"), Set.of(C27)),
+    P34("the retry of a successful conditional append is refused", List.of("P34-retry"), Set.of(C3));
 
     private final String description;
 

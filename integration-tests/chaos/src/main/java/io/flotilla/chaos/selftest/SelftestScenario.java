@@ -167,14 +167,14 @@ record SelftestScenario(
         return withClient(other);
     }
 
-    /** A scenario that needs Kafka's clients gets them, whichever the selftest was asked to use. */
+    /** A scenario that needs one client library gets it, whichever the selftest was asked to use. */
     ClientKind clientFor(ClientKind requested) {
-        return client == ClientKind.KAFKA ? client : requested;
+        return client == ClientKind.KAFKA || workloads.contains("W11") ? client : requested;
     }
 
     /** On a slow machine, a fault that came after a fixed time could find no acknowledged record to lose. */
     long warmUpRecords() {
-        return workloads.contains("W2") ? WARM_UP_RECORDS : 0;
+        return workloads.contains("W2") || workloads.contains("W11") ? WARM_UP_RECORDS : 0;
     }
 
     private Duration healed() {

@@ -171,6 +171,15 @@ final class SelftestScenarios {
                                 .with("timeout.ms", "30000"))
                         .with("raft.log.kept.bytes.max", "0")
                         .onDisks();
+            case P33 -> SelftestScenario.of().running("W11").lasting(Duration.ofSeconds(4));
+            // As for P4. Three episodes, since a partition has at most one successful append in flight.
+            case P34 ->
+                SelftestScenario.of(
+                                FaultTemplate.of(FaultId.SLOW_DISK, ALL, 0, 5_000)
+                                        .with("delay.ms", "100"),
+                                FaultTemplate.of(FaultId.KILL, LEADER, 1_500, 2_000))
+                        .running("W11")
+                        .times(3);
         };
     }
 }
