@@ -11,7 +11,7 @@ from flotilla._transport import methods
 from flotilla._transport.calls import BrokerCalls
 from flotilla._transport.failure import FailedCall
 from flotilla.descriptions import ClusterDescription
-from flotilla.errors import ErrorCode, FlotillaError
+from flotilla.errors import ErrorCode, Refused
 from flotilla.mirror_descriptions import MirrorStatus
 from flotilla.settings import ClientSettings
 from flotilla.types import BrokerAddress
@@ -53,7 +53,7 @@ class MirrorAdmin:
         for broker in (await self._describe_cluster()).brokers:
             while await self._still_mirrors(broker.address, names):
                 if now() > deadline:
-                    raise FlotillaError(
+                    raise Refused(
                         ErrorCode.TIMEOUT,
                         f"the topics are promoted, but broker {broker.address} does not know that yet, and rejects their producers;"
                         " check its connection to the others",

@@ -1,5 +1,8 @@
 package io.flotilla.raftlog.partition.replica;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.flotilla.protocol.error.OffsetOutOfRange;
 import io.flotilla.protocol.record.BatchBuilder;
@@ -33,8 +36,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Conditional appends, gaps and skipped offsets in one replica. */
 class ConditionalPartitionTest {
@@ -61,7 +62,8 @@ class ConditionalPartitionTest {
             @Override
             public void execute(Runnable task) {}
         };
-        state = new PartitionStateMachine(ID, directory, store.of(ID.groupId()), StorageSettings.DEFAULT, never, () -> 0, replica);
+        state = new PartitionStateMachine(
+                ID, directory, store.of(ID.groupId()), StorageSettings.DEFAULT, never, () -> 0, replica);
         state.open();
     }
 
@@ -76,11 +78,17 @@ class ConditionalPartitionTest {
         List<ByteBuffer> batches = List.of(batch(1), batch(2), batch(3), batch(1), batch(2));
         long[] expected = {0, 0, BatchInfo.ANY_END, 0, 2};
 
-        AppendOutcomes outcomes = apply(ID.entries().append(LEVEL, 0, batches, each -> false, each -> 0, each -> expected[each]));
+        AppendOutcomes outcomes =
+                apply(ID.entries().append(LEVEL, 0, batches, each -> false, each -> 0, each -> expected[each]));
 
         assertThat(outcomes.ofBatches().subList(0, 3))
-                .containsExactly(new AppendOutcome.Accepted(0, 0), new AppendOutcome.Mismatch(0, 1), new AppendOutcome.Accepted(1, 1));
-        assertThat(outcomes.resultOf(3)).extracting(AppendResult::duplicate, AppendResult::baseOffset).containsExactly(true, 0L);
+                .containsExactly(
+                        new AppendOutcome.Accepted(0, 0),
+                        new AppendOutcome.Mismatch(0, 1),
+                        new AppendOutcome.Accepted(1, 1));
+        assertThat(outcomes.resultOf(3))
+                .extracting(AppendResult::duplicate, AppendResult::baseOffset)
+                .containsExactly(true, 0L);
         assertThat(outcomes.ofBatches().get(4)).isEqualTo(new AppendOutcome.Accepted(2, 2));
     }
 
@@ -101,18 +109,21 @@ class ConditionalPartitionTest {
         long high = SkipOffsets.OFFSETS_MAX + 1;
         appendAt(0, batch(1));
 
-        assertThat(apply(ID.entries().skipOffsets(new SkipOffsets(0, 0, 5))).ofBatches()).containsExactly(new AppendOutcome.Mismatch(0, 1));
+        assertThat(apply(ID.entries().skipOffsets(new SkipOffsets(0, 0, 5))).ofBatches())
+                .containsExactly(new AppendOutcome.Mismatch(0, 1));
         apply(ID.entries().skipOffsets(new SkipOffsets(0, 1, high)));
         appendAt(high, batch(2));
         replica.abandon();
         state.close();
         assertThat(state.open()).isEqualTo(LogPosition.NONE);
         for (int index = 0; index < entries.size(); index++) {
-            var unused = state.apply(new LogPosition(1, index), entries.get(index).duplicate());
+            var unused =
+                    state.apply(new LogPosition(1, index), entries.get(index).duplicate());
         }
 
         assertThat(List.of(replica.logStartOffset(), replica.highWatermark())).containsExactly(high, high + 1);
-        assertThat(RecordBatch.at(replica.read(high, 1).batches(), 0).producerId()).isEqualTo(2);
+        assertThat(RecordBatch.at(replica.read(high, 1).batches(), 0).producerId())
+                .isEqualTo(2);
         assertThatThrownBy(() -> replica.read(high - 1, 1)).isInstanceOf(OffsetOutOfRange.class);
     }
 
@@ -137,7 +148,9 @@ class ConditionalPartitionTest {
     }
 
     private void appendAt(long expectedEnd, ByteBuffer batch) throws IOException {
-        assertThat(apply(ID.entries().append(LEVEL, 0, List.of(batch), each -> false, each -> 0, each -> expectedEnd)).resultOf(0).baseOffset())
+        assertThat(apply(ID.entries().append(LEVEL, 0, List.of(batch), each -> false, each -> 0, each -> expectedEnd))
+                        .resultOf(0)
+                        .baseOffset())
                 .isEqualTo(expectedEnd);
     }
 

@@ -45,8 +45,8 @@ class TransactionFormatsTest {
         List<ByteBuffer> batches = List.of(
                 TestBatches.of(1, "plain"),
                 new TransactionMarker(1, (short) 0, true, 1).toBatch(1).buffer());
-        AppendEntry entry = (AppendEntry)
-                format.decode(format.append(6, 3, batches, index -> index == 1, index -> 42L * index, index -> index == 0 ? 1L << 40 : -1));
+        AppendEntry entry = (AppendEntry) format.decode(format.append(
+                6, 3, batches, index -> index == 1, index -> 42L * index, index -> index == 0 ? 1L << 40 : -1));
 
         EntryPointer pointer =
                 EntryPointer.decode(new EntryPointer(new Extent(0, 0, 150, 0, 2, 9), 1 << 20, entry).encode());
@@ -54,7 +54,7 @@ class TransactionFormatsTest {
                 batches.stream().map(batch -> RecordBatch.at(batch, 0)).toList())));
 
         assertThat(read.transactions()).containsExactly(0L, 42L);
- assertThat(read.expectedEnds()).containsExactly(1L << 40, -1L);
+        assertThat(read.expectedEnds()).containsExactly(1L << 40, -1L);
         assertThat(read.anySequence().stream()).containsExactly(1);
     }
 }
