@@ -139,3 +139,11 @@ func kafkaGoExpect(reader *kafka.Reader, records []record) (message kafka.Messag
 	}
 	return message
 }
+
+// kafkaGoOffsets prints the offsets of a topic's records until it is killed.
+func kafkaGoOffsets(servers []string, topic string) {
+	reader := kafka.NewReader(kafka.ReaderConfig{Brokers: servers, Topic: topic, MaxWait: time.Second})
+	for {
+		fmt.Println(must(reader.FetchMessage(context.Background())).Offset)
+	}
+}

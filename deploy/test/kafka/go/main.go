@@ -15,10 +15,12 @@ var tests = map[string]func(servers []string, topic string){
 	"sarama-recreated":    saramaRecreated,
 	"sarama-commit":       saramaCommit,
 	"sarama-transaction":  saramaTransaction,
+	"sarama-offsets":      saramaOffsets,
 	"kafka-go-round-trip": kafkaGoRoundTrip,
 	"kafka-go-commit":     kafkaGoCommit,
 	"kafka-go-new-topics": kafkaGoNewTopics,
 	"kafka-go-starting":   kafkaGoStarting,
+	"kafka-go-offsets":    kafkaGoOffsets,
 }
 
 func main() {

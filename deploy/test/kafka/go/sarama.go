@@ -143,3 +143,11 @@ func saramaExpect(messages <-chan *sarama.ConsumerMessage, records []record) {
 		require(read.equals(expected), "%s: record %d differs from what was written", message.Topic, i)
 	}
 }
+
+// saramaOffsets prints the offsets of a topic's records until it is killed.
+func saramaOffsets(servers []string, topic string) {
+	consumer := must(sarama.NewConsumer(servers, saramaConfig()))
+	for message := range must(consumer.ConsumePartition(topic, 0, sarama.OffsetOldest)).Messages() {
+		fmt.Println(message.Offset)
+	}
+}

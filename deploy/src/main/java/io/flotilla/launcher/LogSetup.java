@@ -39,6 +39,8 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
             Level.WARN,
             "org.apache.kafka",
             Level.ERROR, // it warns of every attempt to connect
+            "org.apache.kafka.clients.NetworkClient",
+            Level.OFF, // it also throws what it logs
             "io.grpc",
             Level.WARN,
             "io.netty",

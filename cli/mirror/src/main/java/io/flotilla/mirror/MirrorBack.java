@@ -46,7 +46,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Go back to the source: append the records that topics have got since their promotion, and advance the groups' offsets there.",
             "",
-            "It can be repeated, and then continues. Run it a last time after the producers and consumers here have stopped."
+            "It can be repeated, and then continues. Run it a last time after the producers and consumers here have stopped. It exits with 6 while a group has members."
         },
         footerHeading = "%nExamples:%n",
         footer = "  flotilla mirror back --to kafka-1:9092 orders payments")
@@ -102,7 +102,7 @@ final class MirrorBack extends TwoClusterCommand {
                 .filter(topic -> names.contains(topic.name()))
                 .toList();
         var unused = sourcesOf(source, mirrors);
-        readOffsets(target.admin().groups());
+        boolean allStopped = readOffsets(target.admin().groups());
         List<Copied> results = new ArrayList<>();
         try (PartitionReturner returner = new PartitionReturner(source, target.mirrorWriter())) {
             for (TopicDescription topic : topics) {
@@ -122,10 +122,12 @@ final class MirrorBack extends TwoClusterCommand {
                         copied -> warn(
                                 copied.topic
                                         + " has gaps since its promotion, so offsets that are stored outside of groups do not fit there"));
-        return advanceGroups(source.groups());
+        return advanceGroups(source.groups()) && allStopped ? ExitCode.OK : ExitCode.CONFLICT;
     }
 
-    private void readOffsets(GroupAdmin admin) {
+    /** Returns false if it has left out a group that has members. */
+    private boolean readOffsets(GroupAdmin admin) {
+        boolean allStopped = true;
         offsets.clear();
         for (GroupSummary group : admin.list()) {
             Map<TopicPartition, CommittedOffset> committed = new TreeMap<>(admin.committed(group.group()));
@@ -134,12 +136,13 @@ final class MirrorBack extends TwoClusterCommand {
                 continue;
             }
             if (group.memberCount() > 0) {
-                note("group " + Escaping.printable(group.group())
-                        + " has members here; stop them, and repeat the command");
+                warn("group " + group.group() + " has members here; repeat the command when they have left");
+                allStopped = false;
             } else {
                 offsets.put(group.group(), committed);
             }
         }
+        return allStopped;
     }
 
     private Copied copy(
@@ -212,9 +215,9 @@ final class MirrorBack extends TwoClusterCommand {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** An offset only moves forward, since a group that has stayed in the source has older ones here. */
-    private ExitCode advanceGroups(SourceGroups source) {
-        ExitCode result = ExitCode.OK;
+    /** An offset only moves forward, since a group that has stayed in the source has older ones here. Returns false if it has left one out. */
+    private boolean advanceGroups(SourceGroups source) {
+        boolean all = true;
         for (Map.Entry<String, Map<TopicPartition, CommittedOffset>> group : offsets.entrySet()) {
             Map<TopicPartition, CommittedOffset> theirs = source.stableOffsets(group.getKey());
             Map<TopicPartition, CommittedOffset> later = new HashMap<>(group.getValue());
@@ -225,12 +228,12 @@ final class MirrorBack extends TwoClusterCommand {
             }
             if (source.hasMembers(group.getKey())) {
                 warn("group " + group.getKey() + " has members in the source, so its offsets stay behind there");
-                result = ExitCode.CONFLICT;
+                all = false;
             } else {
                 source.commit(group.getKey(), later);
                 note("advanced the offsets of group " + Escaping.printable(group.getKey()));
             }
         }
-        return result;
+        return all;
     }
 }

@@ -7,6 +7,7 @@ import io.flotilla.client.AccessRule;
 import io.flotilla.client.MirrorAdmin;
 import io.flotilla.client.TopicSummary;
 import io.flotilla.client.UserSummary;
+import io.flotilla.mirror.copy.MirroredTopic;
 import io.flotilla.mirror.source.Futures;
 import io.flotilla.mirror.source.SourceAccess;
 import io.flotilla.mirror.source.SourceCluster;
@@ -27,7 +28,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -82,7 +82,8 @@ final class Preflight {
         if (selection.copiesAcls()) {
             attempt(Level.ERROR, "the ACLs cannot be copied; --no-acls leaves them out", this::checkAcls);
         }
-        attempt(Level.WARNING, "the users and quotas cannot be checked", this::checkUsers);
+        attempt(Level.WARNING, "the users cannot be checked", this::checkUsers);
+        attempt(Level.WARNING, "quotas are not copied, and cannot be checked", this::checkQuotas);
         findings.sort(Comparator.comparing(Finding::level));
         return findings;
     }
@@ -117,7 +118,7 @@ final class Preflight {
                 ? targetTopics.planUpdate(target.admin().describeTopic(topic.name()), settings, Map.of())
                 : targetTopics.planCreation(topic, settings, selection.replicationFactor());
         plan.refused().forEach(refused -> add(Level.WARNING, refused));
-        if (SettingRules.messageBytesMax(settings) > SettingRules.BATCH_BYTES_LIMIT) {
+        if (SettingRules.messageBytesMax(settings) > MirroredTopic.BATCH_BYTES_LIMIT) {
             add(
                     Level.WARNING,
                     name + " has max.message.bytes=" + SettingRules.messageBytesMax(settings)
@@ -154,14 +155,17 @@ final class Preflight {
         }
     }
 
-    private void checkUsers() {
+    private void checkQuotas() {
         int quotas = source.access().quotaCount();
         if (quotas > 0) {
             add(
                     Level.WARNING,
                     "the quotas of " + quotas + " users or clients are not copied; set them with 'flotilla quota set'");
         }
-        SortedSet<String> users = new TreeSet<>(source.access().scramUsers());
+    }
+
+    private void checkUsers() {
+        Set<String> users = new TreeSet<>(source.access().scramUsers());
         source.access().acls().rules().stream()
                 .map(AccessRule::user)
                 .filter(user -> !user.equals(AccessRule.ANY))

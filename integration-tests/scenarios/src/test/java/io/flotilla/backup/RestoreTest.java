@@ -10,7 +10,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.flotilla.client.BackupAdmin;
+import io.flotilla.client.MirrorAdmin;
+import io.flotilla.protocol.record.Compression;
+import io.flotilla.protocol.record.LogRecord;
+import io.flotilla.protocol.record.MirrorBatchBuilder;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -150,6 +155,44 @@ class RestoreTest {
                             .run("topic restore tiered --as again --point " + point.number())
                             .err())
                     .contains("has no point");
+        }
+    }
+
+    @Test
+    void shouldTierAndRestoreAMirrorTopicWithItsGaps() throws IOException {
+        try (ArchivedCluster cluster = ArchivedCluster.start(3, store)) {
+            String id = "a".repeat(32);
+            long start = 1L << 40;
+            var partition = new io.flotilla.client.TopicPartition("mirrored", 0);
+            cluster.run("topic create mirrored -p 1 -r 3 --set " + MirrorAdmin.SOURCE_SETTING + "=" + id + TIERED);
+            cluster.awaitPoint();
+            cluster.client.mirrorWriter().advanceStart(partition, id, 0, start).join();
+            MirrorBatchBuilder batches = new MirrorBatchBuilder(start, Compression.NONE, 4_000);
+            for (int number = 0; number < 300; number++) {
+                byte[] key = Integer.toString(number).getBytes(StandardCharsets.UTF_8);
+                batches.add(
+                        new LogRecord(
+                                batches.endOffset() + (number % 50 == 0 ? 5_000_000_000L : 2),
+                                number,
+                                key,
+                                new byte[1_000],
+                                List.of()),
+                        false);
+            }
+            cluster.client
+                    .mirrorWriter()
+                    .append(partition, id, batches.takeUpTo(batches.endOffset() + 3))
+                    .join();
+            cluster.awaitRemoteUpTo("mirrored", start + 15_000_000_000L);
+            assertThat(cluster.read("mirrored", 0)).isEqualTo(numbers(0, 300));
+            cluster.awaitPoint();
+            cluster.run("backup verify");
+
+            cluster.run("topic restore mirrored --as copy --wait 90s");
+            cluster.run("mirror promote copy --force --yes");
+
+            cluster.write("copy", 0, 300, 301);
+            assertThat(cluster.read("copy", 0)).isEqualTo(numbers(0, 301));
         }
     }
 

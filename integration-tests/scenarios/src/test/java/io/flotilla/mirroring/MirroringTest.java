@@ -146,7 +146,7 @@ abstract class MirroringTest {
             FlotillaClient client = cluster.equals(source) ? sourceClient : targetClient;
             TopicPartition partition = new TopicPartition(name, 0);
             await().atMost(PATIENCE)
-                    .until(() -> consumer.endOffsets(List.of(partition)).get(partition) == endOf(client));
+                    .until(() -> consumer.endOffsets(List.of(partition)).containsValue(endOf(client)));
         }
     }
 

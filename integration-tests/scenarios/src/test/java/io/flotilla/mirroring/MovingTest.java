@@ -54,6 +54,12 @@ class MovingTest extends MirroringTest {
             Futures.await(kafka.incrementalAlterConfigs(
                             Map.of(new ConfigResource(ConfigResource.Type.TOPIC, name), List.of(removal)))
                     .all());
+            var other = new AlterConfigOp(
+                    new ConfigEntry(MirrorAdmin.SOURCE_SETTING, "a".repeat(32)), AlterConfigOp.OpType.SET);
+            assertThatThrownBy(() -> Futures.await(kafka.incrementalAlterConfigs(
+                                    Map.of(new ConfigResource(ConfigResource.Type.TOPIC, name), List.of(other)))
+                            .all()))
+                    .hasMessageContaining("leave it out");
             abortARejectedTransaction();
             write(source, "b=2");
             awaitCopied();
@@ -161,7 +167,7 @@ class MovingTest extends MirroringTest {
         write(source, "a=0", "a=1");
         commit(source, 1, "");
         try (RunningMirror mirror = mirror()) {
-            await().atMost(PATIENCE).until(() -> committed(target) != null);
+            await().atMost(PATIENCE).until(() -> new OffsetAndMetadata(1).equals(committed(target)));
         }
         commit(source, 2, "");
 

@@ -107,8 +107,22 @@ class SecuredMirrorTest {
                 await().atMost(PATIENCE)
                         .until(() -> to.mirrors().status().topics().get(0).state() == MirrorAdmin.State.FOLLOWING);
                 assertThat(to.mirrors().status().problems()).isEmpty();
+                requireNoRevocationAfterThePromotion(from, to, copied, denial);
             }
         }
+    }
+
+    /** @param later its removal shows that the mirror has seen both revocations */
+    private static void requireNoRevocationAfterThePromotion(
+            FlotillaClient from, FlotillaClient to, AccessRule producing, AccessRule later) {
+        from.access().grant(List.of(producing));
+        await().atMost(PATIENCE).until(() -> to.access().rules().contains(producing));
+        to.mirrors().promote(List.of("orders"));
+
+        assertThat(from.access().revoke(List.of(producing, later))).hasSize(2);
+
+        await().atMost(PATIENCE).until(() -> !to.access().rules().contains(later));
+        assertThat(to.access().rules()).contains(producing);
     }
 
     private void requireNoMirroringByAProducer(EmbeddedCluster target, FlotillaClient root, TopicPartition partition) {

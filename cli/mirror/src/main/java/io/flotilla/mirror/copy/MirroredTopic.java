@@ -18,6 +18,9 @@ public record MirroredTopic(
         Optional<Duration> tombstoneRetention,
         Compression compression,
         int batchBytes) {
+    /** The largest batch that a topic accepts, whatever its settings. */
+    public static final int BATCH_BYTES_LIMIT = 16 << 20;
+
     public boolean isCompacted() {
         return tombstoneRetention.isPresent();
     }

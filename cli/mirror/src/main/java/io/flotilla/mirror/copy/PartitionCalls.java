@@ -6,6 +6,8 @@ import io.flotilla.mirror.compare.Difference;
 import io.flotilla.mirror.source.Futures;
 import io.flotilla.mirror.source.SourceCluster;
 import io.flotilla.mirror.source.SourceException;
+import io.flotilla.protocol.error.ErrorCode;
+import io.flotilla.protocol.error.Refused;
 import io.flotilla.protocol.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,8 +36,8 @@ record PartitionCalls(SourceCluster source, MirrorWriter target, TopicPartition 
             CompletableFuture<Long> sourceEnd = source.offset(partition, SourceCluster.Bound.STABLE_END);
             CompletableFuture<Long> sourceStart = source.offset(partition, SourceCluster.Bound.START);
             return CompletableFuture.allOf(sourceEnd, sourceStart)
-                    .handle((both, failure) -> confirmId()) // also after a failure, since it names the cause
-                    .thenCompose(confirmed -> confirmed)
+                    .handle((both, failure) -> true) // the id is checked after a failure too, since it may be the cause
+                    .thenCompose(ended -> confirmId())
                     .thenCompose(confirmed ->
                             start(tail, Math.max(tail.logStartOffset(), sourceStart.join()), sourceEnd.join()));
         });
@@ -72,12 +74,24 @@ record PartitionCalls(SourceCluster source, MirrorWriter target, TopicPartition 
     CompletableFuture<Void> write(List<RecordBatch> batches, long endOffset, OptionalLong startOffset) {
         CompletableFuture<Void> written = confirmId();
         for (List<RecordBatch> request : requestsOf(batches)) {
-            written = written.thenCompose(done -> target.append(partition, sourceId, request));
+            written = written.thenCompose(done -> append(request));
         }
         return startOffset.isEmpty()
                 ? written
                 : written.thenCompose(
                         done -> target.advanceStart(partition, sourceId, endOffset, startOffset.getAsLong()));
+    }
+
+    private CompletableFuture<Void> append(List<RecordBatch> request) {
+        RecordBatch first = request.get(0);
+        if (first.sizeInBytes() > MirroredTopic.BATCH_BYTES_LIMIT) { // the broker would not even read the request
+            throw new Refused(
+                    ErrorCode.RECORD_TOO_LARGE,
+                    "the record at offset " + first.lastOffset() + " has " + first.sizeInBytes()
+                            + " bytes with the codec " + first.compression()
+                            + ", and the limit is 16 MiB; try --compression zstd, or delete the records up to it in the source");
+        }
+        return target.append(partition, sourceId, request);
     }
 
     static List<List<RecordBatch>> requestsOf(List<RecordBatch> batches) {

@@ -81,7 +81,7 @@ public final class Mirror {
         if (settings.copiesAcls()) {
             repeat(
                     "copy the ACLs",
-                    new AclSync(source.access(), target.access(), settings.topics())::run,
+                    new AclSync(source, target, settings.topics())::run,
                     refresh,
                     PAUSE_MAX,
                     Duration.ZERO);

@@ -13,8 +13,6 @@ import java.util.TreeMap;
 
 /** Decides which settings a mirror topic takes from its source. */
 public final class SettingRules {
-    /** The largest batch that a topic accepts, whatever its settings. */
-    public static final int BATCH_BYTES_LIMIT = 16 << 20;
 
     private static final int BATCH_BYTES = 256 << 10;
     private static final int BATCH_BYTES_MIN = 1 << 10;

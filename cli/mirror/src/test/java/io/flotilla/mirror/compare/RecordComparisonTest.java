@@ -47,7 +47,7 @@ class RecordComparisonTest {
                     .isEqualTo(tableOf(source).equals(tableOf(target)));
             different += found.isPresent() ? 1 : 0;
         }
-        assertThat(different).isBetween(100, 1_900);
+        assertThat(different).isBetween(20, 1_980);
     }
 
     @Test

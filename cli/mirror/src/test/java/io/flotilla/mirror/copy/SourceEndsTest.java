@@ -16,7 +16,7 @@ class SourceEndsTest {
 
         for (int copied = 0; copied < count; copied++) {
             ends.copied(copied, count);
-            long exact = count - (copied + 1);
+            long exact = count - (copied + 1L);
             assertThat(ends.lagNanos(count)).isBetween(exact, exact + count / 10);
         }
         ends.copied(count, count);

@@ -21,7 +21,7 @@ class MirrorBatchTest {
             Random random = new Random(seed);
             long start = random.nextLong(1L << 60);
             MirrorBatchBuilder builder =
-                    new MirrorBatchBuilder(start, Compression.values()[seed % 5], random.nextInt(1, 500));
+                    new MirrorBatchBuilder(start, Compression.ofId(seed % 5), random.nextInt(1, 500));
             List<String> added = new ArrayList<>();
             List<RecordBatch> batches = new ArrayList<>();
             for (int step = 0; step < 30; step++) {

@@ -55,7 +55,8 @@ final class LoginScenario {
                     harness.run(1, "check " + from + login),
                     "topic private cannot be read",
                     "the ACLs cannot be copied",
-                    "Group:interns");
+                    "Group:interns",
+                    "create these users");
 
             harness.start("run --no-acls " + from + login);
             harness.awaitStopped("private", "Not authorized");

@@ -1,8 +1,11 @@
 package io.flotilla.suite.mirror;
 
 import io.flotilla.cluster.Brokers;
+import io.flotilla.cluster.DirectoryTree;
 import io.flotilla.suite.kafka.TextClient;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -58,8 +61,12 @@ final class MoveScenario {
             Set<Application> writers = applications.stream()
                     .filter(each -> !readers.contains(each))
                     .collect(Collectors.toSet());
-            feedWithGaps(); // some of it is processed on each side
-            stop(writers);
+            if (writers.contains(Application.FLINK)) {
+                awaitIdleCheckpoint();
+                stop(Set.of(Application.FLINK));
+            }
+            feedWithGaps(); // Streams processes some of it on each side
+            stop(writers.stream().filter(running::containsKey).collect(Collectors.toSet()));
             harness.follow("producers");
             harness.processes.stop(mirror);
             start(writers, harness.target);
@@ -70,18 +77,31 @@ final class MoveScenario {
                     "the group and " + applications + " have processed " + fed + " records once each, across the move");
 
             stop(applications);
-            harness.follow("back");
-            harness.awaitSame("orders");
-            start(readers, harness.source);
+            Set<Application> returning = goBack();
+            start(returning, harness.source);
             feed(kafka);
-            awaitExact(readers, kafka);
+            awaitExact(returning, kafka);
             bill(harness.source, fed);
             List<Integer> numbers = Application.numbersIn(
                     billed.stream().map(ConsumerRecord::value).toList());
             MirrorHarness.require(numbers.equals(all()), "the group has read " + numbers.size() + " records of " + fed);
-            System.out.println(
-                    "the group and " + readers + " have processed " + fed + " records once each, across the way back");
+            System.out.println("the group and " + returning + " have processed " + fed
+                    + " records once each, across the way back");
         }
+    }
+
+    /** Returns the applications that go back. Flink's output topic stays, so its result could not be checked. */
+    private Set<Application> goBack() throws IOException {
+        harness.processes.await("the members to leave", () -> harness.target.client().admin().groups().list().stream()
+                .allMatch(group -> group.memberCount() == 0));
+        harness.follow("back");
+        harness.awaitSame("orders");
+        if (applications.contains(Application.STREAMS)) {
+            System.out.println(harness.run(
+                    0, "back --to kafka-1:9092 counts word-count-counts-changelog word-count-counts-repartition"));
+            DirectoryTree.delete(harness.directory.resolve("streams-state"));
+        }
+        return applications.stream().filter(each -> each != Application.FLINK).collect(Collectors.toSet());
     }
 
     private void start(Set<Application> some, Brokers cluster) throws IOException {
@@ -96,6 +116,23 @@ final class MoveScenario {
     private void stop(Set<Application> some) throws IOException {
         for (Application application : some) {
             harness.processes.stop(Objects.requireNonNull(running.remove(application)));
+        }
+    }
+
+    /** As the manual says: Flink would commit the transactions of its checkpoint again, and only the source knows them. */
+    private void awaitIdleCheckpoint() throws IOException {
+        long first = newestCheckpoint();
+        harness.processes.await("two more checkpoints", () -> newestCheckpoint() > first + 2);
+    }
+
+    private long newestCheckpoint() throws IOException {
+        try (Stream<Path> jobs = Files.list(harness.directory.resolve("flink-checkpoints"))) {
+            return jobs.flatMap(
+                            job -> Stream.of(Objects.requireNonNull(job.toFile().list())))
+                    .filter(name -> name.startsWith("chk-"))
+                    .mapToLong(name -> Long.parseLong(name.substring("chk-".length())))
+                    .max()
+                    .orElse(0);
         }
     }
 

@@ -15,11 +15,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -53,7 +54,13 @@ final class SourceCases {
         this.kafka = kafka;
         this.admin = Admin.create(Map.of("bootstrap.servers", kafka.bootstrapServers()));
         this.producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", kafka.bootstrapServers(), "enable.idempotence", false),
+                Map.of(
+                        "bootstrap.servers",
+                        kafka.bootstrapServers(),
+                        "enable.idempotence",
+                        false,
+                        "max.request.size",
+                        30 << 20),
                 new StringSerializer(),
                 new StringSerializer());
     }
@@ -65,6 +72,7 @@ final class SourceCases {
             whileTheMirrorIsDown();
             uncleanElection();
             leaderEpochs();
+            largeRecords();
         }
     }
 
@@ -104,9 +112,9 @@ final class SourceCases {
             boolean unused = builder.tryAppend(System.currentTimeMillis(), null, "far".getBytes(UTF_8), List.of());
             ByteBuffer batch = builder.build(-1, (short) -1, -1);
             RecordBatch.place(batch, 0, offset, 0);
-            Files.write(
-                    kafka.dataDirectory(1).resolve("gaps-0/%020d.log".formatted(offset)),
-                    Arrays.copyOf(batch.array(), batch.limit()));
+            byte[] bytes = new byte[batch.remaining()];
+            batch.get(bytes);
+            Files.write(kafka.dataDirectory(1).resolve("gaps-0/%020d.log".formatted(offset)), bytes);
         }
         kafka.launch(1);
         kafka.awaitReady(1);
@@ -231,6 +239,20 @@ final class SourceCases {
         requireUnchanged(Map.of(topics.get(0), 20L, topics.get(1), 20L));
         harness.processes.stop(paused);
         harness.processes.stop(down);
+    }
+
+    private void largeRecords() throws IOException {
+        create("large", List.of(3), Map.of("max.message.bytes", "30000000"));
+        Random random = new Random(1);
+        for (int bytes : new int[] {12 << 20, 24 << 20}) {
+            byte[] value = new byte[bytes * 3 / 4];
+            random.nextBytes(value);
+            write("large", "key", Base64.getEncoder().encodeToString(value));
+        }
+        Process mirror = harness.startMirror("large");
+        harness.awaitStopped("large", "the limit is 16 MiB");
+        requireUnchanged(Map.of("large", 1L));
+        harness.processes.stop(mirror);
     }
 
     /** With the source's epoch, the target would report a truncation, or the consumer would wait for that epoch forever. */

@@ -76,12 +76,14 @@ final class StandbyScenario {
         Map<String, Object> settings = Map.of("bootstrap.servers", source.bootstrapServers(), "max.block.ms", 2_000);
         var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
         Map<Integer, Long> committed = new TreeMap<>();
-        LongConsumer write = number -> producer.send(
-                new ProducerRecord<>(TOPIC, Long.toString(number), "line-" + number), (stored, failure) -> {
-                    if (failure == null) {
-                        written.put(stored.partition() + "/" + stored.offset(), "line-" + number);
-                    }
-                });
+        LongConsumer write = number -> {
+            var unused = producer.send(
+                    new ProducerRecord<>(TOPIC, Long.toString(number), "line-" + number), (stored, failure) -> {
+                        if (failure == null) {
+                            written.put(stored.partition() + "/" + stored.offset(), "line-" + number);
+                        }
+                    });
+        };
         try (PacedWriter load = new PacedWriter("load", 1_000, write)) {
             try (GroupReader member = new GroupReader(source, "billing", TOPIC, new ArrayList<>())) {
                 harness.processes.await("the group to read", () -> {

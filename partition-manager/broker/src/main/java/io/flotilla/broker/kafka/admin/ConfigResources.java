@@ -30,6 +30,13 @@ final class ConfigResources {
      * @throws Refused INVALID_CONFIG
      */
     static void requireKafkaValues(MetadataImage image, Map<String, String> wanted, Map<String, String> present) {
+        String mirrorSource = TopicConfig.MIRROR_SOURCE.key();
+        if (wanted.containsKey(mirrorSource)) {
+            throw new Refused(
+                    ErrorCode.INVALID_CONFIG,
+                    mirrorSource + " is set by 'flotilla mirror run'; leave it out",
+                    Map.of("config", mirrorSource));
+        }
         if (!image.supports(Feature.KAFKA_SETTING_VALUES)) {
             return;
         }
