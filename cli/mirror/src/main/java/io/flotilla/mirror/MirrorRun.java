@@ -10,7 +10,9 @@ import io.flotilla.mirror.sync.Mirror;
 import io.flotilla.mirror.sync.MirrorSettings;
 import io.flotilla.protocol.record.Compression;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -39,10 +41,9 @@ final class MirrorRun extends SourceCommand {
     @Option(
             names = "--compression",
             paramLabel = "CODEC",
-            defaultValue = "lz4",
             description =
-                    "The codec of topics with compression.type=producer: none, gzip, snappy, lz4 or zstd. The default is lz4.")
-    private Compression compression = Compression.LZ4;
+                    "The codec of topics with compression.type=producer: none, gzip, snappy, lz4 or zstd. The default is that of their producers.")
+    private @Nullable Compression compression;
 
     @Option(
             names = "--refresh",
@@ -74,7 +75,7 @@ final class MirrorRun extends SourceCommand {
                         selection.topics(),
                         groups.filter(),
                         selection.copiesAcls(),
-                        compression,
+                        Optional.ofNullable(compression),
                         selection.replicationFactor(),
                         refresh.duration()));
         try (ShutdownHook hook = ShutdownHook.install(mirror::stop, STOP_TIMEOUT, () -> {})) {

@@ -27,6 +27,8 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("long")
 class CopyingTest extends MirroringTest {
@@ -55,6 +57,27 @@ class CopyingTest extends MirroringTest {
             requireSameRecords();
         }
         assertThat(output("verify --from SOURCE " + name)).containsPattern(name + " +1 +3 +0 +equal");
+    }
+
+    @ParameterizedTest
+    @EnumSource(Compression.class)
+    void shouldCompressAsTheProducersDo(Compression codec) {
+        name += "-" + codec;
+        create(Map.of());
+        try (KafkaProducer<String, String> producer =
+                producer(source, Map.of("compression.type", codec.toString(), "transactional.id", name))) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            var unused = producer.send(recordOf("k=v"));
+            producer.commitTransaction();
+        }
+
+        try (RunningMirror mirror = mirror()) {
+            awaitCopied();
+        }
+
+        assertThat(targetClient.mirrorWriter().read(first(), 0).join().get(0).compression())
+                .isEqualTo(codec);
     }
 
     @Test
@@ -237,7 +260,9 @@ class CopyingTest extends MirroringTest {
         try (KafkaProducer<String, String> producer = producer(source, Map.of("transactional.id", name))) {
             producer.initTransactions();
             producer.beginTransaction();
-            IntStream.range(0, 40).forEach(partition -> producer.send(new ProducerRecord<>(name, partition, "k", "v")));
+            for (int partition = 0; partition < 40; partition++) {
+                var unusedSend = producer.send(new ProducerRecord<>(name, partition, "k", "v"));
+            }
             producer.commitTransaction();
         }
 

@@ -10,9 +10,9 @@ import io.flotilla.mirror.source.SourceSettings;
 import io.flotilla.mirror.sync.Mirror;
 import io.flotilla.mirror.sync.MirrorSettings;
 import io.flotilla.mirror.sync.NameFilter;
-import io.flotilla.protocol.record.Compression;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.regex.Pattern;
 
@@ -30,7 +30,7 @@ final class RunningMirror implements AutoCloseable {
         mirror = new Mirror(
                 source,
                 target,
-                new MirrorSettings(selected, NameFilter.ALL, true, Compression.LZ4, 0, Duration.ofMillis(250)));
+                new MirrorSettings(selected, NameFilter.ALL, true, Optional.empty(), 0, Duration.ofMillis(250)));
         running = new FutureTask<>(() -> {
             mirror.run();
             return true;

@@ -24,6 +24,9 @@ final class SegmentReader {
     /** Above this size a zero-copy transfer is cheaper than a read; below it, the extra system calls cost more. */
     private static final int READ_BYTES_MAX = 64 << 10;
 
+    /** Batches around one without records are read too, up to this size, so that the caller can remove it. */
+    private static final int WITH_EMPTY_BYTES_MAX = 1 << 20;
+
     private final LogIndex index;
     private final AtomicReferenceArray<@Nullable ResumePoint> resumePoints =
             new AtomicReferenceArray<>(RESUME_POINTS_MAX);
@@ -51,7 +54,7 @@ final class SegmentReader {
     }
 
     /**
-     * Locates the batches that {@link #read} would return, and reads them only if they are small.
+     * Locates the batches that {@link #read} would return, and reads them only if they are small or one has no records.
      *
      * @param offset from the view's start, below its end
      * @param upTo above {@code offset}; no batch from here on is included
@@ -72,6 +75,10 @@ final class SegmentReader {
                 return LogSlice.of(read(view, number, position, offset, upTo, maxBytes));
             }
             StoredBatch last = lastWithin(view, number, position, offset, upTo, maxBytes);
+            if (last == null) {
+                return LogSlice.of(
+                        read(view, number, position, offset, upTo, Math.min(maxBytes, WITH_EMPTY_BYTES_MAX)));
+            }
             file.load(position, last.end() - position);
             used = true;
             return LogSlice.in(file, position, last.end() - position, last.nextOffset());
@@ -117,15 +124,19 @@ final class SegmentReader {
         return withoutGaps || hasAnyFromBase || batch.records().stream().anyMatch(record -> record.offset() >= offset);
     }
 
-    private StoredBatch lastWithin(LogView view, int number, int position, long offset, long upTo, int maxBytes)
-            throws IOException {
+    /** Returns null if a batch up to the last one has no records. */
+    private @Nullable StoredBatch lastWithin(
+            LogView view, int number, int position, long offset, long upTo, int maxBytes) throws IOException {
         Segment segment = view.segments().get(number);
         BatchCursor batches = new BatchCursor(segment, position, view.bytesOf(number));
         StoredBatch last = segment.requireHolds(batches.next(), offset, position);
         for (StoredBatch next = batches.next();
-                next != null && next.end() - position <= maxBytes && next.baseOffset() < upTo;
+                !last.isEmpty() && next != null && next.end() - position <= maxBytes && next.baseOffset() < upTo;
                 next = batches.next()) {
             last = segment.requireHolds(next, last.nextOffset(), last.end());
+        }
+        if (last.isEmpty()) {
+            return null;
         }
         remember(new ResumePoint(last.nextOffset(), segment, last.end()));
         return last;
@@ -181,7 +192,7 @@ final class SegmentReader {
      */
     long batchTimestamp(LogView view, long offset) throws IOException {
         StoredBatch batch = headerAt(view, offset);
-        while ((batch.sizeInBytes() == RecordBatch.HEADER_BYTES || batch.control())
+        while ((batch.isEmpty() || batch.control())
                 && batch.nextOffset() < view.end().endOffset()) {
             batch = headerAt(view, batch.nextOffset());
         }

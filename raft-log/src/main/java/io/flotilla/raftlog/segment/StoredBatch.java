@@ -76,6 +76,11 @@ record StoredBatch(
                 .flip();
     }
 
+    /** Returns whether it has offsets, but no records. */
+    boolean isEmpty() {
+        return sizeInBytes == RecordBatch.HEADER_BYTES;
+    }
+
     long nextOffset() {
         return lastOffset + 1;
     }

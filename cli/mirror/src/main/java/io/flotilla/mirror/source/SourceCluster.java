@@ -103,6 +103,11 @@ public final class SourceCluster implements AutoCloseable {
         return SourceReader.open(settings, fetchWait);
     }
 
+    /** Creates a probe, which the caller closes. */
+    public CodecProbe codecProbe() {
+        return new CodecProbe(this, admin, settings);
+    }
+
     /** Creates a writer, which the caller closes. */
     public SourceWriter writer() {
         return SourceWriter.open(settings);

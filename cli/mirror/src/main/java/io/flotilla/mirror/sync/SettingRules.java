@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** Decides which settings a mirror topic takes from its source. */
 public final class SettingRules {
@@ -78,7 +79,7 @@ public final class SettingRules {
             String sourceId,
             int partitionCount,
             Map<String, SourceSetting> source,
-            Compression otherwise) {
+            Supplier<Compression> otherwise) {
         Compression compression =
                 switch (valueOf(source, "compression.type", "producer")) {
                     case "uncompressed" -> Compression.NONE;
@@ -86,7 +87,7 @@ public final class SettingRules {
                     case "snappy" -> Compression.SNAPPY;
                     case "lz4" -> Compression.LZ4;
                     case "zstd" -> Compression.ZSTD;
-                    default -> otherwise;
+                    default -> otherwise.get();
                 };
         int batchBytes = (int) Math.max(BATCH_BYTES_MIN, Math.min(BATCH_BYTES, messageBytesMax(source)));
         return new MirroredTopic(name, sourceId, partitionCount, tombstoneRetention(source), compression, batchBytes);

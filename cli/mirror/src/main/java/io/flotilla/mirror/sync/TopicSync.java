@@ -41,6 +41,7 @@ final class TopicSync {
     private final TargetTopics targetTopics;
     private final MirrorSettings settings;
     private final RecordCopier copier;
+    private final TopicCodecs codecs;
 
     /** The topics that the copier has. */
     private final Map<String, Followed> followed = new HashMap<>();
@@ -58,6 +59,7 @@ final class TopicSync {
         this.targetTopics = new TargetTopics(target.admin());
         this.settings = settings;
         this.copier = copier;
+        this.codecs = new TopicCodecs(source);
     }
 
     /** Returns the problems that it has found. */
@@ -76,6 +78,14 @@ final class TopicSync {
         gone.forEach(name -> copier.stopTopic(name, Diverged.deleted(name)));
         List<String> wanted = withoutWritable(names, name -> present.containsKey(name) && !mirrors.containsKey(name));
 
+        codecs.retain(Set.copyOf(wanted));
+        try (codecs) {
+            return follow(wanted, present, mirrors);
+        }
+    }
+
+    private List<String> follow(
+            List<String> wanted, Map<String, TopicSummary> present, Map<String, MirrorAdmin.Topic> mirrors) {
         Map<String, CompletableFuture<SourceTopic>> topics =
                 wanted.stream().collect(Collectors.toMap(name -> name, source::describe));
         var configs = source.settings(wanted);
@@ -174,7 +184,8 @@ final class TopicSync {
 
     private MirroredTopic mirrored(
             SourceTopic topic, String sourceId, int partitionCount, Map<String, SourceSetting> config) {
-        return SettingRules.mirrored(topic.name(), sourceId, partitionCount, config, settings.compression());
+        return SettingRules.mirrored(topic.name(), sourceId, partitionCount, config, () -> settings.compression()
+                .orElseGet(() -> codecs.of(topic)));
     }
 
     private void follow(Followed now, Optional<MirrorAdmin.Topic> earlier) {

@@ -1,7 +1,9 @@
 package io.flotilla.suite.mirror;
 
+import io.flotilla.client.TopicPartition;
 import io.flotilla.cluster.Brokers;
 import io.flotilla.mirror.source.Futures;
+import io.flotilla.protocol.record.Compression;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -59,6 +61,16 @@ final class FaultRun {
             MirrorHarness.require(count > 0, kind + " has no records");
             records += count;
         }
+        TopicPartition gzip = new TopicPartition(SourceLoad.Kind.GZIP.topic(prefix), 0);
+        long last = harness.target.client().mirrorWriter().tail(gzip).join().gapOffset() - 1;
+        Compression codec = harness.target
+                .client()
+                .mirrorWriter()
+                .read(gzip, last)
+                .join()
+                .get(0)
+                .compression();
+        MirrorHarness.require(codec == Compression.GZIP, "the copy of " + gzip + " has the codec " + codec);
         harness.run(0, "status --wait 1m");
         harness.run(0, "verify --from kafka-1:9092");
         while (!mirrors.isEmpty()) {

@@ -29,11 +29,8 @@ record FetchingConsumer(
         return Isolation.of(!readCommitted);
     }
 
-    /**
-     * Returns whether it throws if the only batch that it gets has no records. It would deliver one of the {@link GapMarkers} as a
-     * record, so it gets nothing.
-     */
-    boolean failsOnEmptyBatch() {
-        return clientId.startsWith("kafka-python-2.0.");
+    /** Returns false for the clients that deliver a marker as a record, as far as their default client ids show. */
+    boolean skipsMarkers() {
+        return !clientId.startsWith("kafka-python-2.0.") && !clientId.endsWith("segmentio/kafka-go)");
     }
 }

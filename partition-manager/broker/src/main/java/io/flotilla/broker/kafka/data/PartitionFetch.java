@@ -158,12 +158,11 @@ final class PartitionFetch implements AutoCloseable {
         lastStableOffset = more.lastStableOffset();
         logStartOffset = more.logStartOffset();
         next = located.nextOffset();
-        boolean isGap = GapMarkers.isGap(located);
-        if (located.sizeInBytes() == 0 || (isGap && consumer.failsOnEmptyBatch())) {
-            located.close();
+        LogSlice span = EmptyBatches.removeFrom(located, consumer.skipsMarkers());
+        if (span.sizeInBytes() == 0) {
+            span.close();
             return 0;
         }
-        LogSlice span = isGap ? GapMarkers.markerFor(located) : located;
         found.add(span);
         more.aborted()
                 .forEach(each -> aborted.add(new AbortedTransaction()

@@ -40,8 +40,13 @@ class PartitionFetchTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"kafka-python-2.0.2, 0", "kafka-python-2.2.0, 61", "aiokafka-0.12.0, 61"})
-    void shouldSendAFinalEmptyBatchToEveryClientThatSurvivesIt(String clientId, int bytes) {
+    @CsvSource({
+        "kafka-python-2.0.2, 0",
+        "app@host (github.com/segmentio/kafka-go), 0",
+        "kafka-python-2.2.0, 78",
+        "aiokafka-0.12.0, 78"
+    })
+    void shouldReplaceAFinalEmptyBatchWithAMarkerForEveryClientThatSkipsIt(String clientId, int bytes) {
         replicas.of("a").store(new SparseBatchBuilder(0, RecordBatch.HEADER_BYTES).build(9, 1));
         FetchingConsumer consumer = new FetchingConsumer(clientId, "", ListenerName.DEFAULT, false, false);
         FetchPartition asked = new FetchPartition().setPartitionMaxBytes(1_000);
