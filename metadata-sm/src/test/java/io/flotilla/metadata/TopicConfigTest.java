@@ -27,6 +27,15 @@ final class TopicConfigTest {
         return new AlterTopicConfig("t", Map.of(setting.key(), value), Set.of());
     }
 
+    private static String validValue(TopicSetting setting) {
+        if (setting.equals(TopicConfig.MIRROR_SOURCE)) {
+            return "0123456789abcdef".repeat(2);
+        }
+        boolean lacksDefault =
+                setting.defaultValue().isEmpty() && setting.values().type() == TextValues.Type.INT;
+        return lacksDefault ? "1" : setting.defaultValue();
+    }
+
     @Test
     void shouldAddNoSettingToAReleasedLevel() {
         assertThat(TopicConfig.all()
@@ -40,9 +49,7 @@ final class TopicConfigTest {
     @ParameterizedTest
     @MethodSource("io.flotilla.metadata.TopicConfig#all")
     void shouldStoreOnlyValidValuesAndOnlyFromTheDeclaredLevel(TopicSetting setting) throws IOException {
-        boolean lacksDefault =
-                setting.defaultValue().isEmpty() && setting.values().type() == TextValues.Type.INT;
-        AlterTopicConfig valid = set(setting, lacksDefault ? "1" : setting.defaultValue());
+        AlterTopicConfig valid = set(setting, validValue(setting));
         int level = setting.storedWith().level();
 
         byte[] stored = ImageFormat.encode(imageAfter(image.withFeatureLevel(level), valid));

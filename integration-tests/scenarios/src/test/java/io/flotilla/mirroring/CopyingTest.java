@@ -267,9 +267,8 @@ class CopyingTest extends MirroringTest {
         }
 
         try (RunningMirror mirror = mirror()) {
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                            run("verify --from SOURCE " + name).out())
-                    .containsPattern(" 40 +40 +0 +equal"));
+            var unusedState = awaitState(MirrorAdmin.State.FOLLOWING);
+            assertThat(run("verify --from SOURCE " + name).out()).containsPattern(" 40 +40 +0 +equal");
         }
     }
 

@@ -6,6 +6,7 @@ import io.flotilla.mirror.source.Futures;
 import io.flotilla.mirror.source.SourceCluster;
 import io.flotilla.mirror.source.SourceReader;
 import io.flotilla.mirror.source.TypedRecord;
+import io.flotilla.protocol.error.EndOffsetMismatch;
 import io.flotilla.protocol.record.RecordBatch;
 import java.time.Duration;
 import java.util.List;
@@ -48,7 +49,8 @@ public final class PartitionComparer implements AutoCloseable {
      * if it is found twice.
      *
      * @param offsetsMax how many offsets up to the last record to compare, or {@link Long#MAX_VALUE}
-     * @param pending batches that are about to be appended, and are compared too unless the partition ends elsewhere
+     * @param pending batches that are about to be appended, and are compared too
+     * @throws EndOffsetMismatch if the partition does not end where they begin
      * @throws RecordCursor.OutOfRange if retention keeps overtaking the comparison
      */
     public Result compare(TopicPartition partition, boolean compacted, long offsetsMax, List<RecordBatch> pending) {
@@ -74,6 +76,9 @@ public final class PartitionComparer implements AutoCloseable {
     private Result compareOnce(
             TopicPartition partition, boolean compacted, long offsetsMax, List<RecordBatch> pending) {
         MirrorWriter.Tail tail = Futures.await(target.tail(partition)); // first, since the source is never behind it
+        if (!pending.isEmpty() && pending.get(0).baseOffset() != tail.endOffset()) {
+            throw new EndOffsetMismatch(pending.get(0).baseOffset(), tail.endOffset());
+        }
         CompletableFuture<Long> pendingStart = source.offset(partition, SourceCluster.Bound.START);
         long sourceEnd = Futures.await(source.offset(partition, SourceCluster.Bound.STABLE_END));
         long sourceStart = Futures.await(pendingStart);
@@ -82,10 +87,10 @@ public final class PartitionComparer implements AutoCloseable {
         }
         long uncopied = Math.max(0, sourceEnd - Math.max(sourceStart, tail.endOffset()));
         long from = Math.max(Math.max(sourceStart, tail.logStartOffset()), tail.gapOffset() - offsetsMax);
-        Range range = pending.isEmpty() || pending.get(0).baseOffset() != tail.endOffset()
-                ? new Range(partition, from, tail.endOffset(), List.of())
-                : new Range(partition, from, pending.get(pending.size() - 1).lastOffset() + 1, pending);
-        return compareInPasses(range, compacted, uncopied);
+        long upTo = pending.isEmpty()
+                ? tail.endOffset()
+                : pending.get(pending.size() - 1).lastOffset() + 1;
+        return compareInPasses(new Range(partition, from, upTo, pending), compacted, uncopied);
     }
 
     private Result compareInPasses(Range range, boolean compacted, long uncopied) {

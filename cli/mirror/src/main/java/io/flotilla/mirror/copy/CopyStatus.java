@@ -26,11 +26,13 @@ public record CopyStatus(
     private static final int OBSTACLES_MAX = 5;
 
     /** @param staleNanos see {@link PartitionProgress#lag} */
-    static CopyStatus of(String source, Collection<PartitionCopy> partitions, long nowNanos, long staleNanos) {
+    static CopyStatus of(
+            String source, Collection<PartitionCopy> partitions, boolean hasAllTopics, long nowNanos, long staleNanos) {
         Map<String, MirrorAdmin.Progress> topics = new TreeMap<>();
         partitions.stream()
                 .collect(Collectors.groupingBy(copy -> copy.partition().topic()))
-                .forEach((topic, copies) -> topics.put(topic, progressOf(source, copies, nowNanos, staleNanos)));
+                .forEach((topic, copies) ->
+                        topics.put(topic, progressOf(source, copies, hasAllTopics, nowNanos, staleNanos)));
         Map<TopicPartition, Long> ends = new HashMap<>();
         for (PartitionCopy copy : partitions) {
             if (copy.stopReason().isEmpty()) {
@@ -49,7 +51,7 @@ public record CopyStatus(
     }
 
     private static MirrorAdmin.Progress progressOf(
-            String source, List<PartitionCopy> copies, long nowNanos, long staleNanos) {
+            String source, List<PartitionCopy> copies, boolean hasAllTopics, long nowNanos, long staleNanos) {
         List<PartitionProgress> all =
                 copies.stream().map(PartitionCopy::progress).toList();
         List<MirrorAdmin.StoppedPartition> stopped = copies.stream()
@@ -70,7 +72,7 @@ public record CopyStatus(
                 Collections.max(all.stream()
                         .map(progress -> progress.lag(nowNanos, staleNanos))
                         .toList()),
-                !all.stream().allMatch(PartitionProgress::hasCaughtUp),
+                !hasAllTopics || !all.stream().allMatch(PartitionProgress::hasCaughtUp),
                 stopped.size(),
                 stopped.subList(0, Math.min(STOPPED_LISTED_MAX, stopped.size())),
                 stopped.isEmpty() && tombstoneAges.size() == all.size()

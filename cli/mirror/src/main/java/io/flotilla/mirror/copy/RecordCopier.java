@@ -61,6 +61,7 @@ public final class RecordCopier {
     private final SourceReader.Listener listener = new Dispatcher();
 
     private volatile boolean stopping;
+    private boolean hasAllTopics;
     private long nextWriteNanos = System.nanoTime();
     private long nextSampleNanos = System.nanoTime();
 
@@ -103,6 +104,11 @@ public final class RecordCopier {
         });
     }
 
+    /** Until this call every topic counts as catching up, so that nobody takes the first topics for all. */
+    public void allTopicsFollowed() {
+        post(() -> hasAllTopics = true);
+    }
+
     /** Stops all partitions of a topic, as if each had found the cause. */
     public void stopTopic(String name, Diverged cause) {
         post(() -> partitions.values().stream()
@@ -131,8 +137,8 @@ public final class RecordCopier {
 
     public CompletableFuture<CopyStatus> status() {
         CompletableFuture<CopyStatus> status = new CompletableFuture<>();
-        post(() -> status.complete(
-                CopyStatus.of(source.address(), partitions.values(), System.nanoTime(), 3 * sampleNanos())));
+        post(() -> status.complete(CopyStatus.of(
+                source.address(), partitions.values(), hasAllTopics, System.nanoTime(), 3 * sampleNanos())));
         return status;
     }
 

@@ -107,6 +107,7 @@ final class TopicSync {
                 }
             }
         }
+        copier.allTopicsFollowed();
         return problems;
     }
 

@@ -231,10 +231,8 @@ final class MirrorBenchmarks {
         fill(topics, MANY_PARTITIONS, MANY_RECORDS);
         long beganNanos = System.nanoTime();
         Process mirror = harness.start(MirrorHarness.block("run").get(0));
-        harness.processes.await(
-                "all topics",
-                () -> harness.status(topics.get(MANY_TOPICS / 2 - 1)).isPresent()); // the last by name
         harness.run(0, "status --wait 4m");
+        MirrorHarness.require(copied(topics) == MANY_RECORDS, "mirror status has not waited for all topics");
         long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beganNanos);
         fill(topics, MANY_PARTITIONS, MANY_RECORDS);
         topics.forEach(harness::awaitSame);

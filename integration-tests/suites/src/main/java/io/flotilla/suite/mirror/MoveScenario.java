@@ -46,8 +46,8 @@ final class MoveScenario {
 
             harness.follow("check");
             Process mirror = harness.start(MirrorHarness.block("run").get(0));
-            harness.awaitSame("orders");
             harness.follow("verify-copy");
+            harness.awaitSame("orders");
 
             Set<Application> readers =
                     applications.stream().filter(Application.SPARK::equals).collect(Collectors.toSet());

@@ -55,7 +55,7 @@ class AppendEntryTest {
         ByteBuffer second = entry(2);
         assertThat(((AppendEntry) FORMAT.decode(second)).countsTime()).isTrue();
         assertThat(second.get(4)).isEqualTo((byte) 2);
-        assertThatThrownBy(() -> FORMAT.decode(second.put(4, (byte) 4))).hasMessageContaining("run a newer one");
+        assertThatThrownBy(() -> FORMAT.decode(second.put(4, (byte) 5))).hasMessageContaining("run a newer one");
     }
 
     @ParameterizedTest
