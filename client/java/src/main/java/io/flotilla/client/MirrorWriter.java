@@ -38,8 +38,9 @@ public interface MirrorWriter {
     /**
      * Commits the offsets of a group of the source, without their leader epochs. It blocks.
      *
-     * @param overwrite whether to replace offsets that were committed in this cluster, and not only those that were copied
-     * @return the number of partitions that keep such an offset
+     * @param overwrite whether these are the group's final offsets, which replace any others; otherwise only copied offsets are replaced,
+     *     and final ones only by higher offsets
+     * @return the number of partitions that keep their offset
      * @throws io.flotilla.protocol.error.LogException GROUP_NOT_EMPTY
      */
     int copyOffsets(String group, Map<TopicPartition, CommittedOffset> offsets, boolean overwrite);

@@ -162,6 +162,29 @@ class MovingTest extends MirroringTest {
     }
 
     @Test
+    void shouldNotLetALateCopyLowerTheFinalOffsetsOfAGroup() {
+        create(Map.of());
+        write(source, "a=0", "a=1", "a=2");
+        try (RunningMirror mirror = mirror()) {
+            awaitCopied();
+        }
+        commit(source, 2, "");
+        output("move-group --from SOURCE " + name);
+
+        int kept = targetClient.mirrorWriter().copyOffsets(name, Map.of(first(), CommittedOffset.of(1)), false);
+
+        assertThat(kept).isEqualTo(1);
+        assertThat(committed(target)).isEqualTo(new OffsetAndMetadata(2));
+
+        try (RunningMirror mirror = mirror()) { // the group continues in the source after all
+            for (long offset : new long[] {3, 0}) {
+                commit(source, offset, "");
+                await().atMost(PATIENCE).until(() -> new OffsetAndMetadata(offset).equals(committed(target)));
+            }
+        }
+    }
+
+    @Test
     void shouldNeverMoveAGroupThatHasMembers() {
         create(Map.of());
         write(source, "a=0", "a=1");

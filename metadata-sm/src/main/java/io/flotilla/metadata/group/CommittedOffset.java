@@ -19,6 +19,9 @@ public record CommittedOffset(
     /** In place of the epoch, marks an offset that a mirror has copied. The epochs of its source mean nothing here. */
     public static final int COPIED = Integer.MIN_VALUE;
 
+    /** Like {@link #COPIED}, for the final offset of a group that is about to start in this cluster. */
+    public static final int MOVED = COPIED + 1;
+
     public static final long BROKER_RETENTION = -1;
 
     /** Creates an offset that expires with its group. */
@@ -27,7 +30,7 @@ public record CommittedOffset(
     }
 
     public boolean isCopied() {
-        return leaderEpoch == COPIED;
+        return leaderEpoch == COPIED || leaderEpoch == MOVED;
     }
 
     /** Returns whether it says where to continue reading. */

@@ -19,7 +19,8 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Commits the offsets that a mirror copies from a group of its source. Such an offset is marked, and only a marked one is replaced,
- * so that a group that has moved to this cluster is never set back, even while it has no members.
+ * so that a group that has moved to this cluster is never set back, even while it has no members. A final offset is only raised,
+ * because a running mirror may still write what it had read before the group's last commit.
  */
 public final class OffsetCopier {
     private final CoordinatorLookup groups;
@@ -30,7 +31,7 @@ public final class OffsetCopier {
         this.errors = errors;
     }
 
-    /** Returns the number of partitions that keep an offset that was committed in this cluster. */
+    /** Returns the number of partitions that keep their offset. */
     public CompletableFuture<Integer> copy(CopyGroupOffsetsRequest request) {
         GroupCoordinator coordinator = groups.coordinator();
         GroupRequests.requireCount(
@@ -49,6 +50,7 @@ public final class OffsetCopier {
         MetadataImage image = coordinator.image();
         Optional<GroupEntry> entry = stored.group(group);
         List<GroupCommand.Position> positions = new ArrayList<>();
+        int mark = request.getOverwrite() ? CommittedOffset.MOVED : CommittedOffset.COPIED;
         int kept = 0;
         for (OffsetToCommit wanted : request.getOffsetsList()) {
             if (image.topic(wanted.getPartition().getTopic())
@@ -59,9 +61,10 @@ public final class OffsetCopier {
             GroupCommand.Position position = GroupRequests.position(image, wanted);
             Optional<CommittedOffset> present =
                     entry.map(known -> known.offsets().get(position.partition()));
-            if (request.getOverwrite() || present.map(CommittedOffset::isCopied).orElse(true)) {
-                positions.add(new GroupCommand.Position(
-                        position.partition(), position.offset(), CommittedOffset.COPIED, position.metadata()));
+            if (request.getOverwrite()
+                    || present.map(known -> replaces(position.offset(), known)).orElse(true)) {
+                positions.add(
+                        new GroupCommand.Position(position.partition(), position.offset(), mark, position.metadata()));
             } else {
                 kept++;
             }
@@ -77,5 +80,9 @@ public final class OffsetCopier {
                 .commit(new GroupCommand.Commit(group, Optional.empty(), positions))
                 .thenApply(results::response)
                 .thenApply(committed -> keptCount);
+    }
+
+    private static boolean replaces(long copied, CommittedOffset present) {
+        return present.leaderEpoch() == CommittedOffset.MOVED ? copied > present.offset() : present.isCopied();
     }
 }
