@@ -3,13 +3,13 @@ package io.flotilla.mirror;
 import io.flotilla.cli.failure.CommandFailed;
 import io.flotilla.cli.failure.ExitCode;
 import io.flotilla.cli.failure.Failure;
+import io.flotilla.mirror.source.SourceSettings;
 import io.flotilla.protocol.text.SettingsFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 
 /** Reads a file with settings of Kafka's client, such as the one that Kafka's tools take with {@code --command-config}. */
@@ -42,7 +42,8 @@ final class KafkaClientFile {
             try {
                 SettingsFile.Entry entry = line.entry();
                 settings.put(
-                        entry.name().toLowerCase(Locale.ROOT), entry.value().strip());
+                        SourceSettings.canonicalName(entry.name()),
+                        entry.value().strip());
             } catch (IllegalArgumentException malformed) {
                 throw invalid(
                         file, "line " + line.number() + " has a malformed Unicode escape; write a backslash as two");

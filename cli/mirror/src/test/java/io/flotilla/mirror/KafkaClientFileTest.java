@@ -34,6 +34,13 @@ class KafkaClientFileTest {
                         "security.protocol", "SASL_SSL", "sasl.jaas.config", "Module required password=\"pä=ss\";"));
     }
 
+    @Test
+    void shouldKeepTheLetterCaseOfThePluginsSettings() throws IOException {
+        Files.writeString(file, "config.providers=myVault\nconfig.providers.myVault.class=a.Vault");
+
+        assertThat(KafkaClientFile.read(file)).containsOnlyKeys("config.providers", "config.providers.myVault.class");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"secret", "password=secret\\u12", "password=secretä"})
     void shouldNameABadLineWithoutShowingIt(String line) throws IOException {

@@ -2,8 +2,12 @@ package io.flotilla.mirror.source;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.producer.ProducerConfig;
 
 /**
  * How to connect to the source.
@@ -15,6 +19,15 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
 public record SourceSettings(String address, Map<String, String> client, Duration timeout) {
     public SourceSettings {
         client = Map.copyOf(client);
+    }
+
+    /** Returns the name of a setting of Kafka's client in lower case, and any other name, such as a plugin's, as it is. */
+    public static String canonicalName(String name) {
+        String lower = name.toLowerCase(Locale.ROOT);
+        return Stream.of(AdminClientConfig.configNames(), ConsumerConfig.configNames(), ProducerConfig.configNames())
+                        .anyMatch(names -> names.contains(lower))
+                ? lower
+                : name;
     }
 
     /** Returns the user's settings between defaults and the settings on which the mirror's guarantees depend. */
