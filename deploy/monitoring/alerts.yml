@@ -187,7 +187,8 @@ groups:
       - alert: FlotillaMirrorLag
         expr: >-
           max by (topic) (flotilla_mirror_lag_seconds) > 300
-          and max by (topic) (flotilla_mirror_catching_up) == 0
+          and (max by (topic) (flotilla_mirror_catching_up) == 0
+            or max by (topic) (delta(flotilla_mirror_lag_records[10m])) >= 0)
           and max by (topic) (flotilla_mirror_stopped_partitions) == 0
           and max by (topic) (flotilla_mirror_report_age_seconds) <= 30
         for: 10m

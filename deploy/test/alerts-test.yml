@@ -145,7 +145,7 @@ tests:
           - exp_labels: {severity: warning}
             exp_annotations: {summary: The mirror of 40 topics has not reported for more than 2 minutes.}
 
-  - name: a mirror's lag alerts if it lasts, but not during the first copy or if another alert explains it
+  - name: a mirror's lag alerts if it lasts, but not during a first copy that advances, or if another alert explains it
     interval: 1m
     input_series:
       - series: flotilla_mirror_lag_seconds{instance="broker-1", topic="orders"}
@@ -172,6 +172,18 @@ tests:
         values: 0x12
       - series: flotilla_mirror_report_age_seconds{instance="broker-1", topic="first-copy"}
         values: 1x12
+      - series: flotilla_mirror_lag_records{instance="broker-1", topic="first-copy"}
+        values: 9000-100x12
+      - series: flotilla_mirror_lag_seconds{instance="broker-1", topic="outpaced"}
+        values: 400+60x12
+      - series: flotilla_mirror_catching_up{instance="broker-1", topic="outpaced"}
+        values: 1x12
+      - series: flotilla_mirror_stopped_partitions{instance="broker-1", topic="outpaced"}
+        values: 0x12
+      - series: flotilla_mirror_report_age_seconds{instance="broker-1", topic="outpaced"}
+        values: 1x12
+      - series: flotilla_mirror_lag_records{instance="broker-1", topic="outpaced"}
+        values: 9000+100x12
       - series: flotilla_mirror_lag_seconds{instance="broker-1", topic="stopped"}
         values: 400+60x12
       - series: flotilla_mirror_catching_up{instance="broker-1", topic="stopped"}
@@ -195,3 +207,5 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, topic: orders}
             exp_annotations: {summary: Mirror topic orders is more than five minutes behind its source.}
+          - exp_labels: {severity: warning, topic: outpaced}
+            exp_annotations: {summary: Mirror topic outpaced is more than five minutes behind its source.}
