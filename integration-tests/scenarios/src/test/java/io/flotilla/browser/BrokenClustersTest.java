@@ -41,7 +41,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
@@ -399,8 +398,14 @@ final class BrokenClustersTest {
                 BrokerCertificates.issue(directory.resolve("tls"), 3).get(3)));
         secured.put("security", "required");
         settings.put(3, secured);
-        var unused = CompletableFuture.supplyAsync(
-                () -> catchThrowable(() -> running.cluster().restart(3))); // it never gets ready
+        Thread starter = new Thread(() -> {
+            var unused = catchThrowable(() -> running.cluster().restart(3)); // it never gets ready
+        });
+        starter.start();
+        own(() -> {
+            starter.interrupt();
+            starter.join();
+        });
 
         assertDiagnosis(running, 9, "The setting on brokers 1, 2 is security=off", "security_mismatch");
     }
