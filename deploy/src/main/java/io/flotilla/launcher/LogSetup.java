@@ -41,6 +41,8 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
             Level.ERROR, // it warns of every attempt to connect
             "org.apache.kafka.clients.NetworkClient",
             Level.OFF, // it also throws what it logs
+            "org.apache.kafka.clients.consumer.internals.CompletedFetch",
+            Level.OFF, // the same, at the end of each large poll of a mirror
             "io.grpc",
             Level.WARN,
             "io.netty",

@@ -8,16 +8,22 @@ import io.flotilla.client.MirrorAdmin;
 import io.flotilla.client.MirrorWriter;
 import io.flotilla.client.NewTopic;
 import io.flotilla.client.Producer;
+import io.flotilla.client.TopicPartition;
 import io.flotilla.mirror.compare.Difference;
 import io.flotilla.mirror.compare.PartitionComparer;
 import io.flotilla.mirror.source.Futures;
 import io.flotilla.mirror.source.SourceCluster;
+import io.flotilla.mirror.source.SourceException;
+import io.flotilla.mirror.source.SourceReader;
 import io.flotilla.mirror.source.SourceSettings;
+import io.flotilla.mirror.source.TypedRecord;
 import io.flotilla.protocol.record.Compression;
 import io.flotilla.protocol.record.LogRecord;
 import io.flotilla.protocol.record.MirrorBatchBuilder;
 import io.flotilla.secured.Shell;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -123,6 +129,58 @@ class CopyingTest extends MirroringTest {
         }
 
         assertThat(output("verify --from SOURCE " + name)).containsPattern(" 700 +0 +equal");
+    }
+
+    @Test
+    void shouldReadTenTimesTheBytesOfAPollFromOneCompressedFetch() {
+        int count = 84;
+        var unused = sourceClient.admin().createTopic(new NewTopic(name, 2, 1, Map.of()));
+        try (KafkaProducer<String, String> producer =
+                producer(source, Map.of("compression.type", "zstd", "transactional.id", name))) {
+            producer.initTransactions();
+            for (int number = 0; number < count; number++) {
+                producer.beginTransaction();
+                var unusedSend = producer.send(new ProducerRecord<>(name, number % 2, null, "v".repeat(1_000_000)));
+                producer.commitTransaction();
+            }
+        }
+        ReadOffsets read = new ReadOffsets();
+
+        try (SourceCluster from =
+                        SourceCluster.open(new SourceSettings(source.bootstrapServers(), Map.of(), PATIENCE));
+                SourceReader reader = from.reader(Duration.ofMillis(20))) {
+            Futures.await(from.describe(name)).partitions().forEach(partition -> reader.add(partition, 0));
+            await().atMost(PATIENCE).pollInSameThread().until(() -> {
+                int before = read.offsets.size();
+                reader.poll(Duration.ofMillis(100), read);
+                assertThat(read.offsets.size() - before).isLessThanOrEqualTo(9);
+                return read.offsets.size() >= count;
+            });
+        }
+
+        assertThat(read.offsets)
+                .containsExactlyInAnyOrderElementsOf(IntStream.range(0, count)
+                        .mapToObj(number -> number % 2 + "@" + number / 2 * 2)
+                        .toList());
+    }
+
+    private static final class ReadOffsets implements SourceReader.Listener {
+        final List<String> offsets = new ArrayList<>();
+
+        @Override
+        public void read(TopicPartition partition, List<TypedRecord> records, long position, long stableEnd) {
+            records.forEach(record -> offsets.add(partition.partition() + "@" + record.offset()));
+        }
+
+        @Override
+        public void outOfRange(TopicPartition partition) {
+            throw new AssertionError(partition + " is out of range");
+        }
+
+        @Override
+        public void failed(TopicPartition partition, SourceException cause) {
+            throw cause;
+        }
     }
 
     @Test

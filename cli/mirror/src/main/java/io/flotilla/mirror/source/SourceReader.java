@@ -36,6 +36,7 @@ public final class SourceReader implements AutoCloseable {
     private static final int FETCH_BYTES_MAX = 4 << 20;
 
     private final KafkaConsumer<byte[], byte[]> consumer;
+    private final PollBudget budget;
     private final Set<org.apache.kafka.common.TopicPartition> assigned = new HashSet<>();
     private final Map<org.apache.kafka.common.TopicPartition, Long> seeks = new HashMap<>();
     private final Set<org.apache.kafka.common.TopicPartition> removed = new HashSet<>();
@@ -57,8 +58,9 @@ public final class SourceReader implements AutoCloseable {
         void failed(TopicPartition partition, SourceException cause);
     }
 
-    private SourceReader(KafkaConsumer<byte[], byte[]> consumer) {
+    private SourceReader(KafkaConsumer<byte[], byte[]> consumer, PollBudget budget) {
         this.consumer = consumer;
+        this.budget = budget;
     }
 
     static SourceReader open(SourceSettings settings, Duration fetchWait) {
@@ -85,7 +87,8 @@ public final class SourceReader implements AutoCloseable {
                         ""));
         all.keySet().removeIf(key -> key.startsWith("group."));
         try {
-            return new SourceReader(new KafkaConsumer<>(all, new ByteArrayDeserializer(), new ByteArrayDeserializer()));
+            PollBudget budget = new PollBudget();
+            return new SourceReader(new KafkaConsumer<>(all, new ByteArrayDeserializer(), budget), budget);
         } catch (KafkaException invalid) {
             throw SourceException.invalidSettings(invalid);
         }
@@ -128,6 +131,7 @@ public final class SourceReader implements AutoCloseable {
         ConsumerRecords<byte[], byte[]> polled;
         try {
             applyChanges();
+            budget.reset();
             polled = consumer.poll(timeout);
         } catch (WakeupException woken) {
             return;
