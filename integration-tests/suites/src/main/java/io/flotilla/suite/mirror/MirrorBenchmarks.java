@@ -1,6 +1,7 @@
 package io.flotilla.suite.mirror;
 
 import io.flotilla.client.Position;
+import io.flotilla.mirror.source.Futures;
 import io.flotilla.suite.checkout.Checkout;
 import io.flotilla.suite.kafka.TextClient;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,6 +24,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -69,16 +72,28 @@ final class MirrorBenchmarks {
         }
     }
 
+    /** With more requests in flight, a new partition of Kafka can reject the first batch, accept the second, and never take the first. */
     private void fill(List<String> topics, int partitions, int records) {
         Random random = new Random(1);
+        List<Future<RecordMetadata>> sent = new ArrayList<>();
         try (var producer = producer(Map.of(
-                "compression.type", "lz4", "batch.size", 64 << 10, "linger.ms", 100, "buffer.memory", 256 << 20))) {
+                "compression.type",
+                "lz4",
+                "batch.size",
+                64 << 10,
+                "linger.ms",
+                100,
+                "buffer.memory",
+                256 << 20,
+                "max.in.flight.requests.per.connection",
+                1))) {
             for (int number = 0; number < records; number++) {
                 int partition = number / 50 % (topics.size() * partitions);
-                var unused = producer.send(new ProducerRecord<>(
-                        topics.get(partition / partitions), partition % partitions, null, value(random)));
+                sent.add(producer.send(new ProducerRecord<>(
+                        topics.get(partition / partitions), partition % partitions, null, value(random))));
             }
         }
+        sent.forEach(Futures::await);
     }
 
     void compare(Duration load) throws IOException {

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
         description =
                 "Mirrors a Kafka cluster while the mirror and the brokers of both sides are killed, moves applications as the manual"
                         + " says, fails over to a standby cluster, and measures the mirror beside MirrorMaker 2.")
-@Listing(duration = "45 min", needs = "2 cores, 12 GiB")
+@Listing(duration = "35 min", needs = "2 cores, 12 GiB")
 public final class MirrorSuite extends Suite {
     enum Part {
         FAULTS,
