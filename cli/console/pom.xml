@@ -42,11 +42,12 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- The pages load these two from the class path. Assets and .ci/lint-javascript name the versions too. -->
+    <!-- The pages load these two from the class path. Assets and .ci/lint-javascript name the versions too.
+         Preact 10.28.0 loses the rows of a table whose order changes. -->
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>preact</artifactId>
-      <version>10.28.0</version>
+      <version>10.27.2</version>
     </dependency>
     <dependency>
       <groupId>org.webjars.npm</groupId>

@@ -379,4 +379,25 @@ final class DevConsoleTest {
                 .stream()
                 .findFirst();
     }
+
+    @Test
+    void shouldShowEveryRowOfATableWhoseOrderChanges() {
+        assertThat(browser.strings("""
+                        return import('./parts/table.js').then(({ table }) => {
+                          let seed = 1;
+                          const random = () => (seed = seed * 48271 % 2147483647) / 2147483647;
+                          const columns = [{ title: 'Name', cell: (row) => row.name }];
+                          const definition = { columns, keyOf: (row) => row.name, detail: (row) => row.detail };
+                          const root = document.createElement('div');
+                          return Array.from({ length: 500 }, () => {
+                            const rows = [...'abcdef'].filter(() => random() < 0.8)
+                              .map((name) => ({ name, rank: random(), detail: random() < 0.25 && name.toUpperCase() }))
+                              .sort((one, other) => one.rank - other.rank);
+                            preact.render(table(definition, rows), root);
+                            const expected = rows.map((row) => row.name + (row.detail || '')).join('');
+                            const shown = root.querySelector('tbody')?.textContent ?? '';
+                            return shown === expected ? 'same' : `${shown} instead of ${expected}`;
+                          });
+                        })""")).hasSize(500).containsOnly("same");
+    }
 }

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 /** The files of the pages, from the class path. */
 final class Assets {
     private static final String OWN = "/io/flotilla/console/web";
-    private static final String PREACT = "/META-INF/resources/webjars/preact/10.28.0";
+    private static final String PREACT = "/META-INF/resources/webjars/preact/10.27.2";
     private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/dist";
     private static final Pattern OWN_PATH = Pattern.compile("(/[a-z]+)?/[a-z-]+\\.(js|css|svg)");
 
