@@ -21,7 +21,7 @@ final class Remedy {
 
     static String of(LogException refused) {
         if (isClusterFull(refused)) {
-            return "start more brokers, raise their replicas.max, heap or limit on open files, or delete topics that nobody"
+            return "start more brokers, raise their replicas.max or heap, or delete topics that nobody"
                     + " needs (with --now, else they count until their grace period ends)";
         }
         if (refused.details().containsKey("oauth_error")) {

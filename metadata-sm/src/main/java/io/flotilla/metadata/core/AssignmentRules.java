@@ -52,8 +52,7 @@ public final class AssignmentRules {
                 .overfilledBy(peersOf(image, assignments))
                 .map(peer -> rejected(
                         "broker " + peer.nodeId() + " has no capacity for that many replicas; name other brokers,"
-                                + " or raise its replicas.max, which by default follows from its heap and its"
-                                + " limit on open files"));
+                                + " or raise its replicas.max, which by default follows from its heap"));
     }
 
     private static Optional<String> faultOf(MetadataImage image, List<Integer> brokers, int replicationFactor) {

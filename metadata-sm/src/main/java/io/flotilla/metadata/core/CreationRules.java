@@ -73,7 +73,7 @@ final class CreationRules {
                         + command.replicationFactor() + " replicas each does not fit: the brokers have capacity for "
                         + freeCapacity
                         + " more replicas; ask for fewer, add brokers, or raise their replicas.max, which by default"
-                        + " follows from their heap and their limit on open files",
+                        + " follows from their heap",
                 Map.of(
                         "partition_count", Integer.toString(command.partitionCount()),
                         "replicas_room", Long.toString(freeCapacity)));

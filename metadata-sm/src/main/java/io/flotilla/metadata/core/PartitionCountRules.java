@@ -113,7 +113,7 @@ final class PartitionCountRules {
                             added + " more partitions of topic '" + topic.name() + "' with " + topic.replicationFactor()
                                     + " replicas each do not fit: the brokers have capacity for " + freeCapacity
                                     + " more replicas; ask for fewer, add brokers, or raise their replicas.max, which by"
-                                    + " default follows from their heap and their limit on open files",
+                                    + " default follows from their heap",
                             Map.of(
                                     "partition_count", Integer.toString(added),
                                     "replicas_room", Long.toString(freeCapacity))));

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * offset.
  *
  * <p>Threading: the appending thread counts the bytes and publishes them in a {@link LogView}; the flushing thread
- * tracks what is durable and whether writing has ended; any thread may read the timestamps.
+ * tracks what is durable; any thread may read the timestamps.
  */
 final class Segment implements AutoCloseable {
     /** Later than every timestamp, so that including another one changes nothing. */
@@ -31,18 +31,16 @@ final class Segment implements AutoCloseable {
     private final SegmentFile file;
     private int writtenBytes;
     private int durableBytes;
-    private boolean writing;
     private Optional<SparseOffsetIndex> sparseIndex = Optional.empty();
     private volatile long maxTimestamp;
     private volatile TimestampSearchHint searched = TimestampSearchHint.NONE;
 
-    private Segment(long baseOffset, Path path, SegmentFile file, int bytes, boolean writing, long maxTimestamp) {
+    private Segment(long baseOffset, Path path, SegmentFile file, int bytes, long maxTimestamp) {
         this.baseOffset = baseOffset;
         this.path = path;
         this.file = file;
         this.writtenBytes = bytes;
         this.durableBytes = bytes;
-        this.writing = writing;
         this.maxTimestamp = maxTimestamp;
     }
 
@@ -62,13 +60,15 @@ final class Segment implements AutoCloseable {
         Path path = directory.resolve(nameOf(baseOffset));
         Files.deleteIfExists(path);
         Files.createFile(path);
-        return new Segment(baseOffset, path, SegmentFile.create(path, files), 0, true, IndexEntry.NONE_BEFORE);
+        return adopt(directory, baseOffset, files);
     }
 
     /** Starts a segment in a file that already has sideloaded batches. */
-    static Segment adopt(Path directory, long baseOffset, SegmentFileCache files) throws IOException {
+    static Segment adopt(Path directory, long baseOffset, SegmentFileCache files) {
         Path path = directory.resolve(nameOf(baseOffset));
-        return new Segment(baseOffset, path, SegmentFile.create(path, files), 0, true, IndexEntry.NONE_BEFORE);
+        SegmentFile file = SegmentFile.of(path, files);
+        file.beginWriting();
+        return new Segment(baseOffset, path, file, 0, IndexEntry.NONE_BEFORE);
     }
 
     /** Opens an existing segment whose content is durable. */
@@ -78,7 +78,7 @@ final class Segment implements AutoCloseable {
         if (size > Integer.MAX_VALUE) {
             throw new CorruptLog(path + " has " + size + " bytes, more than a segment can hold");
         }
-        return new Segment(baseOffset, path, SegmentFile.of(path, files), (int) size, false, TIME_NOT_KNOWN);
+        return new Segment(baseOffset, path, SegmentFile.of(path, files), (int) size, TIME_NOT_KNOWN);
     }
 
     /** Opens a segment that compaction wrote. */
@@ -141,22 +141,6 @@ final class Segment implements AutoCloseable {
         searched = finding;
     }
 
-    /** Keeps the file open from now on, so that a failed write is not forgotten before the next sync. */
-    void beginWriting() throws IOException {
-        if (!writing) {
-            file.retainToWrite();
-            writing = true;
-        }
-    }
-
-    /** The segment is full and durable. Its file is open only while it is read from now on. */
-    void endWriting() {
-        if (writing) {
-            writing = false;
-            file.written();
-        }
-    }
-
     void append(ByteBuffer bytes) throws IOException {
         int count = bytes.remaining();
         file.write(bytes, writtenBytes);
@@ -177,21 +161,14 @@ final class Segment implements AutoCloseable {
         if (writtenBytes < size) {
             throw corrupt("it has " + writtenBytes + " bytes, fewer than the " + size + " of its checkpoint");
         }
-        shrinkFile(Math.max(size, keptBytes));
+        file.shrinkTo(Math.max(size, keptBytes));
         writtenBytes = size;
         durableBytes = size;
     }
 
     /** Removes whatever follows the last batch, because the size of a closed segment is that of its file. */
     void seal() throws IOException {
-        shrinkFile(writtenBytes);
-    }
-
-    private void shrinkFile(int size) throws IOException {
-        if (file.size() > size) {
-            file.truncate(size);
-            file.force();
-        }
+        file.shrinkTo(writtenBytes);
     }
 
     /** Makes the first {@code size} bytes durable. */
@@ -233,10 +210,6 @@ final class Segment implements AutoCloseable {
     @Override
     public void close() {
         file.end();
-        if (writing) {
-            writing = false;
-            file.release();
-        }
     }
 
     @Override

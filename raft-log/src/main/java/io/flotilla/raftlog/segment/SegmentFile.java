@@ -20,12 +20,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The reference-counted file of a segment. It is open at least from the first {@link #retain} to the last
- * {@link #release}, so a reader can finish even if the segment is deleted. The log holds a reference while it writes
- * the file.
+ * {@link #release}, so a reader can finish even if the segment is deleted. Otherwise the {@link SegmentFileCache} may
+ * close it. Written bytes are synced before that, because the kernel may forget a failed write of a closed file.
  *
  * <p>Threading: thread-safe; callers must order writes to the same bytes. Only opening and ending the file take a lock.
  */
-final class SegmentFile {
+final class SegmentFile implements EvictionQueue.Descriptor {
     private static final Logger log = LoggerFactory.getLogger(SegmentFile.class);
 
     private static final Path NOWHERE = Path.of("/dev/null");
@@ -38,7 +38,8 @@ final class SegmentFile {
 
     private final Path path;
     private final SegmentFileCache files;
-    private final AtomicInteger users;
+    private final AtomicInteger users = new AtomicInteger(CLOSED);
+    private final EvictionQueue.Descriptor senderDescriptor = this::closeSenderIfIdle;
 
     /** Set while the file is open. It changes under the lock, and never while there are references. */
     private @Nullable DiskFile file;
@@ -50,25 +51,23 @@ final class SegmentFile {
     /** Whether it was retained since the last call of {@link #closeIfIdle}. */
     private volatile boolean usedLately;
 
-    private SegmentFile(Path path, SegmentFileCache files, @Nullable DiskFile file) {
+    /** The queue that has this file while it is open. */
+    private volatile EvictionQueue queue;
+
+    /** Whether a write has ended since the last sync began. */
+    private volatile boolean unsynced;
+
+    private volatile @Nullable IOException failedSync;
+
+    private SegmentFile(Path path, SegmentFileCache files) {
         this.path = path;
         this.files = files;
-        this.file = file;
-        this.users = new AtomicInteger(file == null ? CLOSED : 1);
+        this.queue = files.reading();
     }
 
     /** Wraps an existing file, which the first {@link #retain} opens. */
     static SegmentFile of(Path path, SegmentFileCache files) {
-        return new SegmentFile(path, files, null);
-    }
-
-    /** Opens a file for the writer, with one reference. */
-    static SegmentFile create(Path path, SegmentFileCache files) throws IOException {
-        return new SegmentFile(path, files, open(path));
-    }
-
-    private static DiskFile open(Path path) throws IOException {
-        return DiskFile.open(path, READ, WRITE);
+        return new SegmentFile(path, files);
     }
 
     /**
@@ -98,10 +97,10 @@ final class SegmentFile {
             if (users.get() != CLOSED) {
                 return false;
             }
-            file = open(path);
+            file = DiskFile.open(path, READ, WRITE);
             users.set(1);
         }
-        files.opened(this);
+        queue.add(this);
         return true;
     }
 
@@ -115,7 +114,8 @@ final class SegmentFile {
     /**
      * Closes the file unless it is in use or was used since the last call; returns whether it is closed or about to be.
      */
-    synchronized boolean closeIfIdle() {
+    @Override
+    public synchronized boolean closeIfIdle() {
         if (users.get() < 0) {
             return true;
         }
@@ -126,8 +126,24 @@ final class SegmentFile {
         if (!users.compareAndSet(0, CLOSED)) {
             return false;
         }
+        if (unsynced) {
+            try {
+                sync();
+            } catch (IOException failure) {
+                log.error("the replica stops at its next write or checkpoint: {}", failure.getMessage());
+            }
+        }
         closeFile();
         return true;
+    }
+
+    private synchronized boolean closeSenderIfIdle() {
+        if (users.compareAndSet(0, CLOSED)) { // makes new users wait for the lock
+            close(sender);
+            sender = null;
+            users.set(0);
+        }
+        return sender == null;
     }
 
     /** Prevents new references. The file closes when the last one is released. */
@@ -143,7 +159,8 @@ final class SegmentFile {
                 closeFile();
             }
         }
-        files.forget(this);
+        queue.remove(this);
+        files.reading().remove(senderDescriptor);
     }
 
     /** By now the written bytes are durable or no longer needed, so a failed close loses nothing. */
@@ -164,19 +181,27 @@ final class SegmentFile {
         }
     }
 
-    /**
-     * Adds the writer's reference. The file stays open, outside the limit of {@link SegmentFileCache}, until
-     * {@link #written}.
-     */
-    void retainToWrite() throws IOException {
-        retain();
-        files.forget(this);
+    /** Makes the file count toward the limit for active segments. */
+    void beginWriting() {
+        moveTo(files.writing());
     }
 
-    /** Removes the writer's reference; the file is full and durable. */
-    void written() {
-        files.opened(this);
-        release();
+    /** Makes the file count toward the limit for full segments. */
+    void endWriting() {
+        moveTo(files.reading());
+    }
+
+    private void moveTo(EvictionQueue other) {
+        EvictionQueue former = queue;
+        queue = other;
+        former.remove(this);
+        if (isOpen()) {
+            other.add(this);
+        }
+    }
+
+    private synchronized boolean isOpen() {
+        return file != null;
     }
 
     /** As {@link DiskFile#read}; requires a reference. */
@@ -220,34 +245,73 @@ final class SegmentFile {
     /**
      * The path stays valid until new references are prevented: only then is the file deleted or its directory replaced.
      */
-    private synchronized FileChannel sender() throws IOException {
-        FileChannel opened = sender;
-        if (opened == null || !opened.isOpen()) { // a thread that is interrupted closes it
+    private FileChannel sender() throws IOException {
+        FileChannel opened;
+        synchronized (this) {
+            if (sender != null && sender.isOpen()) { // a thread that is interrupted closes it
+                return sender;
+            }
             if (users.get() < CLOSED) {
                 throw new SegmentGone(path);
             }
             opened = FileChannel.open(path, READ);
             sender = opened;
         }
+        files.reading().add(senderDescriptor);
         return opened;
     }
 
-    /** As {@link DiskFile#write}; for the writer. */
+    /** As {@link DiskFile#write}. */
     void write(ByteBuffer source, long position) throws IOException {
-        opened().write(source, position);
+        requireNoFailedSync();
+        retain();
+        try {
+            opened().write(source, position);
+        } finally {
+            unsynced = true;
+            release();
+        }
     }
 
-    long size() throws IOException {
-        return opened().size();
+    /** Truncates the file to {@code size} and syncs it, if it is larger. */
+    void shrinkTo(long size) throws IOException {
+        retain();
+        try {
+            if (opened().size() > size) {
+                opened().truncate(size);
+                force();
+            }
+        } finally {
+            release();
+        }
     }
 
-    void truncate(long size) throws IOException {
-        opened().truncate(size);
-    }
-
-    /** As {@link DiskFile#force}; for the writer. */
+    /** As {@link DiskFile#force}. A failure stays final even if the file is closed and opened again. */
     void force() throws IOException {
-        opened().force();
+        retain();
+        try {
+            sync();
+        } finally {
+            release();
+        }
+    }
+
+    private void sync() throws IOException {
+        requireNoFailedSync();
+        unsynced = false;
+        try {
+            opened().force();
+        } catch (IOException failure) {
+            failedSync = failure;
+            throw failure;
+        }
+    }
+
+    private void requireNoFailedSync() throws IOException {
+        IOException failure = failedSync;
+        if (failure != null) {
+            throw new IOException(path + " is not written or synced again: " + failure.getMessage(), failure);
+        }
     }
 
     private DiskFile opened() {

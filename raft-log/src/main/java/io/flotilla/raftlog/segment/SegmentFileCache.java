@@ -1,61 +1,49 @@
 package io.flotilla.raftlog.segment;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
-import java.util.LinkedHashSet;
-import java.util.Set;
 
 /**
- * Limits the number of open segment files in a broker. Apart from the files being written, {@code openMax} stay open,
- * or more while more are in use. The others are opened on demand.
+ * Limits the number of open segment files in a broker. The others are opened on demand. Active segments have a limit of
+ * their own, because closing one costs a sync, and reads of old segments should not cause that.
  *
- * <p>Threading: thread-safe; a read calls this class only when its file has to be opened.
+ * <p>Threading: thread-safe; a read or write calls this class only when its file has to be opened.
  */
 public final class SegmentFileCache {
-    /**
-     * Segments get this fraction of the file descriptor limit; the rest is for connections, Raft logs and the index.
-     */
-    private static final int SHARE_DIVISOR = 8;
+    /** The fractions of the file descriptor limit. The rest is for connections, Raft logs and the index. */
+    private static final int READING_DIVISOR = 8;
+
+    private static final int WRITING_DIVISOR = 2;
 
     private static final int OPEN_MAX_MIN = 16;
-    private static final int OPEN_MAX_MAX = 4_096;
+    private static final int READING_MAX_MAX = 4_096;
 
-    private final int openMax;
+    private final EvictionQueue reading;
+    private final EvictionQueue writing;
 
-    /** In eviction order: the least recently opened or checked first. */
-    @GuardedBy("this")
-    private final Set<SegmentFile> open = new LinkedHashSet<>();
-
-    /** @param openMax 1 or more */
-    SegmentFileCache(int openMax) {
-        this.openMax = openMax;
+    /** Both limits are 1 or more. */
+    SegmentFileCache(int readingMax, int writingMax) {
+        this.reading = new EvictionQueue(readingMax);
+        this.writing = new EvictionQueue(writingMax);
     }
 
-    /** Creates a cache whose limit is an eighth of the process's file descriptor limit, from 16 to 4096. */
+    /** Creates a cache whose limits follow from the process's file descriptor limit. */
     public static SegmentFileCache ofProcess() {
         long files = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
                 ? unix.getMaxFileDescriptorCount()
                 : Long.MAX_VALUE;
-        return new SegmentFileCache((int) Math.max(OPEN_MAX_MIN, Math.min(OPEN_MAX_MAX, files / SHARE_DIVISOR)));
+        return new SegmentFileCache(
+                Math.clamp(files / READING_DIVISOR, OPEN_MAX_MIN, READING_MAX_MAX),
+                Math.clamp(files / WRITING_DIVISOR, OPEN_MAX_MIN, Integer.MAX_VALUE));
     }
 
-    /** Registers an open file that may be closed when it is idle, and evicts others if there are too many. */
-    synchronized void opened(SegmentFile file) {
-        open.add(file);
-        // Second-chance eviction: a file that was used since its last check is skipped once, so each is checked at most
-        // twice.
-        for (int checks = 2 * open.size(); checks > 0 && open.size() > openMax; checks--) {
-            SegmentFile oldest = open.iterator().next();
-            open.remove(oldest);
-            if (!oldest.closeIfIdle()) {
-                open.add(oldest);
-            }
-        }
+    /** Returns the descriptors of full segments, and those for zero-copy transfers. */
+    EvictionQueue reading() {
+        return reading;
     }
 
-    /** Removes a file from the cache without closing it. */
-    synchronized void forget(SegmentFile file) {
-        open.remove(file);
+    /** Returns the descriptors of segments that may still be written. */
+    EvictionQueue writing() {
+        return writing;
     }
 }

@@ -117,7 +117,7 @@ final class SegmentRecovery {
             throw missing(startOffset);
         }
         Segment active = segments.getLast();
-        active.beginWriting();
+        active.file().beginWriting();
         active.truncateTo(end.activeBytes(), sideloaded.getOrDefault(end.activeBase(), 0));
         DurableFiles.syncDirectory(directory);
     }

@@ -408,7 +408,7 @@ public final class SegmentedLog implements AutoCloseable {
             segment.makeDurable(now.bytesOf(number)); // all before the last durable one are full and durable
             newDurableBase = segment.baseOffset();
             if (number + 1 < now.segments().size()) {
-                segment.endWriting();
+                segment.file().endWriting();
             }
         }
         if (newDurableBase > durableBase) {

@@ -18,7 +18,7 @@ class SegmentCachesTest {
     void shouldServeTenTimesAsManyReadersAsItRemembersPositionsFor(@TempDir Path directory) throws IOException {
         LogIndex index = new InMemoryIndexStore().of(new GroupId(new UUID(1, 1)));
         try (SegmentedLog log =
-                SegmentedLog.open(directory, 256 << 10, index, 0, LogEnd.EMPTY, new SegmentFileCache(16))) {
+                SegmentedLog.open(directory, 256 << 10, index, 0, LogEnd.EMPTY, new SegmentFileCache(16, 16))) {
             for (int offset = 0; offset < 640 * 5; offset++) {
                 log.append(RecordBatch.at(TestBatches.of(offset, "x".repeat(offset % 200)), 0), 1);
             }

@@ -33,7 +33,7 @@ class SegmentFileCacheTest {
     private static final int RECORDS = 120;
 
     private final Path directory;
-    private final SegmentFileCache files = new SegmentFileCache(OPEN_MAX);
+    private final SegmentFileCache files = new SegmentFileCache(OPEN_MAX, OPEN_MAX);
     private final LogIndex index = new InMemoryIndexStore().of(new GroupId(new UUID(1, 1)));
 
     SegmentFileCacheTest(@TempDir Path directory) {
@@ -97,6 +97,40 @@ class SegmentFileCacheTest {
             assertThat(openInDirectory()).isBetween(1L, OPEN_MAX + 1L); // one is being written
         } finally {
             readers.shutdown();
+        }
+        assertThat(openInDirectory()).isZero();
+    }
+
+    @Test
+    void shouldWriteTenTimesAsManyLogsAsItKeepsOpen() throws IOException {
+        List<SegmentedLog> logs = new ArrayList<>();
+        InMemoryIndexStore indexes = new InMemoryIndexStore();
+        for (int number = 0; number < 10 * OPEN_MAX; number++) {
+            logs.add(SegmentedLog.open(
+                    Files.createDirectory(directory.resolve("log" + number)),
+                    1 << 20,
+                    indexes.of(new GroupId(new UUID(1, number))),
+                    0,
+                    LogEnd.EMPTY,
+                    files));
+        }
+        for (int offset = 0; offset < 3; offset++) {
+            for (SegmentedLog log : logs) {
+                log.append(RecordBatch.at(TestBatches.of(offset, "x".repeat(100_000)), 0), 1);
+                log.publish();
+                try (LogSlice slice = log.locate(offset, 1 << 20)) {
+                    assertThat(slice.bytes())
+                            .as("sent with a second descriptor")
+                            .isEmpty();
+                }
+                assertThat(openInDirectory()).isLessThanOrEqualTo(2 * OPEN_MAX);
+            }
+        }
+
+        for (SegmentedLog log : logs) {
+            log.makeDurable(log.end());
+            assertThat(RecordBatch.in(log.read(0, 1 << 20).bytes())).hasSize(3).allSatisfy(RecordBatch::checkCrc);
+            log.close();
         }
         assertThat(openInDirectory()).isZero();
     }

@@ -68,7 +68,6 @@ public final class ManyPartitionsSuite extends Suite {
 
     private Verdict measure(int partitions) throws IOException {
         ProgressLog progress = new ProgressLog(name());
-        // The derived limit also depends on this machine's limit of open files.
         try (MeasuredCluster cluster =
                 MeasuredCluster.start(directory, HEAP_MIB, Map.of("replicas.max", Integer.toString(partitions)))) {
             Duration began = elapsed();

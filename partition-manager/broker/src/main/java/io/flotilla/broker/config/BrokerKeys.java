@@ -304,7 +304,7 @@ public final class BrokerKeys {
             100_000,
             "0",
             "The maximum number of replicas on this broker. A topic that does not fit on the brokers is refused."
-                    + " 0 derives the limit from the heap, direct memory and open files.");
+                    + " 0 derives the limit from the heap; at feature level 1, also from direct memory and open files.");
     static final ConfigKey DISK_RESERVE = integer(
             "disk.reserve.bytes",
             0,

@@ -33,9 +33,6 @@ public record Capacity(int replicasMax, int unsharedReplicasMax, int raftSegment
 
     private static final long FILES_PER_REPLICA = 8;
 
-    /** Such a replica has its active segment open twice. As many files again are for connections and older segments. */
-    private static final long SHARING_FILES_PER_REPLICA = 4;
-
     /**
      * The resource limits of a process.
      *
@@ -61,7 +58,7 @@ public record Capacity(int replicasMax, int unsharedReplicasMax, int raftSegment
     static Capacity of(Machine machine, int configured) {
         if (configured == 0) {
             // Most brokers have few replicas, and small segments cost a busy one a third of its throughput.
-            return new Capacity(replicasOn(machine, true), replicasOn(machine, false), RAFT_SEGMENT_BYTES_MAX);
+            return new Capacity(sharingReplicasOn(machine), unsharedReplicasOn(machine), RAFT_SEGMENT_BYTES_MAX);
         }
         int replicas = configured;
         long share = machine.heapBytes() / HEAP_DIVISOR / replicas;
@@ -69,11 +66,15 @@ public record Capacity(int replicasMax, int unsharedReplicasMax, int raftSegment
                 replicas, replicas, (int) Math.max(RAFT_SEGMENT_BYTES_MIN, Math.min(RAFT_SEGMENT_BYTES_MAX, share)));
     }
 
-    private static int replicasOn(Machine machine, boolean sharing) {
-        long byHeap = machine.heapBytes() / HEAP_DIVISOR / (sharing ? SHARING_HEAP_BYTES : RAFT_SEGMENT_BYTES_MIN);
-        long byDirectMemory =
-                sharing ? Long.MAX_VALUE : (machine.directBytes() - CONNECTION_BYTES) / WRITE_BUFFER_BYTES;
-        long byFiles = (machine.files() - FILES_BASE) / (sharing ? SHARING_FILES_PER_REPLICA : FILES_PER_REPLICA);
-        return (int) Math.max(1, Math.min(Integer.MAX_VALUE, Math.min(byHeap, Math.min(byDirectMemory, byFiles))));
+    /** Open files are no limit, because such a replica opens its segments on demand. */
+    private static int sharingReplicasOn(Machine machine) {
+        return Math.clamp(machine.heapBytes() / HEAP_DIVISOR / SHARING_HEAP_BYTES, 1, Integer.MAX_VALUE);
+    }
+
+    private static int unsharedReplicasOn(Machine machine) {
+        long byHeap = machine.heapBytes() / HEAP_DIVISOR / RAFT_SEGMENT_BYTES_MIN;
+        long byDirectMemory = (machine.directBytes() - CONNECTION_BYTES) / WRITE_BUFFER_BYTES;
+        long byFiles = (machine.files() - FILES_BASE) / FILES_PER_REPLICA;
+        return Math.clamp(Math.min(byHeap, Math.min(byDirectMemory, byFiles)), 1, Integer.MAX_VALUE);
     }
 }

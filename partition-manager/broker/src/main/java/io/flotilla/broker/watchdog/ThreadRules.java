@@ -12,7 +12,7 @@ final class ThreadRules {
                     "broker-\\d+-(request|timer|access)-.*",
                     "kafka-\\d+-.*",
                     "grpc-.*-ELG-.*",
-                    ".*-raft-(tasks|timer|work|notify|net|dial|log|votes|replies|lost|heartbeat)-\\d+",
+                    ".*-raft-(tasks|timer|work|notify|net|dial|log|sideload|votes|replies|lost|heartbeat)-\\d+",
                     "raft-elections-\\d+",
                     ".*-SegmentedRaftLogWorker.*",
                     "flotilla-flush-\\d+",

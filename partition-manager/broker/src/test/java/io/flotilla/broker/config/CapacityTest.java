@@ -34,6 +34,6 @@ class CapacityTest {
         assertThat(Capacity.of(new Machine(1024 * MIB, 512 * MIB, 65536), 0).replicasMax())
                 .isEqualTo(10_922);
         assertThat(Capacity.of(new Machine(1024 * MIB, 512 * MIB, 4096), 0).replicasMax())
-                .isEqualTo(896);
+                .isEqualTo(10_922);
     }
 }
