@@ -5,9 +5,6 @@ import io.flotilla.raftlog.background.DaemonThreads;
 import io.flotilla.raftlog.partition.Partition.Listening;
 import io.flotilla.raftlog.raft.PeerId;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Creates and deletes this broker's replicas to match the metadata. New images and a timer trigger it, and all its
@@ -28,8 +25,6 @@ import java.util.concurrent.TimeUnit;
 public final class ReplicaReconciler implements AutoCloseable {
     /** Creating a replica mostly waits for syncs, which the file system combines. */
     private static final int CREATORS_MAX = 16;
-
-    private static final long IDLE_SECONDS = 10;
 
     private final StepLoop loop;
     private final StepLoop cleanup;
@@ -60,14 +55,7 @@ public final class ReplicaReconciler implements AutoCloseable {
             long registrationVersion,
             ReplicaReconcilerSettings settings) {
         // Its queue holds the changes of one step.
-        ThreadPoolExecutor creators = new ThreadPoolExecutor(
-                CREATORS_MAX,
-                CREATORS_MAX,
-                IDLE_SECONDS,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(),
-                DaemonThreads.named("replica-creations"));
-        creators.allowCoreThreadTimeOut(true);
+        ExecutorService creators = DaemonThreads.pool(CREATORS_MAX, DaemonThreads.named("replica-creations"));
         ReplicaCreations replicaCreations = new ReplicaCreations(metadata, replicas, self, settings, creators);
         long intervalMillis = settings.interval().toMillis();
         StepLoop loop = StepLoop.start(

@@ -1,6 +1,7 @@
 package io.flotilla.raftlog.partition.state;
 
 import io.flotilla.raftlog.background.BackgroundTask;
+import io.flotilla.raftlog.background.DaemonThreads;
 import io.flotilla.raftlog.background.PollSet;
 import io.flotilla.raftlog.background.RateLimiter;
 import io.flotilla.raftlog.background.SerialTaskExecutor;
@@ -13,6 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -30,6 +32,12 @@ public final class BackgroundFlusher implements FlushScheduler, AutoCloseable {
     /** The checkpoints in each checkpoint interval that are due only by time. Each takes four syncs. */
     private static final int CHECKPOINTS_MAX = 64;
 
+    /** RocksDB, the file system's journal and the block layer each combine the syncs that wait at the same time. */
+    private static final int CHECKPOINTERS_MAX = 16;
+
+    /** Its queue holds each open replica at most once. */
+    private final ExecutorService checkpointers;
+
     private final ScheduledThreadPoolExecutor threads;
     private final SerialTaskExecutor flushes;
     private final RateLimiter checkpoints;
@@ -45,11 +53,13 @@ public final class BackgroundFlusher implements FlushScheduler, AutoCloseable {
     public BackgroundFlusher(int threadCount, Duration interval, Duration checkpointInterval) {
         this.checkpoints = new RateLimiter(CHECKPOINTS_MAX, checkpointInterval, System.nanoTime());
         AtomicInteger number = new AtomicInteger();
-        this.threads = new ScheduledThreadPoolExecutor(threadCount, task -> {
+        ThreadFactory factory = task -> {
             Thread thread = new Thread(task, "flotilla-flush-" + number.getAndIncrement());
             thread.setDaemon(true);
             return thread;
-        });
+        };
+        this.checkpointers = DaemonThreads.pool(CHECKPOINTERS_MAX, factory);
+        this.threads = new ScheduledThreadPoolExecutor(threadCount, factory);
         this.threads.setRemoveOnCancelPolicy(true);
         this.threads.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         this.flushes = new SerialTaskExecutor(threads);
@@ -89,6 +99,11 @@ public final class BackgroundFlusher implements FlushScheduler, AutoCloseable {
     }
 
     @Override
+    public void executeCheckpoint(Runnable task) {
+        run(task, checkpointers);
+    }
+
+    @Override
     public void executeLongRunning(Runnable task) {
         run(task, cleaner);
     }
@@ -110,9 +125,11 @@ public final class BackgroundFlusher implements FlushScheduler, AutoCloseable {
     @Override
     public void close() {
         threads.shutdown();
+        checkpointers.shutdown();
         cleaner.shutdown();
         try {
-            if (!threads.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!threads.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    || !checkpointers.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new IllegalStateException("flushing did not end within " + CLOSE_TIMEOUT);
             }
         } catch (InterruptedException interrupted) {

@@ -19,6 +19,12 @@ import java.util.function.Supplier;
  * <p>Threading: thread-safe; one thread works at a time.
  */
 final class Checkpointer {
+    /**
+     * A flush syncs this many appended bytes although the write-ahead log has them. A checkpoint that had to write many
+     * megabytes at once would delay the syncs of that log.
+     */
+    private static final int UNSYNCED_BYTES_MAX = 1 << 20;
+
     private final Path directory;
     private final SegmentedLog log;
     private final Supplier<Checkpoint> capture;
@@ -28,6 +34,7 @@ final class Checkpointer {
     private final LongSupplier nanoTime;
     private long writtenAtNanos;
     private long writtenAtBytes;
+    private long syncedAtBytes;
     private volatile long durableStartOffset;
     private boolean finished;
     private volatile boolean finishing;
@@ -79,7 +86,9 @@ final class Checkpointer {
         if (applied.equals(durable)) {
             return;
         }
-        if (!sideloader.isAttached()) { // otherwise only checkpoints and large entries sync the segments
+        long appendedBytes = log.appendedBytes();
+        if (!sideloader.isAttached() || appendedBytes - Math.max(syncedAtBytes, writtenAtBytes) >= UNSYNCED_BYTES_MAX) {
+            syncedAtBytes = appendedBytes;
             log.makeDurable(log.end());
         }
         boolean due = log.appendedBytes() - writtenAtBytes >= dueBytes

@@ -33,6 +33,11 @@ public interface FlushScheduler {
      */
     void execute(Runnable task);
 
+    /** Like {@link #execute}, for a checkpoint. Many run at once, so that they share their syncs. */
+    default void executeCheckpoint(Runnable task) {
+        execute(task);
+    }
+
     /** Like {@link #execute}, for a task that may take minutes and must not delay any flush. */
     default void executeLongRunning(Runnable task) {
         execute(task);

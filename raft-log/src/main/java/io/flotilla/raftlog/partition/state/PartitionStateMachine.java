@@ -372,7 +372,7 @@ public final class PartitionStateMachine implements ReplicatedState {
         Open now = openState();
         LogPosition durable = now.checkpointer.durablePosition(); // the checkpoint from before this call
         if (checkpointRequested.compareAndSet(false, true)) {
-            flushScheduler.execute(() -> {
+            flushScheduler.executeCheckpoint(() -> {
                 checkpointRequested.set(false);
                 background(now.checkpointer::checkpoint);
             });

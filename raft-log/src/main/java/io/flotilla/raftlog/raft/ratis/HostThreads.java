@@ -1,5 +1,6 @@
 package io.flotilla.raftlog.raft.ratis;
 
+import io.flotilla.raftlog.background.DaemonThreads;
 import io.flotilla.raftlog.background.PollSet;
 import io.flotilla.raftlog.background.RateLimiter;
 import io.flotilla.raftlog.background.WorkerPool;
@@ -7,7 +8,6 @@ import io.flotilla.raftlog.raft.PeerId;
 import io.flotilla.raftlog.raft.RaftSettings;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -23,7 +23,6 @@ import org.slf4j.LoggerFactory;
  */
 final class HostThreads implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HostThreads.class);
-    private static final long IDLE_SECONDS = 10;
     private static final long CLOSE_SECONDS = 10;
 
     /** This many members can block on the disk or a lock before the others are delayed. */
@@ -54,8 +53,8 @@ final class HostThreads implements AutoCloseable {
         // Each request sets a timeout and nearly all cancel it.
         timer.setRemoveOnCancelPolicy(true);
         timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        work = pool(workThreads, named(self + "-raft-work"));
-        notifications = pool(1, named(self + "-raft-notify"));
+        work = DaemonThreads.pool(workThreads, named(self + "-raft-work"));
+        notifications = DaemonThreads.pool(1, named(self + "-raft-notify"));
     }
 
     Executor memberPool() {
@@ -90,13 +89,6 @@ final class HostThreads implements AutoCloseable {
         stop(work, "work");
         memberPool.close();
         stop(notifications, "notices");
-    }
-
-    private static ThreadPoolExecutor pool(int threads, ThreadFactory factory) {
-        ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                threads, threads, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), factory);
-        pool.allowCoreThreadTimeOut(true);
-        return pool;
     }
 
     static ThreadFactory named(String prefix) {
