@@ -102,8 +102,7 @@ class WalImportTest {
     private static void assertWhole(SimulatedDisk disk) throws IOException {
         Path raft = disk.fileSystem().getPath("/raft");
         RaftSettings settings = settings(raft, LogSharing.ofAll(1));
-        try (GroupStore store =
-                GroupStore.of(settings, SELF, new GroupDirectories(raft), Runnable::run, RaftObserver.NONE)) {
+        try (GroupStore store = GroupStore.of(settings, SELF, new GroupDirectories(raft), RaftObserver.NONE)) {
             assertThat(store.recover()).containsExactly(GROUP);
             MemberStorage storage = store.openExisting(GROUP, new Fixed(CHECKPOINT));
 

@@ -71,7 +71,7 @@ public final class RatisHost implements RaftHost {
         this.requests = new InProcessRequests(
                 server.peerId(), threads, settings.proposals().timeout());
         this.firstElectionTimeout = new FirstElectionTimeout(settings.elections(), server::setFirstElectionTimeout);
-        this.store = GroupStore.of(settings, self, directories, threads.memberPool(), observer);
+        this.store = GroupStore.of(settings, self, directories, observer);
         LogFlushTimers.watch(self, settings.directory(), observer);
         this.registry =
                 new MemberRegistry(settings, factory, store, threads, server, requests, firstElectionTimeout, observer);

@@ -17,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
@@ -29,16 +28,11 @@ import java.util.function.Supplier;
 public interface GroupStore extends Closeable {
     /**
      * Returns the store that the settings select. A host that has a write-ahead log with members keeps using it.
-     *
-     * @param threads runs the members' tasks, which may block
      */
-    static GroupStore of(
-            RaftSettings settings, PeerId self, GroupDirectories directories, Executor threads, RaftObserver observer) {
+    static GroupStore of(RaftSettings settings, PeerId self, GroupDirectories directories, RaftObserver observer) {
         boolean usesWal = settings.log().sharing().bytes() > 0 || Files.exists(WalStore.directoryOf(settings));
         DirectoryStore inDirectories = new DirectoryStore(settings, directories);
-        return usesWal
-                ? new RoutingStore(inDirectories, new WalStore(settings, self, threads, observer))
-                : inDirectories;
+        return usesWal ? new RoutingStore(inDirectories, new WalStore(settings, self, observer)) : inDirectories;
     }
 
     /** Finishes what a crash has interrupted, and returns the groups that have a member. Precedes all other calls. */

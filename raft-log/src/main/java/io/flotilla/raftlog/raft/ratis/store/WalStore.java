@@ -24,7 +24,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -44,18 +43,24 @@ final class WalStore implements GroupStore {
     /** The log uses at most 1/16 of the disk. */
     private static final int DISK_PARTS = 16;
 
+    /** Each waits for the sync of one segment. On the members' pool, that would delay the tasks behind it. */
+    private static final int SIDELOADERS_MAX = 16;
+
     private final RaftSettings settings;
     private final ThreadPoolExecutor writer;
-    private final Executor threads;
+
+    /** Its queue holds each member at most once. */
+    private final ThreadPoolExecutor sideloaders;
+
     private final RaftObserver observer;
     private final AtomicLong importedBytes = new AtomicLong();
     private volatile @Nullable WriteAheadLog opened;
 
-    WalStore(RaftSettings settings, PeerId self, Executor threads, RaftObserver observer) {
+    WalStore(RaftSettings settings, PeerId self, RaftObserver observer) {
         this.settings = settings;
         this.writer = new ThreadPoolExecutor(
                 1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), DaemonThreads.named(self + "-raft-log"));
-        this.threads = threads;
+        this.sideloaders = DaemonThreads.pool(SIDELOADERS_MAX, DaemonThreads.named(self + "-raft-sideload"));
         this.observer = observer;
     }
 
@@ -67,7 +72,7 @@ final class WalStore implements GroupStore {
                 settings.log().sharing().sideloadedBytesMin(),
                 settings.log().segmentBytes(),
                 writer,
-                threads,
+                sideloaders,
                 System::nanoTime,
                 observer::logFlushed);
     }
@@ -336,6 +341,7 @@ final class WalStore implements GroupStore {
             }
         } finally {
             writer.shutdown();
+            sideloaders.shutdown();
         }
     }
 }
