@@ -18,8 +18,9 @@ import org.slf4j.LoggerFactory;
  * A thread pool that runs short tasks in FIFO order on as few threads as can keep up. Waking a thread costs more than
  * most steps in processing a Raft entry, so a task waits for a worker that is already running.
  *
- * <p>A task may still block. While tasks are queued, a monitor checks the queue every {@value #MONITOR_INTERVAL_MILLIS}
- * ms and starts another worker if the queue has not advanced enough.
+ * <p>A task may still block. While tasks are queued, a monitor checks the queue and starts another worker if the
+ * queue has not advanced enough. It checks every {@value #MONITOR_MILLIS_MIN} ms while it has to do that, and otherwise
+ * backs off to {@value #MONITOR_MILLIS_MAX} ms, because each check wakes a thread.
  *
  * <p>The callers bound the queue: each has at most a fixed number of tasks in it.
  *
@@ -27,7 +28,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class WorkerPool implements Executor, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerPool.class);
-    private static final long MONITOR_INTERVAL_MILLIS = 2;
+    private static final long MONITOR_MILLIS_MIN = 2;
+    private static final long MONITOR_MILLIS_MAX = 5;
+
+    /** The monitor's interval grows by a millisecond after this many checks that found the workers keeping up. */
+    private static final int CHECKS_PER_STEP = 16;
+
     private static final long IDLE_SECONDS = 30;
     private static final long CLOSE_SECONDS = 5;
     private static final long NOT_DEFERRED = -1;
@@ -58,6 +64,9 @@ public final class WorkerPool implements Executor, AutoCloseable {
 
     @GuardedBy("this")
     private boolean monitored;
+
+    @GuardedBy("this")
+    private long checksSinceHelp;
 
     /**
      * @param processors the maximum number of workers while none of them blocks
@@ -168,12 +177,14 @@ public final class WorkerPool implements Executor, AutoCloseable {
         while (!threads.isShutdown()) {
             long takenBefore;
             int waitingBefore;
+            long millis;
             synchronized (this) {
                 takenBefore = taken;
                 waitingBefore = waiting();
+                millis = Math.min(MONITOR_MILLIS_MAX, MONITOR_MILLIS_MIN + checksSinceHelp++ / CHECKS_PER_STEP);
             }
             // The blocker lets the watchdog recognize this wait without a stack.
-            LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(MONITOR_INTERVAL_MILLIS));
+            LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(millis));
             synchronized (this) {
                 long moved = taken - takenBefore;
                 if (moved == 0 && waiting() == 0) {
@@ -183,6 +194,7 @@ public final class WorkerPool implements Executor, AutoCloseable {
                 if (moved >= waitingBefore || working >= (moved == 0 ? threadsMax : processors)) {
                     continue;
                 }
+                checksSinceHelp = 0;
                 working++;
             }
             startWorker();

@@ -21,6 +21,7 @@ import org.apache.ratis.util.Timestamp;
 final class LeaderEvents {
     private static final Field EVENT_QUEUE = RatisInternals.field(LeaderStateImpl.class, "eventQueue");
     private static final Field QUEUE = RatisInternals.field(EVENT_QUEUE.getType(), "queue");
+    private static final Field UPDATE_COMMIT = RatisInternals.field(LeaderStateImpl.class, "updateCommitEvent");
     private static final Field CHECK_STAGING = RatisInternals.field(LeaderStateImpl.class, "checkStagingEvent");
 
     /** Ratis queues at most one event of each kind. */
@@ -53,9 +54,25 @@ final class LeaderEvents {
 
         @Override
         public void put(LeaderStateImpl.StateUpdateEvent event) {
+            if (event.equals(RatisInternals.read(UPDATE_COMMIT, leader)) && !mayCommit()) {
+                onActivity();
+                return;
+            }
             add(event);
             serialTask.schedule();
         }
+    }
+
+    /**
+     * Returns false if Ratis's commit rule would find nothing to commit, as after the leader's own sync or the slower
+     * follower's response. Each index is raised before its event, so the last event sees them all.
+     */
+    private boolean mayCommit() {
+        long committed = member.getState().getLog().getLastCommittedIndex();
+        return member.getState().getLog().getFlushIndex() > committed
+                && (leader.getLogAppenders()
+                                .anyMatch(appender -> appender.getFollower().getMatchIndex() > committed)
+                        || member.getRaftConf().hasMajority(List.of(), member.getId()));
     }
 
     void start() {
@@ -68,6 +85,10 @@ final class LeaderEvents {
                 events.remove().execute();
             }
         }
+        onActivity();
+    }
+
+    private void onActivity() {
         lastEvent = Timestamp.currentTime();
         if (hibernation.end()) {
             start();

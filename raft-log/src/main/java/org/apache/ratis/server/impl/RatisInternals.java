@@ -77,6 +77,7 @@ public final class RatisInternals {
             throws RaftException {
         RaftServerImpl member = (RaftServerImpl) division;
         LeaderStateImpl leader;
+        long index;
         synchronized (member) {
             leader = member.getRole().getLeaderState().orElse(null);
             if (leader == null || !member.isRunning() || !member.getInfo().isLeader()) {
@@ -89,7 +90,8 @@ public final class RatisInternals {
                 throw new LeaderSteppingDownException(member.getMemberId() + " is stepping down");
             }
             RaftLog log = member.getRaftLog();
-            UncachedTermIndex termIndex = new UncachedTermIndex(leader.getCurrentTerm(), log.getNextIndex());
+            index = log.getNextIndex();
+            UncachedTermIndex termIndex = new UncachedTermIndex(leader.getCurrentTerm(), index);
             placed.accept(termIndex);
             // A failed log notifies the state machine.
             var _ = log.appendEntry(LogEntryProto.newBuilder()
@@ -98,7 +100,13 @@ public final class RatisInternals {
                     .setStateMachineLogEntry(proposal)
                     .build());
         }
-        leader.notifySenders();
+        leader.getLogAppenders().forEach(appender -> {
+            if (appender instanceof InlineAppender inline) {
+                inline.appended(index);
+            } else {
+                appender.notifyLogAppender();
+            }
+        });
     }
 
     /** Reports that more of a member's log is durable, so a leader may be able to advance its commit index. */

@@ -25,6 +25,9 @@ final class HeartbeatSender {
     /** After this many heartbeat intervals, a heartbeat without a response counts as lost. */
     private static final int BACKLOG_HEARTBEATS_MAX = 8;
 
+    /** A follower that gets entries between all ticks gets a heartbeat only on every so many ticks. */
+    private static final int BUSY_TICKS_MAX = 8;
+
     private static final long NO_CALL = -1;
 
     private final PipelinedAppender appender;
@@ -36,6 +39,8 @@ final class HeartbeatSender {
     private volatile boolean requested;
     private long countedCall = NO_CALL;
     private boolean entriesSentSince;
+    private boolean entriesSentSinceTick;
+    private int busyTicks;
     private @Nullable Timestamp unansweredSince;
     private long announcedCommit = RaftLog.INVALID_LOG_INDEX;
 
@@ -69,8 +74,18 @@ final class HeartbeatSender {
 
     /** Returns the heartbeat for a tick of the scheduler, if one is due. */
     Optional<AppendEntriesRequestProto> onTick(boolean periodic) {
-        boolean due = (periodic || lacksCommit()) && (isAwaited() || !isBacklogged());
+        boolean due = !isBusy() && (periodic || lacksCommit()) && (isAwaited() || !isBacklogged());
         return requested || due ? next() : Optional.empty();
+    }
+
+    /**
+     * Counts a tick, and returns whether its heartbeat is not needed: the next entries carry the commit index, and the
+     * hosts' heartbeats prevent an election. Only the peers' commit indexes, which limit purging, still need some.
+     */
+    private boolean isBusy() {
+        boolean busy = entriesSentSinceTick && listing.sharesResponseTime() && !isAwaited();
+        entriesSentSinceTick = false;
+        return busy && ++busyTicks < BUSY_TICKS_MAX;
     }
 
     /** Sends a heartbeat that cannot wait for a tick. */
@@ -82,6 +97,7 @@ final class HeartbeatSender {
 
     void onEntriesSent() {
         entriesSentSince = true;
+        entriesSentSinceTick = true;
     }
 
     /** Returns when the heartbeat was sent, or null if the call is no pending heartbeat. */
@@ -151,6 +167,7 @@ final class HeartbeatSender {
                     .newAppendEntriesRequestProto(follower, List.of(), appender.previousForHeartbeat(), call);
             follower.updateLastRpcSendTime(true);
             entriesSentSince = false;
+            busyTicks = 0;
             unansweredSince = Timestamp.currentTime();
             return Optional.of(appender.history().addTo(request));
         } catch (IOException | RuntimeException failure) {

@@ -17,6 +17,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.InlineAppender;
 import org.apache.ratis.server.impl.MonitoredAppender;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
@@ -46,7 +47,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Threading: all state except the event queue is confined to the serial task.
  */
-public final class PipelinedAppender extends LogAppenderBase implements MonitoredAppender {
+public final class PipelinedAppender extends LogAppenderBase implements MonitoredAppender, InlineAppender {
     private static final Logger LOG = LoggerFactory.getLogger(PipelinedAppender.class);
 
     /** The most entries in one request. */
@@ -123,6 +124,14 @@ public final class PipelinedAppender extends LogAppenderBase implements Monitore
     @Override
     public void notifyLogAppender() {
         serialTask.schedule();
+    }
+
+    @Override
+    public void appended(long index) {
+        // Earlier entries may have to be read from the disk.
+        if (getFollower().getNextIndex() != index || !serialTask.tryRunInline(this::runOnce)) {
+            serialTask.schedule();
+        }
     }
 
     @Override
