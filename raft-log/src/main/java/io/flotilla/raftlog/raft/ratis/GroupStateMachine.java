@@ -234,7 +234,7 @@ final class GroupStateMachine extends BaseStateMachine
     @Override
     public void apply(LogEntryProto entry) {
         LogPosition position = new LogPosition(entry.getTerm(), entry.getIndex());
-        ByteBuffer data = entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer();
+        ByteBuffer data = EntryData.of(entry);
         int bytes = data.remaining();
         CompletableFuture<Object> proposer = proposals.take(position);
         Object result = applyToState(position, data);
