@@ -1,6 +1,8 @@
 package io.flotilla.broker.kafka.codec;
 
 import io.flotilla.thirdparty.kafka.common.message.ApiVersionsRequestData;
+import io.flotilla.thirdparty.kafka.common.message.ProduceRequestData;
+import io.flotilla.thirdparty.kafka.common.message.ProduceRequestData.TopicProduceData;
 import io.flotilla.thirdparty.kafka.common.protocol.ApiMessage;
 import java.util.Optional;
 
@@ -14,6 +16,17 @@ import java.util.Optional;
  */
 public record KafkaRequest(
         Api api, short version, int correlationId, String clientId, ApiMessage body, boolean readable) {
+    /** Returns the number of batches in a Produce request, and 0 for any other. */
+    public int batchCount() {
+        int count = 0;
+        if (body instanceof ProduceRequestData produce) {
+            for (TopicProduceData topic : produce.topicData()) {
+                count += topic.partitionData().size();
+            }
+        }
+        return count;
+    }
+
     /** Returns the client library and its version, if this request reports them (KIP-511). */
     public Optional<String> clientSoftware() {
         return body instanceof ApiVersionsRequestData versions

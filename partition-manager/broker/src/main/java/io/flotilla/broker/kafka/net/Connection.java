@@ -14,6 +14,7 @@ import io.flotilla.raftlog.background.DeferredTask;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
 import io.netty.handler.timeout.IdleState;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.util.ReferenceCounted;
@@ -34,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * Runs one client's requests and sends their responses, in the order of {@link RequestQueue}.
  *
  * <p>Backpressure: the connection is not read while it has too many requests without a response, or while its produce requests
- * hold its share of the broker's budget.
+ * hold its share of the broker's budget. {@link SmallBatchBackpressure} can lower the first limit.
  *
  * <p>Threading: frames arrive on the event loop, requests start serially on request threads, and responses complete on any
  * thread.
@@ -54,6 +55,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private final String host;
     private final ConnectionThrottle throttle;
     private final WakeableTask starter;
+    private final SmallBatchBackpressure smallBatches = new SmallBatchBackpressure(this::setReceiveBuffer);
 
     @GuardedBy("this")
     private final RequestQueue<Frame, Outgoing> queue = new RequestQueue<>();
@@ -132,7 +134,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /** A throttled client gets one request at a time, because waiting requests would hold memory that others need. */
     @GuardedBy("this")
     private boolean isFull() {
-        return queue.size() >= (throttle.isThrottled() ? 1 : requestsMax) || !received.isWithinShare(appendBytes);
+        return queue.size() >= (throttle.isThrottled() || smallBatches.isActive() ? 1 : requestsMax)
+                || !received.isWithinShare(appendBytes);
     }
 
     private void begin() {
@@ -155,7 +158,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
             end();
             return;
         }
-        if (!slot.appends()) {
+        if (slot.appends()) {
+            smallBatches.onProduce(request.batchCount(), slot.frame().size());
+        } else {
             slot.frame().release(); // the decoded request does not refer to it
         }
         CompletableFuture<Response> response = dispatcher.handle(request);
@@ -166,6 +171,14 @@ final class Connection extends ChannelInboundHandlerAdapter {
         if (!slot.appends() && isGone()) {
             response.cancel(false);
         }
+    }
+
+    private void setReceiveBuffer(int bytes) {
+        channel.eventLoop().execute(() -> {
+            if (channel.isActive()) {
+                channel.config().setOption(ChannelOption.SO_RCVBUF, bytes);
+            }
+        });
     }
 
     private synchronized boolean isGone() {

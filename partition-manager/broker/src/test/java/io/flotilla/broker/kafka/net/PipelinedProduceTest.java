@@ -19,6 +19,7 @@ import io.flotilla.protocol.record.BatchBuilder;
 import io.flotilla.protocol.record.Compression;
 import io.flotilla.protocol.record.RecordBatch;
 import io.flotilla.thirdparty.kafka.common.message.ProduceRequestData;
+import io.flotilla.thirdparty.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import io.flotilla.thirdparty.kafka.common.message.ProduceResponseData;
 import io.flotilla.thirdparty.kafka.common.protocol.ByteBufferAccessor;
 import io.netty.buffer.ByteBuf;
@@ -34,6 +35,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,6 +97,35 @@ class PipelinedProduceTest {
 
         assertThat(a.batches()).hasSize(REQUESTS_MAX);
         assertThat(producer.config().isAutoRead()).isFalse();
+    }
+
+    @Test
+    void shouldReadOneRequestAtATimeWhileTheyHaveManySmallBatches() {
+        EmbeddedChannel producer = connect();
+        ProduceRequestData wide = WireKafka.produce("a", -1, batch("v"));
+        List<PartitionProduceData> partitions =
+                wide.topicData().iterator().next().partitionData();
+        List<PartitionProduceData> many = IntStream.range(0, 64)
+                .mapToObj(index -> partitions.getFirst().duplicate().setIndex(index))
+                .toList();
+        wide.topicData().iterator().next().setPartitionData(many);
+        for (int i = 0; i < 10; i++) {
+            send(producer, wide);
+        }
+        for (int i = 0; i < 10; i++) {
+            send(producer, "a", batch("v"));
+        }
+
+        // The second request is read before the connection pauses.
+        assertThat(a.batches()).hasSize(2);
+        a.appended(0);
+        for (int i = 1; i < 10; i++) {
+            producer.runPendingTasks();
+            assertThat(a.batches()).hasSize(i + 1);
+            a.appended(i);
+        }
+        producer.runPendingTasks();
+        assertThat(a.batches()).as("narrow requests are pipelined again").hasSize(20);
     }
 
     @Test
