@@ -161,6 +161,11 @@ final class FetchSession implements AutoCloseable {
         return taken;
     }
 
+    /** Returns whether {@link #takeChanged} has work. */
+    boolean hasChanged() {
+        return !changed.isEmpty();
+    }
+
     /** Listens to the partition's current replica. Call it before the partition is read. */
     synchronized void watch(Entry entry, Function<Runnable, Listening> replica) {
         entry.listening.close();

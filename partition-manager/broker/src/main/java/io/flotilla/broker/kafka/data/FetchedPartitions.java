@@ -42,6 +42,10 @@ final class FetchedPartitions implements AutoCloseable {
         }
     }
 
+    boolean hasChanged() {
+        return session.hasChanged();
+    }
+
     private void add(Entry entry) {
         topics.computeIfAbsent(entry.key().topic(), first -> new ArrayList<>());
         try {

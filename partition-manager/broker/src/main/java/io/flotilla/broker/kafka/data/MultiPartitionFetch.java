@@ -59,9 +59,13 @@ final class MultiPartitionFetch {
             expiry.cancel(false);
             changes.close();
             budget.forget(wake);
-            wake.run(); // so that a cancelled fetch releases its records
+            if (failure != null) {
+                wake.run(); // so that a cancelled fetch releases its records
+            }
         });
-        wake.run(); // a record may have arrived before the listeners were added
+        if (partitions.hasChanged()) { // since the attempt, and before the listener was added
+            wake.run();
+        }
         return response;
     }
 
