@@ -90,7 +90,7 @@ final class ReplicaChanges {
         try {
             change.action.run();
             failures.remove(change.id);
-            LOG.info("replica changed change={} partition={}", change.verb, change.id);
+            LOG.debug("replica changed change={} partition={}", change.verb, change.id);
         } catch (IOException | RuntimeException failed) { // one replica's failure must not delay the next
             Failure before = failures.get(change.id);
             int count = before == null ? 1 : before.count + 1;

@@ -481,11 +481,13 @@ final class PartitionReplica implements Partition, PartitionStateMachine.Owner, 
     @Override
     public void opened(SegmentedLog opened, LogPosition position) {
         applied.opened(opened, position);
-        log.info(
-                "opened replica partition={} highWatermark={} appliedIndex={}",
-                id,
-                applied.highWatermark(),
-                applied.appliedIndex());
+        if (!position.isNone()) {
+            log.info(
+                    "opened replica partition={} highWatermark={} appliedIndex={}",
+                    id,
+                    applied.highWatermark(),
+                    applied.appliedIndex());
+        }
         notifyListeners();
     }
 
