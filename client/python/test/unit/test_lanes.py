@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from typing import Any, cast
 
 import pytest
@@ -200,3 +201,35 @@ async def test_a_broker_that_takes_fewer_lanes_gets_another_stream(streams: Stre
     streams.begun[1].answer(1, opened=OPENED)
 
     assert first.heard == second.heard == ["opened"]
+
+
+def opened_lanes(streams: Streams, count: int, batches_max: int) -> list[Lane]:
+    lanes = [Partition(streams, number).lane for number in range(count)]
+    for lane in lanes:
+        streams.begun[0].answer(lane.number, opened=producer.AppendOpened(max_batches=batches_max))
+    streams.begun[0].requests.clear()
+    return lanes
+
+
+@pytest.mark.parametrize(
+    ("batches_max", "size", "counts"), [(0, 1, [1] * 40), (4, 1, [4] * 10), (64, 1, [40]), (64, 130_000, [4] * 10)]
+)
+async def test_batches_share_messages_within_the_limits(
+    streams: Streams, batches_max: int, size: int, counts: list[int]
+) -> None:
+    for lane in opened_lanes(streams, 40, batches_max):
+        lane.send(producer.AppendBatch(record_batch=bytes(size)))
+    await asyncio.sleep(0)
+
+    sent = [[one.lane for one in request.batches.batches] or [request.lane] for request in streams.begun[0].requests]
+    assert [len(lanes) for lanes in sent] == counts
+    assert sum(sent, []) == list(range(1, 41))
+
+
+async def test_closing_a_lane_does_not_overtake_its_batch(streams: Streams) -> None:
+    lane, _ = opened_lanes(streams, 2, 64)
+
+    lane.send(producer.AppendBatch(record_batch=b"x"))
+    lane.close()
+
+    assert streams.begun[0].said() == [(1, "batch"), (1, "close")]

@@ -10,6 +10,7 @@ from collections import deque
 from collections.abc import Iterator
 from typing import Protocol
 
+from flotilla._producer.outgoing import OutgoingBatches
 from flotilla._transport import failure as failures
 from flotilla._transport import methods
 from flotilla._transport.channels import Channels
@@ -63,8 +64,9 @@ class Lane:
 
     def send(self, batch: producer_service_pb2.AppendBatch) -> None:
         if self.stream is not None:
-            self._unanswered.append(batch.ByteSize())
-            self.stream.send(_Request(batch=batch, lane=self.number))
+            size = batch.ByteSize()
+            self._unanswered.append(size)
+            self.stream.outgoing.add(self.number, batch, size)
 
     def answered(self, response: _Response) -> None:
         kind = response.WhichOneof("response")
@@ -140,6 +142,7 @@ class _LaneStream:
         self._lanes: dict[int, Lane] = {}
         self._last_number = _FIRST - 1
         self._stream: Stream[_Request, _Response] | None = None
+        self.outgoing = OutgoingBatches(self._write)
         self._is_left = False
         self._heard_at = asyncio.get_running_loop().time()
 
@@ -164,6 +167,10 @@ class _LaneStream:
             self.send(opening)
 
     def send(self, request: _Request) -> None:
+        self.outgoing.flush()
+        self._write(request)
+
+    def _write(self, request: _Request) -> None:
         if self._stream is not None:
             self._stream.send(request)
 
@@ -194,6 +201,8 @@ class _LaneStream:
             return
         if kind is None:
             return  # newer than this client, which is free to ignore it; on lane 0 it is no sign of an old broker
+        if kind == "opened":
+            self.outgoing.batches_max = response.opened.max_batches
         if self._knows_lanes is None:
             self._learn(response.lane != 0)
         lane_meant = self._lanes.get(response.lane or _FIRST)
