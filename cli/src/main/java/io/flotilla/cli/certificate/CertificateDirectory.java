@@ -32,6 +32,8 @@ public final class CertificateDirectory {
     /** The setting that maps the certificate subject {@code CN=ann} to the user ann. */
     public static final String PRINCIPAL_MAPPING = "ssl.principal.mapping.rules=RULE:^CN=([^,]+)$/$1/,DEFAULT";
 
+    private static final String PROVIDER = "tls.provider=auto";
+
     private static final int CA_DAYS = 3650;
     private static final List<String> CA_EXTENSIONS =
             List.of("BasicConstraints:critical=ca:true,pathlen:0", "KeyUsage:critical=keyCertSign,cRLSign");
@@ -39,12 +41,16 @@ public final class CertificateDirectory {
     private final Path directory;
     private final CertifiedKey ca;
 
+    /** A CA from before this setting was written may have clients whose keys BoringSSL rejects, so it keeps the JDK. */
+    private final boolean selectsProvider;
+
     /** An issued certificate: its subject, the directory that it was written to, and its expiry. */
     public record Issued(CertificateSubject subject, Path directory, Instant notAfter) {}
 
-    private CertificateDirectory(Path directory, CertifiedKey authority) {
+    private CertificateDirectory(Path directory, CertifiedKey authority, boolean selectsProvider) {
         this.directory = directory;
         this.ca = authority;
+        this.selectsProvider = selectsProvider;
     }
 
     /**
@@ -58,7 +64,7 @@ public final class CertificateDirectory {
         Path certificate = directory.resolve(CA_CERTIFICATE);
         Path key = directory.resolve(CA_KEY);
         if (Files.exists(certificate) && Files.exists(key)) {
-            return new CertificateDirectory(directory, readCa(directory));
+            return new CertificateDirectory(directory, readCa(directory), hasSelectedProvider(directory));
         }
         if (Files.exists(certificate) || Files.exists(key) || has(directory, "broker") || has(directory, "user")) {
             throw unusable(directory, "it lacks " + (Files.exists(certificate) ? key : certificate));
@@ -69,7 +75,7 @@ public final class CertificateDirectory {
                 Keytool.generate(subject, CA_EXTENSIONS, Math.max(CA_DAYS, days + 1), Optional.empty());
         AtomicFile.writeSecret(key, generated.keyPem());
         AtomicFile.writePublic(certificate, generated.certificatePem());
-        return new CertificateDirectory(directory, generated);
+        return new CertificateDirectory(directory, generated, true);
     }
 
     private static CertifiedKey readCa(Path directory) {
@@ -103,6 +109,18 @@ public final class CertificateDirectory {
 
     private static long daysLeft(CertifiedKey certifiedKey) {
         return Duration.between(Instant.now(), certifiedKey.notAfter()).toDays();
+    }
+
+    private static boolean hasSelectedProvider(Path directory) throws IOException {
+        try (Stream<Path> entries = Files.list(directory)) {
+            for (Path file : entries.map(entry -> entry.resolve(SETTINGS)).toList()) {
+                if (Files.exists(file)
+                        && TextFile.read("settings", file).lines().anyMatch(PROVIDER::equals)) {
+                    return true;
+                }
+            }
+            return false;
+        }
     }
 
     private static boolean has(Path directory, String kind) throws IOException {
@@ -156,6 +174,10 @@ public final class CertificateDirectory {
                 + "tls.certificate.file=" + location.resolve("broker.pem") + "\n"
                 + "tls.key.file=" + location.resolve("broker.key") + "\n"
                 + "tls.ca.file=" + location.resolve(CA_CERTIFICATE) + "\n"
+                + (selectsProvider
+                        ? "# Write jdk instead if a client certificate has a key of Ed25519 or P-521.\n" + PROVIDER
+                                + "\n"
+                        : "")
                 + (has(directory, "user")
                         ? "tls.clients.ca.file=" + location.resolve(CA_CERTIFICATE) + "\n" + PRINCIPAL_MAPPING + "\n"
                         : "");

@@ -107,7 +107,21 @@ final class CertCreateTest {
                 .startsWith("")
                 .contains(
                         "security=required", "tls.key.file=/etc/tls/broker.key", "tls.clients.ca.file=/etc/tls/ca.pem");
+        assertThat(tls.resolve("broker-7/tls.properties")).content().contains("tls.provider=auto");
         assertThat(first.err()).contains("Created a new CA", "ca.key belongs on no broker");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "tls.provider=auto"})
+    void shouldKeepTheProviderOfAnExistingAuthority(String earlier, @TempDir Path copy) throws IOException {
+        Files.copy(tls.resolve("ca.pem"), copy.resolve("ca.pem"));
+        Files.copy(tls.resolve("ca.key"), copy.resolve("ca.key"));
+        Files.writeString(Files.createDirectory(copy.resolve("broker-7")).resolve("tls.properties"), earlier);
+
+        assertThat(run(copy, "8=broker-8").exitCode()).isZero();
+
+        assertThat(Files.readAllLines(copy.resolve("broker-8/tls.properties")).contains("tls.provider=auto"))
+                .isEqualTo(!earlier.isEmpty());
     }
 
     @Test

@@ -28,6 +28,7 @@ public enum TlsProvider {
     public static TlsProvider named(String name) {
         return switch (name.toLowerCase(Locale.ROOT)) {
             case "jdk" -> JDK;
+            case "auto" -> OpenSsl.isAvailable() ? BORINGSSL : JDK;
             case "boringssl" -> {
                 if (!OpenSsl.isAvailable()) {
                     throw new IllegalArgumentException(
@@ -36,7 +37,7 @@ public enum TlsProvider {
                 }
                 yield BORINGSSL;
             }
-            default -> throw new IllegalArgumentException("there is no such provider; write jdk or boringssl");
+            default -> throw new IllegalArgumentException("there is no such provider; write jdk, boringssl or auto");
         };
     }
 

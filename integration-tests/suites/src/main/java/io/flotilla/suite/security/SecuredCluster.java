@@ -96,7 +96,8 @@ final class SecuredCluster implements AutoCloseable {
      */
     void configure(int id, Mode mode, Path certificates) throws IOException {
         String tls = Files.readString(certificates.resolve("broker-" + id + "/tls.properties"))
-                .replace("security=required", "security=" + mode.name().toLowerCase(Locale.ROOT));
+                .replace("security=required", "security=" + mode.name().toLowerCase(Locale.ROOT))
+                .replace("tls.provider=auto", ""); // the suite chooses the provider
         Files.writeString(cluster.configFile(id), settings.get(id) + tls);
         modes.put(id, mode);
     }

@@ -46,7 +46,7 @@ final class SecurityKeys {
     private static final ConfigKey PROVIDER = ConfigKey.text(
             "tls.provider",
             "jdk",
-            "The implementation of TLS: jdk, or boringssl, which is faster but accepts only keys of RSA, P-256 and P-384, also from clients and other brokers.");
+            "The implementation of TLS: jdk, or boringssl, which is faster but accepts only keys of RSA, P-256 and P-384, also from clients and other brokers. With auto, it is boringssl if its native library can be loaded.");
     static final ConfigKey MAPPING_RULES = ConfigKey.text(
             "ssl.principal.mapping.rules",
             "DEFAULT",
