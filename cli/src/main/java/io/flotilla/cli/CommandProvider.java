@@ -14,4 +14,9 @@ public interface CommandProvider {
      * @param terminal the streams that the command reads and writes
      */
     CommandLine command(Terminal terminal);
+
+    /** Returns true if the command has this name, so that the launcher need not build the others. False is always safe. */
+    default boolean isNamed(String name) {
+        return false;
+    }
 }

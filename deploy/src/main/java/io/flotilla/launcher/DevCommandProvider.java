@@ -10,4 +10,9 @@ public final class DevCommandProvider implements CommandProvider {
     public CommandLine command(Terminal terminal) {
         return new CommandLine(new DevCommand(terminal));
     }
+
+    @Override
+    public boolean isNamed(String name) {
+        return name.equals("dev");
+    }
 }

@@ -51,7 +51,8 @@ public final class Flotilla implements Runnable {
             // Not for short commands: it would double the time they take to start.
             BrokerMain.bridgeLogging();
         }
-        BrokerMain.runToTheEnd(() -> execute(commandLine(Terminal.ofProcess()), arguments));
+        BrokerMain.runToTheEnd(
+                () -> execute(commandLine(Terminal.ofProcess(), words.isEmpty() ? "" : words.getFirst()), arguments));
     }
 
     private static int execute(CommandLine root, String[] arguments) {
@@ -67,20 +68,43 @@ public final class Flotilla implements Runnable {
 
     /** All commands, ready to execute. */
     public static CommandLine commandLine(Terminal terminal) {
+        return commandLine(terminal, "");
+    }
+
+    /** Only the command with this name if it is a common one, because building all takes a quarter of a short run. */
+    static CommandLine commandLine(Terminal terminal, String name) {
         CommandLine root = new CommandLine(new Flotilla());
         root.getCommandSpec()
                 .addOption(OptionSpec.builder("-V", "--version")
                         .versionHelp(true)
                         .description("Show the version.")
                         .build());
-        ClientCommands.addTo(root, terminal);
-        CommandLine start =
-                new CommandLine(new BrokerCommand()).getSubcommands().get("start");
-        requireNonNull(root.getSubcommands().get("broker")).addSubcommand(requireNonNull(start));
-        requireNonNull(root.getSubcommands().get("partition")).addSubcommand(new PartitionExport(terminal));
-        ServiceLoader.load(CommandProvider.class).forEach(provider -> root.addSubcommand(provider.command(terminal)));
+        if (!ClientCommands.addOneTo(root, terminal, name) && !addProvided(root, terminal, name)) {
+            ClientCommands.addTo(root, terminal);
+            ServiceLoader.load(CommandProvider.class)
+                    .forEach(provider -> root.addSubcommand(provider.command(terminal)));
+        }
+        CommandLine broker = root.getSubcommands().get("broker");
+        if (broker != null) {
+            broker.addSubcommand(requireNonNull(
+                    new CommandLine(new BrokerCommand()).getSubcommands().get("start")));
+        }
+        CommandLine partition = root.getSubcommands().get("partition");
+        if (partition != null) {
+            partition.addSubcommand(new PartitionExport(terminal));
+        }
         CommandStyle.applyTo(root, terminal);
         return root;
+    }
+
+    private static boolean addProvided(CommandLine root, Terminal terminal, String name) {
+        for (CommandProvider provider : ServiceLoader.load(CommandProvider.class)) {
+            if (provider.isNamed(name)) {
+                root.addSubcommand(provider.command(terminal));
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override

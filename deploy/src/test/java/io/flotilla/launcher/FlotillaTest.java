@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
+import picocli.CommandLine.Help.Ansi;
 
 class FlotillaTest {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -30,6 +31,21 @@ class FlotillaTest {
     @Test
     void shouldGatherTheCommandsOfAllModules() {
         assertThat(verbs()).contains("topic create", "produce", "consume", "broker show", "broker start", "dev");
+    }
+
+    @Test
+    void shouldBuildTheSameCommandWithoutTheOthers() {
+        root.getSubcommands().forEach((name, command) -> {
+            var alone = Flotilla.commandLine(Terminal.ofProcess(), name).getSubcommands();
+
+            assertThat(alone)
+                    .extractingByKey(name)
+                    .extracting(one -> one.getUsageMessage(Ansi.OFF))
+                    .isEqualTo(command.getUsageMessage(Ansi.OFF));
+            if (List.of("dev", "topic", "produce", "broker").contains(name)) {
+                assertThat(alone).containsOnlyKeys(name);
+            }
+        });
     }
 
     @Test

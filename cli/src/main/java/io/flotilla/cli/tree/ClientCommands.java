@@ -22,6 +22,9 @@ import io.flotilla.cli.quota.QuotaNoun;
 import io.flotilla.cli.topic.TopicNoun;
 import io.flotilla.cli.transaction.TransactionNoun;
 import io.flotilla.cli.user.UserNoun;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Supplier;
 import picocli.CommandLine;
 
 /** Adds the client commands to a root command. */
@@ -36,25 +39,41 @@ public final class ClientCommands {
 
     /** Adds the commands, which open their connections through the given connector. */
     public static void addTo(CommandLine root, Terminal terminal, ClusterClient.Connector connector) {
-        root.addSubcommand(TopicNoun.create(terminal, connector));
-        root.addSubcommand(new Produce(terminal, connector));
-        root.addSubcommand(new Consume(terminal, connector));
-        root.addSubcommand(new Get(terminal, connector));
-        root.addSubcommand(GroupNoun.create(terminal, connector));
-        root.addSubcommand(TransactionNoun.create(terminal, connector));
-        root.addSubcommand(PartitionNoun.create(terminal, connector));
-        root.addSubcommand(ClusterNoun.create(terminal, connector));
-        root.addSubcommand(BackupNoun.create(terminal, connector));
-        root.addSubcommand(new Doctor(terminal, connector));
-        root.addSubcommand(BrokerNoun.create(terminal, connector));
-        root.addSubcommand(OperationNoun.create(terminal, connector));
-        root.addSubcommand(new Login(terminal, connector));
-        root.addSubcommand(new Logout(terminal));
-        root.addSubcommand(new WhoAmI(terminal, connector));
-        root.addSubcommand(CertNoun.create(terminal));
-        root.addSubcommand(UserNoun.create(terminal, connector));
-        root.addSubcommand(AclNoun.create(terminal, connector));
-        root.addSubcommand(QuotaNoun.create(terminal, connector));
-        root.addSubcommand(ClientNoun.create(terminal, connector));
+        factories(terminal, connector).values().forEach(factory -> root.addSubcommand(factory.get()));
+    }
+
+    /** Adds only the command with this name, and returns whether there is one. */
+    public static boolean addOneTo(CommandLine root, Terminal terminal, String name) {
+        Supplier<Object> factory =
+                factories(terminal, ClusterClient::overNetwork).get(name);
+        if (factory != null) {
+            root.addSubcommand(factory.get());
+        }
+        return factory != null;
+    }
+
+    private static Map<String, Supplier<Object>> factories(Terminal terminal, ClusterClient.Connector connector) {
+        Map<String, Supplier<Object>> factories = new LinkedHashMap<>();
+        factories.put("topic", () -> TopicNoun.create(terminal, connector));
+        factories.put("produce", () -> new Produce(terminal, connector));
+        factories.put("consume", () -> new Consume(terminal, connector));
+        factories.put("get", () -> new Get(terminal, connector));
+        factories.put("group", () -> GroupNoun.create(terminal, connector));
+        factories.put("transaction", () -> TransactionNoun.create(terminal, connector));
+        factories.put("partition", () -> PartitionNoun.create(terminal, connector));
+        factories.put("cluster", () -> ClusterNoun.create(terminal, connector));
+        factories.put("backup", () -> BackupNoun.create(terminal, connector));
+        factories.put("doctor", () -> new Doctor(terminal, connector));
+        factories.put("broker", () -> BrokerNoun.create(terminal, connector));
+        factories.put("operation", () -> OperationNoun.create(terminal, connector));
+        factories.put("login", () -> new Login(terminal, connector));
+        factories.put("logout", () -> new Logout(terminal));
+        factories.put("whoami", () -> new WhoAmI(terminal, connector));
+        factories.put("cert", () -> CertNoun.create(terminal));
+        factories.put("user", () -> UserNoun.create(terminal, connector));
+        factories.put("acl", () -> AclNoun.create(terminal, connector));
+        factories.put("quota", () -> QuotaNoun.create(terminal, connector));
+        factories.put("client", () -> ClientNoun.create(terminal, connector));
+        return factories;
     }
 }
