@@ -119,7 +119,7 @@ class PipelinedProduceTest {
         // The second request is read before the connection pauses.
         assertThat(a.batches()).hasSize(2);
         a.appended(0);
-        for (int i = 1; i < 10; i++) {
+        for (int i = 1; i <= 10; i++) {
             producer.runPendingTasks();
             assertThat(a.batches()).hasSize(i + 1);
             a.appended(i);
