@@ -17,6 +17,7 @@
  *   <tr><td>Raft worker pool ("turns")</td>
  *       <td>sends and receives entries, commits, applies, writes segments, completes appends, times elections</td>
  *       <td>as few as keep up; 64 if they block</td></tr>
+ *   <tr><td>sideload</td><td>write and sync large entries in their segments</td><td>up to 16</td></tr>
  *   <tr><td>cleanup, cleaner</td><td>propose compactions and segment rolls; compact</td><td>1, 1</td></tr>
  *   <tr><td>log, recycler</td><td>write and sync the shared write-ahead log; free its files</td><td>1, 1</td></tr>
  *   <tr><td>Ratis's log worker and cache eviction</td><td>write and sync the Raft log of a member that has its own</td>
@@ -25,7 +26,7 @@
  *   <tr><td>Raft transport ("net", "votes", "sync", "beat", "answers", "lost", "dial")</td><td>carries Raft's messages</td>
  *       <td>2, 16, 4, 1, 1, 1, 2 for all replicas; idle ones exit</td></tr>
  *   <tr><td>background flusher</td><td>syncs segments, writes checkpoints and index entries, rebuilds an index</td>
- *       <td>{@code StorageSettings.flushThreads}</td></tr>
+ *       <td>{@code StorageSettings.flushThreads}, and up to 16 for checkpoints</td></tr>
  *   <tr><td>catch-up</td><td>fetches replica files</td><td>{@code replica.fetches.max}</td></tr>
  *   <tr><td>served replicas</td><td>reads files for brokers that are catching up</td><td>2</td></tr>
  *   <tr><td>scrubber</td><td>checks full segments for damage, at {@code scrub.bytes.per.second}</td><td>1</td></tr>
