@@ -5,6 +5,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.flotilla.raftlog.io.DiskFile;
+import io.flotilla.raftlog.io.EvictionQueue;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;

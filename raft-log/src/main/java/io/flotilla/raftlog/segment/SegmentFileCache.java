@@ -1,6 +1,7 @@
 package io.flotilla.raftlog.segment;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.flotilla.raftlog.io.EvictionQueue;
 import java.lang.management.ManagementFactory;
 
 /**

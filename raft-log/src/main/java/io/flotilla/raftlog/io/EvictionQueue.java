@@ -1,4 +1,4 @@
-package io.flotilla.raftlog.segment;
+package io.flotilla.raftlog.io;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.LinkedHashSet;
@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: thread-safe. The thread that adds a descriptor closes others, outside the lock, because that may sync.
  */
-final class EvictionQueue {
+public final class EvictionQueue {
     /** An open file descriptor. */
-    interface Descriptor {
+    public interface Descriptor {
         /** Returns whether it is closed now, or about to be. An idle one may refuse once. */
         boolean closeIfIdle();
     }
@@ -24,12 +24,12 @@ final class EvictionQueue {
     private final SequencedSet<Descriptor> open = new LinkedHashSet<>();
 
     /** @param openMax 1 or more */
-    EvictionQueue(int openMax) {
+    public EvictionQueue(int openMax) {
         this.openMax = openMax;
     }
 
     /** Registers a descriptor, and evicts others if there are too many. */
-    void add(Descriptor opened) {
+    public void add(Descriptor opened) {
         for (int checks = 2 * append(opened); checks > 0; checks--) {
             Descriptor oldest = takeExcess();
             if (oldest == null) {
@@ -52,7 +52,7 @@ final class EvictionQueue {
     }
 
     /** Removes a descriptor without closing it. */
-    synchronized void remove(Descriptor descriptor) {
+    public synchronized void remove(Descriptor descriptor) {
         open.remove(descriptor);
     }
 }
