@@ -42,12 +42,14 @@ public final class VoterRules {
 
     private final MetadataImage image;
     private final List<PeerId> voters;
+    private final Set<PeerId> responsive;
     private final IntPredicate leaves;
     private final Map<Integer, Integer> replicas = new HashMap<>();
 
-    private VoterRules(MetadataImage image, List<PeerId> voters, IntPredicate leaves) {
+    private VoterRules(MetadataImage image, List<PeerId> voters, Set<PeerId> responsive, IntPredicate leaves) {
         this.image = image;
         this.voters = voters;
+        this.responsive = responsive;
         this.leaves = leaves;
     }
 
@@ -67,12 +69,14 @@ public final class VoterRules {
      * Returns the target voters, or empty if they equal the current ones.
      *
      * @param voters the committed configuration
+     * @param responsive voters that are known to run. A seed with a new disk becomes a voter before it registers, so its
+     *     broker still has the former directory.
      */
-    public static List<PeerId> target(MetadataImage image, List<PeerId> voters) {
+    public static List<PeerId> target(MetadataImage image, List<PeerId> voters, Set<PeerId> responsive) {
         MetadataVoters reported = image.metadataVoters();
         List<PeerId> intended = reported.target().isEmpty() ? reported.voters() : reported.target();
         int size = reported.target().isEmpty() ? Math.max(voters.size(), brokerCount(intended)) : intended.size();
-        List<PeerId> wanted = new VoterRules(image, voters, id -> isLeaving(image, id)).wanted(size);
+        List<PeerId> wanted = new VoterRules(image, voters, responsive, id -> isLeaving(image, id)).wanted(size);
         // Several voters are missing after a cluster recovery, which is no reason for a smaller quorum.
         int sizeMin = voters.size() + 1 < size ? size : Math.min(VOTERS_MIN, size);
         // An unavailable peer that nobody can replace stays in the target, which is the only record of the size.
@@ -95,7 +99,7 @@ public final class VoterRules {
         if (!image.metadataVoters().isOn(leaving)) {
             return Optional.empty();
         }
-        VoterRules rules = new VoterRules(image, voters, id -> id == leaving || isLeaving(image, id));
+        VoterRules rules = new VoterRules(image, voters, Set.of(), id -> id == leaving || isLeaving(image, id));
         if (rules.wanted(voters.size()).stream().noneMatch(rules::mustLeave)) {
             return Optional.empty();
         }
@@ -148,7 +152,7 @@ public final class VoterRules {
     private boolean mustLeave(PeerId voter) {
         return leaves.test(voter.nodeId())
                 || image.broker(voter.nodeId())
-                        .filter(broker -> !broker.peerId().equals(voter))
+                        .filter(broker -> !broker.peerId().equals(voter) && !responsive.contains(voter))
                         .isPresent();
     }
 

@@ -26,6 +26,7 @@ import io.flotilla.raftlog.raft.PeerId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -58,14 +59,15 @@ class VoterRulesTest {
     }
 
     private static List<PeerId> target(MetadataImage image) {
-        return VoterRules.target(image, image.metadataVoters().voters());
+        return VoterRules.target(image, image.metadataVoters().voters(), Set.of());
     }
 
     /** The image after the leader has reported each of these configurations in turn. */
     private static MetadataImage reported(MetadataImage image, int[]... configurations) {
         MetadataImage after = image;
         for (int[] voters : configurations) {
-            MetadataVoters report = new MetadataVoters(peers(voters), VoterRules.target(after, peers(voters)));
+            MetadataVoters report =
+                    new MetadataVoters(peers(voters), VoterRules.target(after, peers(voters), Set.of()));
             after = imageAfter(after, new ChangeMetadataVoters(report));
         }
         return after;
@@ -123,6 +125,18 @@ class VoterRulesTest {
 
         assertThat(target(imageAfter(cluster(3, 5), wiped)))
                 .containsExactly(PeerId.of(1, "dir_1"), PeerId.of(2, "dir_2"), PeerId.of(3, "new"));
+    }
+
+    @Test
+    void shouldKeepAVoterWithANewDiskThatRespondsBeforeItsBrokerHasRegistered() {
+        PeerId wiped = PeerId.of(1, "new");
+        List<PeerId> voters = new ArrayList<>(peers(2, 3, 4, 5));
+        voters.add(wiped);
+
+        assertThat(VoterRules.target(cluster(5, 5), voters, Set.of(wiped))).isEmpty();
+        assertThat(VoterRules.target(cluster(5, 5), voters, Set.of()))
+                .isNotEmpty()
+                .doesNotContain(wiped);
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.flotilla.raftlog.clock.SteadyClock;
 import io.flotilla.raftlog.raft.PeerId;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
@@ -33,6 +34,7 @@ final class ControllerSteps {
     private final ClusterMetadata metadata;
     private final BooleanSupplier leads;
     private final Supplier<Optional<List<PeerId>>> voters;
+    private final Supplier<Set<PeerId>> responsiveVoters;
     private final BrokerHeartbeatTracker brokerHeartbeatTracker;
     private final SteadyClock clock;
     private final ControllerSettings settings;
@@ -54,12 +56,14 @@ final class ControllerSteps {
             ClusterMetadata metadata,
             BooleanSupplier leads,
             Supplier<Optional<List<PeerId>>> voters,
+            Supplier<Set<PeerId>> responsiveVoters,
             BrokerHeartbeatTracker brokerHeartbeatTracker,
             SteadyClock clock,
             ControllerSettings settings) {
         this.metadata = metadata;
         this.leads = leads;
         this.voters = voters;
+        this.responsiveVoters = responsiveVoters;
         this.brokerHeartbeatTracker = brokerHeartbeatTracker;
         this.clock = clock;
         this.settings = settings;
@@ -130,8 +134,8 @@ final class ControllerSteps {
     }
 
     /** Returns the command that updates the metadata's record of its own voters, if that is out of date. */
-    static Optional<ChangeMetadataVoters> changeOf(MetadataImage image, List<PeerId> voters) {
-        MetadataVoters updated = new MetadataVoters(voters, VoterRules.target(image, voters));
+    private Optional<ChangeMetadataVoters> changeOf(MetadataImage image, List<PeerId> present) {
+        MetadataVoters updated = new MetadataVoters(present, VoterRules.target(image, present, responsiveVoters.get()));
         return updated.sameAs(image.metadataVoters())
                 ? Optional.empty()
                 : Optional.of(new ChangeMetadataVoters(updated));

@@ -13,6 +13,7 @@ import io.flotilla.raftlog.raft.PeerId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -28,7 +29,13 @@ class ControllerStepsTest {
     private final BrokerHeartbeatTracker brokerHeartbeatTracker = new BrokerHeartbeatTracker();
     private @Nullable List<PeerId> voters;
     private final ControllerSteps steps = new ControllerSteps(
-            metadata, leads::get, () -> Optional.ofNullable(voters), brokerHeartbeatTracker, () -> 1_000, SETTINGS);
+            metadata,
+            leads::get,
+            () -> Optional.ofNullable(voters),
+            Set::of,
+            brokerHeartbeatTracker,
+            () -> 1_000,
+            SETTINGS);
 
     private void stepAt(long nowMillis) {
         steps.step(nowMillis, () -> {});
@@ -99,7 +106,7 @@ class ControllerStepsTest {
         ControllerSettings shortest = new ControllerSettings(
                 Duration.ofMillis(500), Duration.ofSeconds(1), Duration.ofMinutes(30), 8, Duration.ofSeconds(2));
         ControllerSteps quick = new ControllerSteps(
-                metadata, leads::get, () -> Optional.empty(), brokerHeartbeatTracker, () -> 1_000, shortest);
+                metadata, leads::get, () -> Optional.empty(), Set::of, brokerHeartbeatTracker, () -> 1_000, shortest);
         for (int now = 0; now < 2_000; now += 510) {
             hearTwo(now);
             quick.step(now, () -> {});
