@@ -48,6 +48,7 @@ public final class Controller implements AutoCloseable {
                 group::isReadyLeader,
                 () -> group.committedVoters()
                         .map(peers -> peers.stream().map(Peer::id).toList()),
+                self,
                 group::caughtUpVoters,
                 brokerHeartbeatTracker,
                 clock,

@@ -11,6 +11,7 @@ import io.flotilla.metadata.core.VoterRules;
 import io.flotilla.protocol.error.LogException;
 import io.flotilla.raftlog.clock.SteadyClock;
 import io.flotilla.raftlog.raft.PeerId;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -34,7 +35,8 @@ final class ControllerSteps {
     private final ClusterMetadata metadata;
     private final BooleanSupplier leads;
     private final Supplier<Optional<List<PeerId>>> voters;
-    private final Supplier<Set<PeerId>> responsiveVoters;
+    private final PeerId self;
+    private final Supplier<Set<PeerId>> caughtUpFollowers;
     private final BrokerHeartbeatTracker brokerHeartbeatTracker;
     private final SteadyClock clock;
     private final ControllerSettings settings;
@@ -56,14 +58,16 @@ final class ControllerSteps {
             ClusterMetadata metadata,
             BooleanSupplier leads,
             Supplier<Optional<List<PeerId>>> voters,
-            Supplier<Set<PeerId>> responsiveVoters,
+            PeerId self,
+            Supplier<Set<PeerId>> caughtUpFollowers,
             BrokerHeartbeatTracker brokerHeartbeatTracker,
             SteadyClock clock,
             ControllerSettings settings) {
         this.metadata = metadata;
         this.leads = leads;
         this.voters = voters;
-        this.responsiveVoters = responsiveVoters;
+        this.self = self;
+        this.caughtUpFollowers = caughtUpFollowers;
         this.brokerHeartbeatTracker = brokerHeartbeatTracker;
         this.clock = clock;
         this.settings = settings;
@@ -135,7 +139,9 @@ final class ControllerSteps {
 
     /** Returns the command that updates the metadata's record of its own voters, if that is out of date. */
     private Optional<ChangeMetadataVoters> changeOf(MetadataImage image, List<PeerId> present) {
-        MetadataVoters updated = new MetadataVoters(present, VoterRules.target(image, present, responsiveVoters.get()));
+        Set<PeerId> responsive = new HashSet<>(caughtUpFollowers.get());
+        responsive.add(self);
+        MetadataVoters updated = new MetadataVoters(present, VoterRules.target(image, present, responsive));
         return updated.sameAs(image.metadataVoters())
                 ? Optional.empty()
                 : Optional.of(new ChangeMetadataVoters(updated));

@@ -28,14 +28,19 @@ class ControllerStepsTest {
     private final AtomicBoolean leads = new AtomicBoolean(true);
     private final BrokerHeartbeatTracker brokerHeartbeatTracker = new BrokerHeartbeatTracker();
     private @Nullable List<PeerId> voters;
-    private final ControllerSteps steps = new ControllerSteps(
-            metadata,
-            leads::get,
-            () -> Optional.ofNullable(voters),
-            Set::of,
-            brokerHeartbeatTracker,
-            () -> 1_000,
-            SETTINGS);
+    private final ControllerSteps steps = stepsOf(PeerId.of(1, "d1"), Set.of(), SETTINGS);
+
+    private ControllerSteps stepsOf(PeerId self, Set<PeerId> caughtUpFollowers, ControllerSettings settings) {
+        return new ControllerSteps(
+                metadata,
+                leads::get,
+                () -> Optional.ofNullable(voters),
+                self,
+                () -> caughtUpFollowers,
+                brokerHeartbeatTracker,
+                () -> 1_000,
+                settings);
+    }
 
     private void stepAt(long nowMillis) {
         steps.step(nowMillis, () -> {});
@@ -105,8 +110,7 @@ class ControllerStepsTest {
     void shouldFenceByShortSessionsToo() {
         ControllerSettings shortest = new ControllerSettings(
                 Duration.ofMillis(500), Duration.ofSeconds(1), Duration.ofMinutes(30), 8, Duration.ofSeconds(2));
-        ControllerSteps quick = new ControllerSteps(
-                metadata, leads::get, () -> Optional.empty(), Set::of, brokerHeartbeatTracker, () -> 1_000, shortest);
+        ControllerSteps quick = stepsOf(PeerId.of(1, "d1"), Set.of(), shortest);
         for (int now = 0; now < 2_000; now += 510) {
             hearTwo(now);
             quick.step(now, () -> {});
@@ -135,6 +139,17 @@ class ControllerStepsTest {
         stepAt(12_000);
         assertThat(metadata.submitted()).hasSize(2);
         assertThat(metadata.image().broker(3).orElseThrow().status().isFenced()).isTrue();
+    }
+
+    @Test
+    void shouldKeepALeaderAndAFollowerWithNewDisksBeforeTheirBrokersHaveRegistered() {
+        PeerId leader = PeerId.of(1, "new");
+        PeerId follower = PeerId.of(2, "new");
+        voters = List.of(leader, follower, PeerId.of(3, "d3"));
+
+        stepsOf(leader, Set.of(follower), SETTINGS).step(0, () -> {});
+
+        assertThat(metadata.image().metadataVoters()).isEqualTo(new MetadataVoters(voters, List.of()));
     }
 
     @Test
