@@ -53,13 +53,13 @@
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <kafka.version>4.4.0</kafka.version>
-    <kotlin.version>2.3.20</kotlin.version>
+    <kotlin.version>2.5.0</kotlin.version>
     <logback.version>1.6.10</logback.version>
     <lombok.version>1.18.48</lombok.version>
     <lz4.version>1.17.1</lz4.version>
     <micrometer.version>1.18.1</micrometer.version>
     <netty.version>4.2.22.Final</netty.version>
-    <nimbus.version>10.11.1</nimbus.version>
+    <nimbus.version>11.0</nimbus.version>
     <nullaway.version>0.14.4</nullaway.version>
     <opentelemetry.version>1.69.1</opentelemetry.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
