@@ -7,7 +7,7 @@
  *
  * <p>One thread appends; readers on any thread see only what has been published. A reader retains the
  * {@code SegmentFile} that it reads, which stays open even if its segment is deleted.
- * {@link io.flotilla.raftlog.segment.SegmentFileCache} limits how many other files are open. All syncs go through
+ * {@link io.flotilla.raftlog.segment.SegmentFileCache} closes idle files beyond its limits. All syncs go through
  * {@code raftlog.io}.
  */
 @NullMarked
