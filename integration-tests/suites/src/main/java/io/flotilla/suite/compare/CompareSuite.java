@@ -117,6 +117,9 @@ public final class CompareSuite extends Suite {
             description = "Number of repetitions after one for warm-up; default ${DEFAULT-VALUE}.")
     private int repetitions = 3;
 
+    @Option(names = "--defaults-only", description = "Omit the gRPC SDK, and Kafka with each batch synced.")
+    private boolean defaultsOnly;
+
     @Option(names = "--heap", paramLabel = "MIB", description = "Heap size of each broker; default ${DEFAULT-VALUE}.")
     private int heapMib = 1024;
 
@@ -147,18 +150,19 @@ public final class CompareSuite extends Suite {
                 KafkaCluster kafka =
                         KafkaCluster.start(new KafkaCluster.Settings(BROKERS, root.resolve("kafka"), heapMib, theirs));
                 KafkaTools tools = KafkaTools.start(root.resolve("tools.log"))) {
-            List<SystemUnderTest> systems = List.of(
+            List<SystemUnderTest> all = List.of(
                     SystemUnderTest.of(FLOTILLA, flotilla),
                     new SystemUnderTest("Flotilla, gRPC", flotilla, Map.of(), Optional.of(flotilla.client())),
                     SystemUnderTest.of(KAFKA, kafka),
                     new SystemUnderTest(
                             "Kafka, each batch synced", kafka, Map.of("flush.messages", "1"), Optional.empty()));
+            List<SystemUnderTest> plain =
+                    all.stream().filter(SystemUnderTest::isPlain).toList();
+            List<SystemUnderTest> systems = defaultsOnly ? plain : all;
             ResultTable resultTable = new ResultTable("System", "Load", "Partitions");
             try {
                 AlternatingRuns runs = new AlternatingRuns(resultTable, repetitions);
                 LoadBenchmarks loadBenchmarks = new LoadBenchmarks(systems, tools, runs);
-                List<SystemUnderTest> plain =
-                        systems.stream().filter(SystemUnderTest::isPlain).toList();
                 if (!SMALL_REQUESTS.containsAll(parts)) {
                     load(loadBenchmarks);
                 }
@@ -179,10 +183,12 @@ public final class CompareSuite extends Suite {
         loadBenchmarks.warmUp(
                 most, new WriteLoad(records, recordBytes, 64 << 10, false), Duration.ofSeconds(warmUpSeconds));
         if (parts.contains(Part.WRITE)) {
-            loadBenchmarks.warmUpSdk(
-                    most,
-                    new WriteLoad(records, recordBytes, KAFKAS_BATCH_BYTES, false),
-                    Duration.ofSeconds(warmUpSeconds).dividedBy(SDK_WARM_UP_DIVISOR));
+            if (!defaultsOnly) {
+                loadBenchmarks.warmUpSdk(
+                        most,
+                        new WriteLoad(records, recordBytes, KAFKAS_BATCH_BYTES, false),
+                        Duration.ofSeconds(warmUpSeconds).dividedBy(SDK_WARM_UP_DIVISOR));
+            }
             for (int partitions : partitionCounts) {
                 for (int kib : batchKibs) {
                     String load = kib << 10 == KAFKAS_BATCH_BYTES ? "write" : "write, batches of " + kib + " KiB";
