@@ -33,15 +33,18 @@ record BurrowScenario(ProcessCluster cluster, SystemHarness harness) {
                 Map.of("bootstrap.servers", harness.servers(), "group.id", NAME, "enable.auto.commit", false),
                 new StringDeserializer(),
                 new StringDeserializer())) {
+            // Burrow forgets a group's members if it is asked for the group before it has seen an offset.
+            commit(member, 0);
             member.subscribe(List.of(NAME));
             harness.processes.await("an assignment", () -> {
                 member.poll(Duration.ofMillis(100));
                 return !member.assignment().isEmpty();
             });
-            commitAndAwait(member, group, 0);
+            awaitLag(group, 0);
             for (int broker : cluster.brokerIds()) {
                 cluster.kill9(broker);
-                commitAndAwait(member, group, broker * RECORDS_PER_COMMIT);
+                commit(member, broker * RECORDS_PER_COMMIT);
+                awaitLag(group, broker * RECORDS_PER_COMMIT);
                 cluster.start(broker);
             }
         }
@@ -68,8 +71,11 @@ record BurrowScenario(ProcessCluster cluster, SystemHarness harness) {
         return URI.create("http://127.0.0.1:" + httpPort + "/v3/kafka/local/consumer/");
     }
 
-    private void commitAndAwait(KafkaConsumer<String, String> member, URI group, int offset) {
+    private static void commit(KafkaConsumer<String, String> member, int offset) {
         member.commitSync(Map.of(new TopicPartition(NAME, 0), new OffsetAndMetadata(offset)));
+    }
+
+    private void awaitLag(URI group, int offset) {
         String lag = "\"totallag\":" + (RECORDS - offset) + "}";
         harness.processes.await(
                 lag + " at " + group,
