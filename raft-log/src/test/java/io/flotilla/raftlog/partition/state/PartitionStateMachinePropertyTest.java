@@ -22,16 +22,15 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,12 +48,32 @@ class PartitionStateMachinePropertyTest {
         this.root = root;
     }
 
-    /** One replica and the crashes it lives through. Checkpoints happen when it is told, as the flusher's pause is long. */
+    /** Runs background tasks only when the test asks, so that none of them writes while files are copied. */
+    private static final class QueuedScheduler implements FlushScheduler {
+        private final Queue<Runnable> tasks = new ArrayDeque<>();
+
+        @Override
+        public PeriodicTask schedulePeriodic(Runnable task) {
+            return () -> {};
+        }
+
+        @Override
+        public void execute(Runnable task) {
+            tasks.add(task);
+        }
+
+        void runAll() {
+            while (!tasks.isEmpty()) {
+                tasks.remove().run();
+            }
+        }
+    }
+
+    /** One replica and the crashes that it recovers from. */
     private static final class Replica implements PartitionStateMachine.Owner, AutoCloseable {
         private final Path root;
         private final LogIndex index = new InMemoryIndexStore().of(ID.groupId());
-        private final BackgroundFlusher flusher =
-                new BackgroundFlusher(1, Duration.ofMinutes(1), Duration.ofMinutes(1));
+        private final QueuedScheduler scheduler = new QueuedScheduler();
         private int lives;
         private Path directory;
         private PartitionStateMachine state;
@@ -72,18 +91,17 @@ class PartitionStateMachinePropertyTest {
 
         private PartitionStateMachine newState() {
             return new PartitionStateMachine(
-                    ID, directory, index, StorageSettings.DEFAULT, flusher, System::nanoTime, this);
+                    ID, directory, index, StorageSettings.DEFAULT, scheduler, System::nanoTime, this);
         }
 
-        void checkpoint(LogPosition applied) {
-            Awaitility.await()
-                    .pollInterval(Duration.ofMillis(5))
-                    .until(() -> state.checkpoint().equals(applied));
+        void checkpoint(LogPosition applied) throws IOException {
+            var _ = state.checkpoint();
+            scheduler.runAll();
+            assertThat(CheckpointFile.read(directory, ID).position()).isEqualTo(applied);
         }
 
         /** Goes on with a copy of the files in which what lies behind the checkpoint is torn. Returns the next index. */
         int crash(Random random) throws IOException {
-            awaitBackground();
             Path copy = Files.createDirectories(root.resolve("life-" + ++lives));
             Checkpoint checkpoint = CheckpointFile.read(directory, ID);
             for (Path file : filesOf(directory)) {
@@ -106,13 +124,6 @@ class PartitionStateMachinePropertyTest {
             return (int) state.open().index() + 1;
         }
 
-        /** Checkpoints that were asked for must not go on while files are copied. */
-        private void awaitBackground() {
-            AtomicBoolean idle = new AtomicBoolean();
-            flusher.execute(() -> idle.set(true));
-            Awaitility.await().pollInterval(Duration.ofMillis(5)).untilTrue(idle);
-        }
-
         Map<String, ByteBuffer> segments() throws IOException {
             Map<String, ByteBuffer> segments = new TreeMap<>();
             for (Path file : filesOf(directory)) {
@@ -132,7 +143,6 @@ class PartitionStateMachinePropertyTest {
         @Override
         public void close() throws IOException {
             state.close();
-            flusher.close();
             assertThat(failure).isNull();
         }
 
