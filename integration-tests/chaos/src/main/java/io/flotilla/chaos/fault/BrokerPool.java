@@ -47,7 +47,8 @@ public enum BrokerPool {
     HEALTH_REPORTS("health-reports-.*"),
     LOG_WRITER("log-writer-.*"),
     STATUS("broker-\\d+-status-.*"),
-    METADATA_LOG(".*-SegmentedRaftLogWorker.*");
+    METADATA_LOG(".*-SegmentedRaftLogWorker.*"),
+    RAFT_SIDELOAD(".*-raft-sideload-.*");
 
     private final String threadNames;
 
