@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -72,6 +73,25 @@ class FastFailoverConformanceTest extends TransportFixture {
         assertThat(events())
                 .anyMatch(event -> event.contains("starting an election") && event.endsWith("started=true"));
         group.awaitEntries(others(leader), List.of("a", "b"));
+    }
+
+    /** In one of the two cases, the follower that lags is the first to ask for a pre-vote. */
+    @ParameterizedTest(name = "follower {0}")
+    @ValueSource(ints = {0, 1})
+    void shouldElectTheFollowerWithTheLongerLogWithoutWaitingForTheTimeout(int lagging) throws IOException {
+        start(Transport.IN_MEMORY, FastFailoverConformanceTest::withLongTimeouts);
+        int leader = group.awaitLeader();
+        group.append(leader, "a");
+        group.awaitEntriesEverywhere(List.of("a"));
+        cluster.cutLink(leader, others(leader).get(lagging));
+        group.append(leader, "b");
+
+        cluster.stop(leader);
+
+        assertThat(group.awaitLeaderAmong(others(leader)))
+                .isEqualTo(others(leader).get(1 - lagging));
+        assertThat(events())
+                .anyMatch(event -> event.contains("starting an election") && event.endsWith("started=true"));
     }
 
     /** The other follower hears from the leader all the time and supports nobody. */

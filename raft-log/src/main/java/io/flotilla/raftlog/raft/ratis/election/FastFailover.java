@@ -347,13 +347,12 @@ public final class FastFailover implements AutoCloseable {
     RequestVoteReplyProto handlePreVote(RaftServer.Division member, RequestVoteRequestProto request) {
         View view = viewOf(member);
         RaftPeerId leader = view.leader();
-        boolean supports = FastFailoverRules.grantsPreVote(
-                view,
-                leader != null && detector.isLost(leader),
-                request.getCandidateTerm(),
-                TermIndex.valueOf(request.getCandidateLastEntry()));
         RaftRpcRequestProto asked = request.getServerRequest();
-        supports &= leader != null && !hasPriorityOver(member, leader, RaftPeerId.valueOf(asked.getRequestorId()));
+        TermIndex last = TermIndex.valueOf(request.getCandidateLastEntry());
+        boolean supports = leader != null
+                && FastFailoverRules.grantsPreVote(view, detector.isLost(leader), request.getCandidateTerm(), last)
+                && !(FastFailoverRules.isTied(view, last)
+                        && hasPriorityOver(member, leader, RaftPeerId.valueOf(asked.getRequestorId())));
         if (supports) {
             promisedNanos.put(groupOf(member), System.nanoTime());
         }

@@ -97,6 +97,17 @@ public final class FastFailoverRules {
         return view.follows() && leaderIsLost && view.term() == term && own != null && own.compareTo(last) <= 0;
     }
 
+    /**
+     * Returns whether a member and a candidate could grant each other's pre-votes. Only then does the rank decide: a
+     * member that lags behind the candidate must grant its pre-vote, or neither gets one.
+     *
+     * @param last the candidate's last entry
+     */
+    static boolean isTied(View view, TermIndex last) {
+        TermIndex own = view.last();
+        return own != null && own.compareTo(last) == 0;
+    }
+
     /** Returns the number of pre-votes needed, including the candidate's own. */
     static int majority(int voters) {
         return voters / 2 + 1;
