@@ -104,6 +104,15 @@ class FastFailoverRulesTest {
     }
 
     @Test
+    void shouldBeTiedOnlyWithACandidateThatHasTheSameLastEntry() {
+        View member = follower(LAST);
+
+        assertThat(FastFailoverRules.isTied(member, TermIndex.valueOf(5, 100))).isTrue();
+        assertThat(FastFailoverRules.isTied(member, TermIndex.valueOf(5, 101))).isFalse();
+        assertThat(FastFailoverRules.isTied(member, TermIndex.valueOf(6, 100))).isFalse();
+    }
+
+    @Test
     void shouldSupportNobodyOfAnotherTermOrInAnotherRole() {
         assertThat(FastFailoverRules.grantsPreVote(follower(LAST), true, 4, LAST))
                 .isFalse();
